@@ -37,7 +37,9 @@ export class Failover {
   readonly #others: readonly NodeId[];
   readonly #replica: Candidate;
   #heardUs = 0;
-  #votes = new Set<NodeId>();
+  readonly #votes = new Set<NodeId>();
+  /** A pre-vote can begin while votes are still on their way, and must not be counted with them. */
+  readonly #trialVotes = new Set<NodeId>();
   /** Highest epoch that any replica has claimed. A new claim must be higher. */
   #claimed = 0;
   /** Epoch of this replica's pre-vote in progress, or 0 if there is none. */
@@ -57,8 +59,9 @@ export class Failover {
     if (this.#config.failover === 'automatic') this.#expectPrimary();
   }
 
-  /** Stops the failure detector because this replica has become primary. */
+  /** Stops the failure detector and any pre-vote, because this replica has become primary. */
   stop(): void {
+    this.#trial = 0;
     this.#env.cancelTimer('silence');
   }
 
@@ -70,10 +73,10 @@ export class Failover {
   onPrimaryTimeout(): void {
     if (this.#replica.role === 'primary') return;
     this.#trial = this.#nextEpoch();
-    this.#votes.clear();
+    this.#trialVotes.clear();
     this.#claim(this.#trial, true);
     this.#expectPrimary();
-    if (this.#recordVote(this.#env.id)) this.#campaign();
+    if (this.#recordVote(this.#env.id, true)) this.#campaign();
   }
 
   onClaim(from: NodeId, claim: Claim): void {
@@ -95,7 +98,7 @@ export class Failover {
   onVote(from: NodeId, { epoch, isTrial }: Vote): void {
     const { role, epoch: claimed } = this.#replica;
     if (isTrial ? epoch !== this.#trial : role !== 'claimant' || epoch !== claimed) return;
-    if (!this.#recordVote(from)) return;
+    if (!this.#recordVote(from, isTrial)) return;
     if (isTrial) this.#campaign();
     else this.#replica.lead();
   }
@@ -106,7 +109,7 @@ export class Failover {
     this.#votes.clear();
     this.#replica.agreeTo(this.#nextEpoch(), () => {
       this.#claim(this.#replica.epoch, false);
-      if (this.#recordVote(this.#env.id)) this.#replica.lead();
+      if (this.#recordVote(this.#env.id, false)) this.#replica.lead();
     });
   }
 
@@ -135,8 +138,8 @@ export class Failover {
   }
 
   /** Records a vote and returns true if a majority has voted. */
-  #recordVote(voter: NodeId): boolean {
-    this.#votes.add(voter);
-    return this.#votes.size > (this.#others.length + 1) >> 1;
+  #recordVote(voter: NodeId, isTrial: boolean): boolean {
+    const votes = isTrial ? this.#trialVotes : this.#votes;
+    return votes.add(voter).size > (this.#others.length + 1) >> 1;
   }
 }
