@@ -83,7 +83,7 @@ class TransactionObserver {
   }
 
   #observeTransaction(id: number): Observation {
-    const { operation, process, invoke, precedesFrom, outcome, steps } = this.#all[id]!;
+    const { operation, process, invoke, precedesFrom, steps } = this.#all[id]!;
     const written = new Map<number, number[]>();
     const reads: Read[] = [];
     for (const { f, key, value } of steps) {
