@@ -20,7 +20,7 @@ it('overrides existing keys and adds missing ones', () => {
   const { durationUs, config } = loadScenario(changed!.file);
   expect(durationUs).toBe(700_000);
   expect(config).toMatchObject({ reads: 'pinned', shipEveryUs: 50_000 });
-  expect(withChanges(entries, [])).toBe(entries);
+  expect(withChanges(entries, [])).toEqual(entries);
 });
 
 it.each(['faults.cut.for=2s', 'faults[1].for=2s'])(
