@@ -86,6 +86,7 @@ export {
   getVerdictLabel,
   isFailure,
   STACK_FRAME,
+  type FailurePlace,
   type PropertyResult,
   type PropertyVerdict,
   type RunOutcome,

@@ -175,3 +175,4 @@ export {
   listSmallRunCoverage,
   type SmallRunCoverage,
 } from './campaign/small-run-tally.ts';
+export { formatIdentity, formatPlace, type FailureIdentity } from './campaign/identity.ts';

@@ -259,6 +259,7 @@ class Compilation {
       tags: file.tags ?? [],
       ...(file.suiteLevel !== undefined && { suiteLevel: file.suiteLevel }),
       baseline: file.baseline,
+      ...(file.runToEnd === true && { runsToEnd: true }),
       ...(file.edited === true && { isEdited: true }),
       file: null,
       defaultSeed: file.seed ?? '1',

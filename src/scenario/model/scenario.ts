@@ -124,6 +124,8 @@ export interface Scenario {
   }[];
   /** True if the claim and the expected results were written for another run. */
   readonly isEdited?: boolean;
+  /** Whether the run continues after every violation. */
+  readonly runsToEnd?: boolean;
   /** True if a link can drop messages without an injected fault. */
   readonly mayLose?: boolean;
   readonly disk: DiskOptions;

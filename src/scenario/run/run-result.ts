@@ -24,6 +24,20 @@ export type PropertyVerdict = 'holds' | 'violated' | 'inconclusive' | 'vacuous';
 /** The `kind` of a reason that is a stack frame, and is printed without wrapping. */
 export const STACK_FRAME = 'stack frame';
 
+/** Where a violation occurred, in names that survive another seed and an unrelated edit. */
+export interface FailurePlace {
+  /** The requests involved, such as `POST /deposits`. */
+  readonly route?: string;
+  /** The data that differs, such as `balance in GET /account`, in sorted order. */
+  readonly data?: readonly string[];
+  /** The service or the kind of node, without the number of its replica. */
+  readonly service?: string;
+  /** The service at the other end of the connection or call. */
+  readonly peer?: string;
+  /** The function that threw or made the call, without a line number. */
+  readonly function?: string;
+}
+
 /** The verdict on one property of a run, with its explanation. */
 export interface PropertyResult {
   readonly name: string;
@@ -38,8 +52,12 @@ export interface PropertyResult {
   readonly notJudged?: string;
   /** Set if the property was violated only under a broken assumption, which `notJudged` names. */
   readonly excused?: true;
-  /** The violation as structured data. Failures are grouped by its `kind`. */
+  /** The violation as structured data. */
   readonly anomaly?: Anomaly;
+  /** What tells this violation from others of its property. Defaults to the anomaly's kind alone. */
+  readonly identity?: { readonly kind: string; readonly place: FailurePlace };
+  /** The run's other violations of this property, one for each identity. */
+  readonly further?: readonly PropertyResult[];
   /** The explanation as structured data. */
   readonly reasons?: readonly Fact[];
   /**

@@ -280,8 +280,9 @@ export class World {
    * @internal
    */
   get isStoppedByViolation(): boolean {
-    const { declared, isEdited } = this.scenario;
+    const { declared, isEdited, runsToEnd } = this.scenario;
     return (
+      runsToEnd !== true &&
       isEdited !== true &&
       this.violations.some(({ invariant }) => declared[invariant] !== 'violated')
     );

@@ -340,6 +340,10 @@ export const specShape = {
       'time without requests after the liveness phase, in which the leader must not change; default 0s',
     )
     .optional(),
+  runToEnd: z
+    .boolean()
+    .describe('continues after a violation, so that every property gets a verdict; default false')
+    .optional(),
   maxEvents: count.describe('stops the run after this many events; default 1000000').optional(),
   faults: z
     .union([faultList, profileName, profileWithList], FAULTS)

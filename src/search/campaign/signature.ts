@@ -12,17 +12,20 @@ import {
   SERVER_STATE,
   STICKY_ADVICE,
   WORKS_WITHOUT_FAULTS,
+  type FailurePlace,
   type PropertyResult,
   type RunResult,
 } from '../../scenario/index.ts';
 import { compareText, maskSecrets } from '../../util/index.ts';
 
-/**
- * A failed property. Failures with the same signature count as one bug: they share a bucket, and
- * shrinking preserves the signature.
- */
+/** A failed property. With its scenario, `property`, `kind` and `place` identify the failure. */
 export interface Failure {
   readonly property: string;
+  /** How the property was violated, such as `stale read` or `TypeError`. */
+  readonly kind: string;
+  readonly place: FailurePlace;
+  /** Set if it came after the violation of a protocol's invariant, which may have caused it. */
+  readonly isSecondary?: true;
   /** See {@link PropertyResult.checked}. */
   readonly checked?: string;
   /**
@@ -61,9 +64,13 @@ export function listViolations(result: RunResult): Failure[] {
 }
 
 function toFailures(result: RunResult, properties: RunResult['properties']): Failure[] {
+  const firstEvent = findFirstInvariantEvent(result);
   return properties
-    .map((property) => ({
+    .flatMap((property) => [property, ...(property.further ?? [])])
+    .map((property): Failure => ({
       property: property.name,
+      ...identify(property),
+      ...((property.event ?? Infinity) > firstEvent && { isSecondary: true }),
       ...(property.checked !== undefined && { checked: property.checked }),
       signature: maskSecrets(buildSignature(result, property)),
       sentence: property.sentence,
@@ -72,6 +79,24 @@ function toFailures(result: RunResult, properties: RunResult['properties']): Fai
       violated: property.verdict === 'violated',
     }))
     .sort((a, b) => rank(a) - rank(b));
+}
+
+/** Secrets are masked, because a corpus stores the identity. */
+function identify({ name, anomaly, identity }: PropertyResult): Pick<Failure, 'kind' | 'place'> {
+  const { kind, place } = identity ?? { kind: anomaly?.kind ?? name, place: {} };
+  const parts = Object.entries(place).map(([part, value]: [string, string | string[]]) => [
+    part,
+    typeof value === 'string' ? maskSecrets(value) : value.map((one) => maskSecrets(one)),
+  ]);
+  return { kind: maskSecrets(kind), place: Object.fromEntries(parts) as FailurePlace };
+}
+
+function findFirstInvariantEvent({ world, scenario }: RunResult): number {
+  if (scenario.subject.kind !== 'protocol') return Infinity;
+  const first = world.violations.find(
+    ({ invariant }) => scenario.declared[invariant] !== 'violated',
+  );
+  return first?.event ?? Infinity;
 }
 
 function findContext({ reasons = [] }: PropertyResult): Pick<Failure, 'states' | 'assumptions'> {

@@ -41,6 +41,7 @@ const KEY_ORDER: readonly string[] = [
   'liveness',
   'idle',
   'maxEvents',
+  'runToEnd',
   'model',
   'consistency',
   'promises',
