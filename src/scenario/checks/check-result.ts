@@ -94,6 +94,11 @@ export function skip(reason: string): CheckResult {
   return { verdict: 'holds', notJudged: reason, procedure: 'none' };
 }
 
+/** Creates the result of a check that another property's violation kept from finishing. */
+export function cutShort(reason = 'the run stopped at another violation.'): CheckResult {
+  return { verdict: 'inconclusive', cutShort: true, sentence: reason, procedure: 'none' };
+}
+
 export const NOT_HEALED = 'it needs a fully healed cluster, but some servers stay faulty';
 
 /** Like {@link skip}, for a check that does not apply to the run. */

@@ -52,6 +52,8 @@ export interface PropertyResult {
   readonly notJudged?: string;
   /** Set if the property was violated only under a broken assumption, which `notJudged` names. */
   readonly excused?: true;
+  /** Set if the verdict is `inconclusive` because another property's violation ended the check. */
+  readonly cutShort?: true;
   /** The violation as structured data. */
   readonly anomaly?: Anomaly;
   /** What tells this violation from others of its property. Defaults to the anomaly's kind alone. */
