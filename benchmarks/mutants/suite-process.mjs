@@ -29,9 +29,9 @@ simulator.AmbientGuard.keepInstalled();
 
 // The watchdog limits one run, but a batch and its planning make many.
 const { end } = simulator.World.prototype;
-simulator.World.prototype.end = function () {
+simulator.World.prototype.end = function (isTruncated) {
   Atomics.add(requestCount, 0, 1);
-  end.call(this);
+  end.call(this, isTruncated);
 };
 
 const readSuite = (suite) => simulator.readSubject(simulator.SUITE_TEXTS[suite], `${suite}.yaml`);

@@ -123,13 +123,17 @@ function formatSetting(value: unknown): string {
 /** Lists the properties that at least one run violates or leaves undecided. */
 function listVerdictRows(results: readonly RunResult[]): Row[] {
   const names = results.flatMap(({ properties }) =>
-    properties.filter(({ verdict }) => verdict !== 'holds').map(({ name }) => name),
+    properties
+      .filter(({ verdict, cutShort }) => verdict !== 'holds' && !cutShort)
+      .map(({ name }) => name),
   );
   return [...new Set(names)].map((name) => [
     visible(displayName(name)),
     ...results.map(({ properties }) => {
       const property = properties.find((one) => one.name === name);
-      return property === undefined ? MISSING : formatVerdict(getVerdictLabel(property));
+      return property === undefined
+        ? MISSING
+        : formatVerdict(getVerdictLabel(property), property.cutShort);
     }),
   ]);
 }

@@ -29,7 +29,8 @@ export function serializeRun(
       // For compatibility, a skipped property keeps the verdict `holds`. Its `judged` field is
       // false.
       verdict: property.procedure === 'none' ? getVerdictLabel(property) : property.verdict,
-      judged: property.notJudged === undefined,
+      judged: property.notJudged === undefined && property.cutShort !== true,
+      ...(property.cutShort && { cutShort: true }),
       ...(property.notJudged === undefined ? {} : { notJudged: property.notJudged }),
       ...(property.excused && { excused: true }),
       declared: property.declared,

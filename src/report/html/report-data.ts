@@ -105,6 +105,7 @@ export interface PropertyData {
   readonly notJudged?: string;
   /** Set if the property was violated only under a broken assumption, which `notJudged` names. */
   readonly excused?: true;
+  readonly cutShort?: true;
   readonly sentence: string;
   readonly because: readonly string[];
   /** `sentence` and `because` of a violation as data. */

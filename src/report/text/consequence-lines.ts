@@ -10,54 +10,49 @@ const NO_CONSEQUENCES = [
   PROPERTY_ALIASES['faults-took-effect'],
   'bug-acts',
 ];
-const MAX_RERUNS = 8;
 
 /**
- * Reports the declared violations of a run that failed because of further ones, and the lines that
- * would declare those too.
+ * For a run that failed on properties other than those that its scenario declares: reports the
+ * declared violations, and the lines that would accept the other ones.
  */
 export function formatConsequences(result: RunResult, width: number): string[] {
-  const { declared } = result.scenario;
-  if (!Object.values(declared).includes('violated')) return [];
-  const { further, last } = findFurtherViolations(result);
-  const isOccurred = ({ name, verdict }: PropertyResult): boolean =>
-    verdict === 'violated' && declared[name] === 'violated';
-  const early = result.properties.filter(isOccurred);
-  const occurred = early.length > 0 ? early : last.properties.filter(isOccurred);
-  if (occurred.length === 0 || further.length === 0) return [];
-  const tense = early.length > 0 ? 'was violated' : 'is violated if the run continues';
+  const { declared, bug, subject } = result.scenario;
+  // What a planted bug or the user's code violates should be fixed, unless it is a demonstration.
+  const mayBeByDesign = subject.isBuiltIn && bug === null;
+  if (!Object.values(declared).some((one) => one === 'violated' || mayBeByDesign)) return [];
+  // What comes with the failure of a declared property, or after it, is a part of that failure.
+  const failedAt = result.properties
+    .filter(({ name, verdict }) => verdict === 'violated' && declared[name] === 'holds')
+    .map(({ event }) => event ?? Infinity);
+  const further = (failedAt.length > 0 ? result : finishRun(result)).properties.filter(
+    (one) =>
+      isFurtherViolation(one) &&
+      declared[one.name] === undefined &&
+      failedAt.every((event) => (one.event ?? Infinity) < event),
+  );
+  if (further.length === 0) return [];
+  const occurred = result.properties.filter(
+    (one) => one.verdict === 'violated' && one.declared === 'violated',
+  );
   const advice =
     further.length === 1
-      ? 'If the other violation is expected too, add this line under `properties`:'
-      : 'If the other violations are expected too, add these lines under `properties`:';
+      ? 'If the undeclared violation is expected, add this line under `properties`:'
+      : 'If the undeclared violations are expected, add these lines under `properties`:';
   return [
     '',
     ...occurred.flatMap(({ name, sentence }) =>
-      wrapAfterLabel('  ', `As declared, ${displayName(name)} ${tense}: ${sentence}`, width),
+      wrapAfterLabel('  ', `As declared, ${displayName(name)} was violated: ${sentence}`, width),
     ),
     `  ${advice}`,
-    ...further.map((name) => `    ${displayName(name)}: violated`),
+    ...further.map(({ name }) => `    ${displayName(name)}: violated`),
   ];
 }
 
-/**
- * A run stops at the first undeclared violation, so finding the later ones takes further runs. The
- * user's own code is not run again, because that may be slow.
- */
-function findFurtherViolations(first: RunResult): { further: string[]; last: RunResult } {
-  const { scenario, seed, schedule } = first;
-  const names: string[] = [];
-  let result = first;
-  for (let reruns = 0; ; reruns += 1) {
-    const found = result.properties.filter(isFurtherViolation).map(({ name }) => name);
-    names.push(...found);
-    const isComplete = found.length === 0 || !result.world.endedAtViolation;
-    if (isComplete || reruns === MAX_RERUNS || !scenario.subject.isBuiltIn)
-      return { further: names, last: result };
-    const added = Object.fromEntries(names.map((name) => [name, 'violated'] as const));
-    const declared = { ...scenario.declared, ...added };
-    result = runScenario({ ...scenario, declared }, { seed, schedule });
-  }
+/** Finds the violations after a stop. The user's own code is not run again: that may be slow. */
+function finishRun(result: RunResult): RunResult {
+  const { scenario, seed, schedule, world } = result;
+  if (!world.isStoppedByViolation || !scenario.subject.isBuiltIn) return result;
+  return runScenario({ ...scenario, runsToEnd: true }, { seed, schedule });
 }
 
 function isFurtherViolation({ name, verdict, declared }: PropertyResult): boolean {

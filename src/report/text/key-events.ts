@@ -47,6 +47,7 @@ function groupByState(states: ReadonlyMap<string, string>): string[] {
 export function formatDeclaredProperties(
   { properties, scenario }: RunResult,
   style: Style,
+  indent = '    ',
 ): string[] {
   return properties
     .filter((one) => scenario.declared[one.name] === 'holds' && getVerdictLabel(one) === 'holds')
@@ -56,7 +57,7 @@ export function formatDeclaredProperties(
         BUILT_IN_DESCRIPTIONS[name] ??
         name;
       const text = `${displayName(name)} holds${statement === name ? '' : `: ${statement}`}`;
-      const label = `    ${getVerdictSign(style, 'holds')} `;
+      const label = `${indent}${getVerdictSign(style, 'holds')} `;
       return wrapAfterLabel(label, visible(text), getTextWidth(style, WIDTH));
     });
 }

@@ -6,9 +6,10 @@ import {
 } from '../../scenario/index.ts';
 import { capitalizeUnlessName, displayName } from '../../util/index.ts';
 import { fact, factText, formatReason } from '../../checker/index.ts';
-import { paint, getTextWidth, wrap, wrapMessage, type Style } from './format.ts';
+import { paint, getTextWidth, getVerdictSign, wrap, wrapMessage, type Style } from './format.ts';
 import { formatOperations } from './operation-lines.ts';
 import { drawEvidence, TABLE_ROW } from './experiment-table.ts';
+import { formatPropertyName } from './verdict-text.ts';
 
 const WIDTH = 100;
 const MAX_OPERATIONS = 8;
@@ -62,16 +63,26 @@ export function formatPropertyBriefly(
 ): string[] {
   const width = getTextWidth(style, WIDTH);
   const lineLimit = Math.ceil((MAX_OTHER_LINES * WIDTH) / width);
-  const lines = wrapPropertyMessage(result, property, style);
+  const isAsked =
+    property.verdict === 'violated' && result.scenario.declared[property.name] === 'holds';
+  const label = isAsked
+    ? `${getVerdictSign(style, 'violated')} ${formatPropertyName(property)} is violated: `
+    : formatLabel(property);
+  const lines = wrapPropertyMessage(result, property, style, label);
   if (lines.length <= lineLimit) return lines;
   const last = lines[lineLimit - 1]!;
   const whole = last.length <= width - 4 ? last : last.slice(0, width - 4).replace(/ \S*$/, '');
   return [...lines.slice(0, lineLimit - 1), `${whole} ...`];
 }
 
-function wrapPropertyMessage(result: RunResult, property: PropertyResult, style: Style): string[] {
+function wrapPropertyMessage(
+  result: RunResult,
+  property: PropertyResult,
+  style: Style,
+  label = formatLabel(property),
+): string[] {
   return wrapMessage(
-    `${formatLabel(property)}${getMessage(result, property)}`.trim(),
+    `${label}${getMessage(result, property)}`.trim(),
     getTextWidth(style, WIDTH) - 2,
   ).map((line) => `  ${line}`.trimEnd());
 }

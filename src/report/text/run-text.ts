@@ -125,6 +125,7 @@ export function formatRunParts(
     ...measured,
     ...(verbose ? [] : metrics),
     ...formatCharts(result, style),
+    ...formatCutShort(result, style),
   ];
   if (outcome === 'passed')
     lines.push(...context, ...(verbose ? [] : formatDeclaredProperties(result, style)));
@@ -144,14 +145,17 @@ export function formatRunParts(
       lines.push(...wrapAfterLabel('    checked: ', names, getTextWidth(style, WIDTH)));
     return { body: [...lines, ...table], reproduceLines: [] };
   }
-  const tail = others
-    .slice(0, verbose ? Infinity : MAX_OTHERS)
-    .flatMap((other) => ['', ...formatPropertyBriefly(result, other, style)]);
-  if (others.length > MAX_OTHERS && !verbose)
-    tail.push(`  (and ${others.length - MAX_OTHERS} more: -v lists them)`);
+  const shown = others.filter(
+    ({ name }, index) => verbose || index < MAX_OTHERS || name in result.scenario.declared,
+  );
+  const tail = shown.flatMap((other) => ['', ...formatPropertyBriefly(result, other, style)]);
+  if (others.length > shown.length)
+    tail.push(`  (and ${others.length - shown.length} more: -v lists them)`);
   if (outcome !== 'passed') {
+    const declared = outcome === 'failed' ? formatDeclaredProperties(result, style, '  ') : [];
+    if (declared.length > 0) tail.push('', ...declared);
     tail.push(...formatConsequences(result, getTextWidth(style, WIDTH)));
-    if (!verbose) context.push(...formatOthersPassed(result, passed, style));
+    if (!verbose) context.push(...formatOthersPassed(passed, style));
     if (context.length > 0) tail.push('', '  Run summary', ...context);
     const faults = formatFaults(result, findCutoff(result, reported), style, verbose, past?.faults);
     if (faults.length > 0) tail.push('', '  Injected faults', ...faults);
@@ -188,18 +192,18 @@ export function selectReportedProperties(
   if (outcome === 'passed') return properties.filter(({ verdict }) => verdict === 'violated');
   const limit = properties.find(({ name }) => name === FULLY_SIMULATED);
   if (limit !== undefined) return [...properties.filter((property) => isFailure(property)), limit];
-  const reported = properties.filter(
-    (property) => isFailure(property) || !['holds', 'violated'].includes(property.verdict),
-  );
+  const reported = properties.filter((property) => isFailure(property) || isUndecided(property));
   const rank = (property: PropertyResult): number => {
     if (!isFailure(property)) return 3;
     if (isFaultFreeOutage(property)) return -1;
     return property.name === 'liveness' ? 2 : property.event === null ? 1 : 0;
   };
-  return reported
-    .map((property, index) => ({ property, index }))
-    .sort((a, b) => rank(a.property) - rank(b.property) || a.index - b.index)
-    .map(({ property }) => property);
+  return reported.sort((a, b) => rank(a) - rank(b) || (rank(a) === 0 ? a.event! - b.event! : 0));
+}
+
+/** A check that was cut short is only counted, because another property gives the reason. */
+function isUndecided({ verdict, cutShort }: PropertyResult): boolean {
+  return cutShort !== true && (verdict === 'inconclusive' || verdict === 'vacuous');
 }
 
 /**
@@ -252,7 +256,7 @@ function describeOutcome({ properties, unsupported }: RunResult, outcome: RunOut
     return `not simulated: ${unsupported.map(({ feature }) => visible(feature)).join(', ')}`;
   if (outcome === 'inconclusive')
     return properties
-      .filter(({ verdict }) => verdict === 'inconclusive' || verdict === 'vacuous')
+      .filter(isUndecided)
       .map(({ name, verdict }) => `${displayName(name)} ${formatVerdict(verdict)}`)
       .join(', ');
   const violated = properties.filter(({ verdict }) => verdict === 'violated');
@@ -274,16 +278,25 @@ function listNames(properties: readonly PropertyResult[]): string {
   return properties.map(formatPropertyName).join(', ');
 }
 
-function formatOthersPassed(
-  { virtualUs, scenario }: RunResult,
-  passed: readonly PropertyResult[],
-  style: Style,
-): string[] {
+function formatCutShort({ properties, world, scenario }: RunResult, style: Style): string[] {
+  const open = properties.filter(({ cutShort }) => cutShort);
+  if (open.length === 0) return [];
+  const count = formatCount(open.length, 'property was', 'properties were');
+  const names = listNames(open);
+  const isAvoidable = world.isStoppedByViolation && scenario.runsToEnd !== true;
+  // Only `simTest()` has no event limit, and it has no command line.
+  const setting = scenario.maxEvents === Infinity ? 'runToEnd: true' : '--set runToEnd=true';
+  const text = isAvoidable
+    ? `${count} cut short when the run stopped: \`${setting}\` decides ${open.length === 1 ? 'it' : 'them'}`
+    : `${count} cut short${names === '' ? '' : ` (${names})`}: ${open[0]!.sentence}`;
+  return wrap(text, getTextWidth(style, WIDTH) - 4, '  ').map((line) => `    ${line}`);
+}
+
+function formatOthersPassed(passed: readonly PropertyResult[], style: Style): string[] {
   if (passed.length === 0) return [];
   const count = formatCount(passed.length, 'other property', 'other properties');
-  const until = virtualUs < scenario.durationUs ? ' until the run stopped' : '';
   const names = listNames(passed);
-  const text = `${count} passed${until}${names === '' ? '' : `: ${names}`}`;
+  const text = `${count} passed${names === '' ? '' : `: ${names}`}`;
   return wrap(text, getTextWidth(style, WIDTH) - 4, '  ').map((line) => `    ${line}`);
 }
 
@@ -354,11 +367,19 @@ function formatPropertyTable(properties: readonly PropertyResult[], style: Style
     const status = getVerdictLabel(property);
     const isExpected = declared === 'violated' && verdict === 'violated';
     const sign = getVerdictSign(style, isExpected ? 'expected failure' : status);
-    const label = notJudged === undefined ? formatVerdict(verdict) : formatUnchecked(property);
+    const label =
+      notJudged === undefined
+        ? formatVerdict(verdict, property.cutShort)
+        : formatUnchecked(property);
     const head = `    ${sign} ${alignLeft(formatPropertyName(property), nameWidth)}  ${label}`;
     const text = notJudged ?? (verdict === 'holds' ? sentence : '');
     const note = declared !== 'violated' ? '' : isExpected ? ' (expected)' : ' (expected to fail)';
-    if (style.width !== undefined && text === '' && status === 'holds') cells.push(head);
+    if (
+      style.width !== undefined &&
+      text === '' &&
+      (status === 'holds' || (property.cutShort && note === ''))
+    )
+      cells.push(head);
     else
       detailed.push(
         ...wrapAfterLabel(`${head}${note}${text === '' ? '' : ': '}`, text, width).map((line) =>

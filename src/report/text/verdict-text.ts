@@ -4,7 +4,8 @@ import { displayName } from '../../util/index.ts';
 const ASSERTION_FAILED = 'assertion failed';
 
 /** Returns a stored verdict as text output shows it. JSON keeps the stored values. */
-export function formatVerdict(verdict: string): string {
+export function formatVerdict(verdict: string, isCutShort = false): string {
+  if (isCutShort) return 'cut short';
   if (verdict === 'holds') return 'passed';
   return verdict === 'vacuous' ? 'not exercised' : verdict;
 }

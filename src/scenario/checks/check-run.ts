@@ -12,13 +12,14 @@ import {
   reportExempt,
   checkExceptions,
   createProperty,
+  cutShort,
   NOT_HEALED,
   skip,
   skipUnasked,
   type Findings,
   type CheckResult,
 } from './check-result.ts';
-import { checkEventLimit, checkLiveness } from './liveness-verdict.ts';
+import { checkLiveness, reportEventLimit } from './liveness-verdict.ts';
 import type { LivenessPhase } from './liveness.ts';
 import {
   EXPECTATIONS_MET,
@@ -43,6 +44,7 @@ import type { World } from '../run/world.ts';
 import { displayName } from '../../util/index.ts';
 import { listMetricDefinitions } from '../metrics/metric-definitions.ts';
 import { findServiceChecks } from './service-checks.ts';
+import { hasUnexpectedViolation, markUnfinished } from './unfinished-checks.ts';
 
 const NOT_APPLICABLE: CheckResult = {
   verdict: 'vacuous',
@@ -63,16 +65,17 @@ export function checkRun(
   const services = findServiceChecks(scenario);
   const levels = checkHistoryLevels(world, history);
   const linearizable = levels.find(([name]) => name === LINEARIZABLE)?.[1] ?? null;
+  const progress = checkLiveness(world, history, liveness, truncated);
   const findings: Findings = [
     ...(services?.checkInvariants(world) ?? []),
     ...checkInvariants(world),
     ...levels,
     [CHECKERS_AGREE, checkAgreement(world.witness(), linearizable)],
-    [LIVENESS, checkLiveness(world, history, liveness, truncated)],
+    [LIVENESS, progress],
     [STATE_BOUNDED, checkIdleState(world, liveness)],
     [TRAFFIC_BOUNDED, checkTraffic(world)],
     [QUORUM_COMMITS, checkQuorum(world)],
-    [ENDS, checkEventLimit(world, liveness)],
+    [ENDS, truncated && progress?.verdict !== 'inconclusive' ? reportEventLimit(world) : null],
     [
       NO_EXCEPTIONS,
       checkExceptions(
@@ -85,13 +88,19 @@ export function checkRun(
     // With a planted bug, `bug-acts` is added later, after the control run.
     ...(scenario.bug === null ? [[BUG_ACTS, null] as const] : []),
   ];
-  const requirements = checkRequirements(world, history);
+  const requirements = checkRequirements(world, history, truncated);
   const hasRequirements = requirements?.notJudged === undefined;
-  const properties = toProperties(world, [
+  const violation = hasUnexpectedViolation(world, findings)
+    ? 'unexpected'
+    : hasViolation(findings)
+      ? 'expected'
+      : null;
+  const all: Findings = [
     ...nameBrokenAssumptions(world, findings),
-    [COVERAGE, checkCoverage(world, history, hasViolation(findings), hasRequirements)],
+    [COVERAGE, checkCoverage(world, history, violation, hasRequirements)],
     [EXPECTATIONS_MET, requirements],
-  ]);
+  ];
+  const properties = toProperties(world, markUnfinished(world, all, liveness, truncated));
   const reports = properties.map(({ sentence }) => sentence);
   for (const note of services?.listNotes(world, reports) ?? []) world.simulation.limits.note(note);
   return properties;
@@ -223,10 +232,7 @@ function checkIdleState(world: World, liveness: LivenessPhase | null): CheckResu
   );
 }
 
-/**
- * Checks that each scheduled fault had an effect. Returns null if there is none. A run that a
- * violation ended early passes.
- */
+/** Checks that each scheduled fault had an effect. Returns null if there is none. */
 function checkFaultEffects(world: World): CheckResult | null {
   if (world.scenario.faults.length === 0) return null;
   const named = new Set(world.scenario.faults.map((fault) => fault.id));
@@ -234,7 +240,6 @@ function checkFaultEffects(world: World): CheckResult | null {
     .reports()
     .filter(({ id }) => named.has(id) && !world.scenario.mayMiss.has(id));
   if (mandatory.length === 0) return null;
-  if (world.endedAtViolation) return { verdict: 'holds', sentence: 'the run ended at a violation' };
   const ineffective = mandatory.filter(({ effect }) => effect === 0);
   if (ineffective.length === 0) return { verdict: 'holds' };
   return {
@@ -257,14 +262,10 @@ function describeWait(role: string | undefined): string {
   return `no client ${state} when it was due, or later in the fault phase`;
 }
 
-/**
- * Checks the `require` section. Returns null if it is empty. A run that an unexpected violation
- * ended passes.
- */
-function checkRequirements(world: World, history: History): CheckResult | null {
+/** Checks the `require` section. Returns null if it is empty. */
+function checkRequirements(world: World, history: History, truncated: boolean): CheckResult | null {
   if (world.required.idle) return null;
-  if (world.isStoppedByViolation)
-    return { verdict: 'holds', sentence: 'the run ended at a violation' };
+  if (world.isStoppedByViolation || truncated) return cutShort('the run stopped before its end.');
   const { required, subject, servers, workload } = world.scenario;
   const isMeasured = Object.keys(required.figures).length > 0;
   const metrics = isMeasured ? measureRun(world, history) : [];

@@ -1,7 +1,7 @@
 import { FAIL, OK, type History } from '../../history/index.ts';
 import type { FaultReport } from '../../sim/index.ts';
 import { countInvocations, type InvocationCount } from './operation-counts.ts';
-import type { CheckResult } from './check-result.ts';
+import { cutShort, type CheckResult } from './check-result.ts';
 import { formatDuration } from '../spec/units.ts';
 import type { World } from '../run/world.ts';
 import { findServiceChecks } from './service-checks.ts';
@@ -14,20 +14,22 @@ const INSPECT_ADVICE = 'Otherwise, inspect the responses with `splitbrain run -v
  * Checks that the run tested something: clients sent requests, some succeeded, and so did the
  * operations in `require.okDuringFaults`. Returns null if there were no requests and nothing is
  * required.
- * @param hasViolation Whether another property is violated.
+ * @param violation The worst violation of another property.
  * @param hasRequirements False if `require` no longer describes an edited run.
  */
 export function checkCoverage(
   world: World,
   history: History,
-  hasViolation: boolean,
+  violation: 'expected' | 'unexpected' | null,
   hasRequirements: boolean,
 ): CheckResult | null {
-  const isFailed = hasViolation || world.endedAtViolation;
+  const isFailed = violation === 'unexpected';
   const services =
     (isFailed ? null : findServiceChecks(world.scenario)?.checkCoverage(world)) ?? null;
   if (services !== null && services.verdict !== 'holds') return services;
-  return checkOperations(world, history, hasViolation, hasRequirements) ?? services;
+  const result = checkOperations(world, history, violation !== null, hasRequirements) ?? services;
+  // The violation may be the reason why a required operation never succeeded.
+  return isFailed && result?.verdict === 'vacuous' ? cutShort(result.sentence) : result;
 }
 
 function checkOperations(
@@ -52,7 +54,6 @@ function checkOperations(
     };
   const invoked = countInvocations(history, world.scenario.durationUs);
   if (requireOkDuringFaults.length === 0 && invoked.size === 0) return null;
-  if (hasViolation || world.endedAtViolation) return { verdict: 'holds' };
   const missing = requireOkDuringFaults.filter(
     (f) => (world.operations.get(f)?.okDuringFaults ?? 0) === 0,
   );
@@ -61,6 +62,7 @@ function checkOperations(
       verdict: 'vacuous',
       sentence: `no ${missing.join(', no ')} succeeded while a fault was active, which require.okDuringFaults requires.`,
     };
+  if (hasViolation) return { verdict: 'holds' };
   if (hasRequirements && world.required.definesCoverage) return { verdict: 'holds' };
   if (isScriptedAbort(world)) return { verdict: 'holds' };
   const relevant = selectRelevantOperations(world, invoked);

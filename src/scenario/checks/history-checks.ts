@@ -121,7 +121,7 @@ function allowExpectedFailure(world: World, result: CheckResult): CheckResult {
     subject.isBuiltIn ||
     subject.basedOn !== undefined ||
     world.required.definesCoverage ||
-    world.endedAtViolation ||
+    world.violations.length > 0 ||
     world.simulation.failures.length > 0 ||
     (failure.cause === 'writes-failed' && areWritesInterrupted(world));
   return isExpected ? skip(failure.reason) : result;

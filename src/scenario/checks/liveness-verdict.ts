@@ -7,12 +7,12 @@ import {
   type Fact,
 } from '../../checker/index.ts';
 import type { History } from '../../history/index.ts';
-import { LINEARIZABLE, LIVENESS } from '../model/property-names.ts';
+import { LIVENESS } from '../model/property-names.ts';
 import type { Scenario } from '../model/scenario.ts';
 import { formatQuorumCore } from '../run/healing.ts';
 import type { World } from '../run/world.ts';
 import { formatDuration } from '../spec/units.ts';
-import { reportExempt, skip, type CheckResult } from './check-result.ts';
+import { cutShort, reportExempt, skip, type CheckResult } from './check-result.ts';
 import { explainWaits } from './client-waits.ts';
 import type { LivenessPhase } from './liveness.ts';
 
@@ -20,10 +20,6 @@ import type { LivenessPhase } from './liveness.ts';
 export const LAST_ERROR = 'last error';
 
 const PROCEDURE = 'bound after heal';
-const STOPPED: CheckResult = {
-  verdict: 'inconclusive',
-  sentence: 'the run stopped at the violation above.',
-};
 
 /** Decides `liveness` from where its phase ended. Returns null if the phase asks nothing of the clients. */
 export function checkLiveness(
@@ -47,11 +43,8 @@ export function checkLiveness(
   if (stage !== 'serving' && stage !== 'lagging' && !isCutShort)
     return reportServed(world, liveness);
   if (truncated) return { verdict: 'inconclusive', sentence: explainStop(world) };
-  if (world.historyViolationEvent !== null)
-    // The run stopped at its expected violation, so it was never meant to reach the liveness phase.
-    return scenario.declared[LINEARIZABLE] === 'violated' ? null : STOPPED;
+  if (world.isStoppedByViolation) return cutShort();
   if (stage === 'lagging') return skip('the replicas did not catch up');
-  if (world.isStoppedByViolation) return STOPPED;
   const missedBound = {
     boundUs: liveness.boundUs,
     clients: [...operations.waiting].map(({ host }) => host.id),
@@ -186,11 +179,7 @@ function explainBound(boundUs: number, { recovery }: Scenario): Fact[] {
   ];
 }
 
-/** Reports a run that hit `maxEvents`. Returns null if it did not, or if `liveness` reports it. */
-export function checkEventLimit(world: World, liveness: LivenessPhase | null): CheckResult | null {
-  const { scenario, simulation } = world;
-  if (liveness !== null && world.readers.length > 0) return null;
-  if (simulation.trace.events < scenario.maxEvents || world.endedAtViolation) return null;
+export function reportEventLimit(world: World): CheckResult {
   return { verdict: 'inconclusive', sentence: explainStop(world), procedure: 'event limit' };
 }
 
@@ -200,7 +189,7 @@ export function checkEventLimit(world: World, liveness: LivenessPhase | null): C
 function explainStop({ simulation, scenario }: World): string {
   const { events } = simulation.trace;
   if (events < scenario.maxEvents)
-    return `the run was stopped at event ${events}, as requested, before its liveness phase ended.`;
+    return `the run was stopped at event ${events}, as requested, before ${scenario.livenessUs === null ? 'its end' : 'its liveness phase ended'}.`;
   const reached = `the run reached its event limit at event ${events}, ${formatDuration(simulation.elapsedUs)} into its ${formatDuration(scenario.durationUs)}.`;
   const perSecond = Math.round(events / Math.max(simulation.nowUs / 1_000_000, 1e-6));
   return `${reached} Either a node never becomes idle (${perSecond} events per virtual second: look for a zero-length timer or a message loop), or maxEvents is too low for this scenario.`;

@@ -39,6 +39,7 @@ import { toStoredNames } from '../spec/stored-names.ts';
 import { createServiceNodes } from './services.ts';
 import type { ClientFile } from '../spec/service-options.ts';
 import type { Rules } from '../spec/rules.ts';
+import { SERVICE_INVARIANTS } from '../services/checks/service-monitor.ts';
 import { createServicesSubject, type PlantedNodes } from './services-subject.ts';
 
 /**
@@ -185,10 +186,15 @@ export function createSimulation(
   }
   const document = createDocument(definition, withSimulationDefaults(spec), problems);
   const own = createServicesSubject(definition);
+  const invariants = [...listInvariantDefinitions(definition, document), ...own.invariants];
   const subject = {
     ...own,
     listClients,
-    invariants: [...listInvariantDefinitions(definition, document), ...own.invariants],
+    invariants,
+    ownProperties: [
+      ...invariants.filter((one) => !SERVICE_INVARIANTS.includes(one)).map(({ name }) => name),
+      ...(definition.promises ?? []),
+    ],
     withoutModel: () => chooseFallback(written),
   };
   // A services file may also have `require` and `properties`, whose names depend on the subject.

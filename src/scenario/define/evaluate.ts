@@ -5,6 +5,7 @@ import {
   checkExceptions,
   toCheckResult,
   createProperty,
+  cutShort,
   reportNoSuccess,
 } from '../checks/check-result.ts';
 import { NO_EXCEPTIONS } from '../model/property-names.ts';
@@ -46,11 +47,16 @@ function listProperties(
 ): readonly PropertyResult[] {
   if (subject instanceof History) return [checkHistory(subject, options)];
   if ('properties' in subject) return subject.properties;
+  const stopped = subject.otherVerdicts?.find((one) => one.cutShort);
   return [
     ...(subject.unsupported.length === 0 ? [] : [createLimitProperty(subject.unsupported, null)]),
     ...checkNodes(subject),
     ...(options === undefined ? [] : [checkHistory(subject.history, options)]),
-  ];
+  ].map((one) =>
+    stopped !== undefined && (one.verdict === 'holds' || one.verdict === 'vacuous')
+      ? createProperty(one.name, cutShort(stopped.sentence))
+      : one,
+  );
 }
 
 /**
@@ -64,7 +70,8 @@ function checkHistory(history: History, options?: CheckOptions): PropertyResult 
 }
 
 /** Returns the verdicts on user-defined nodes: their rules, and whether one of them threw. */
-export function checkNodes({ nodes, always, broken, failures }: SimulatedRun): PropertyResult[] {
+export function checkNodes(run: SimulatedRun): PropertyResult[] {
+  const { nodes, always, broken, failures, otherVerdicts = [] } = run;
   return [
     ...always.map((name) =>
       createProperty(
@@ -75,7 +82,7 @@ export function checkNodes({ nodes, always, broken, failures }: SimulatedRun): P
               ...renderViolation({ ...fact`${broken.sentence}`, kind: name }),
               event: broken.event,
             }
-          : { verdict: 'holds' },
+          : (otherVerdicts.find((one) => one.name === name) ?? { verdict: 'holds' }),
       ),
     ),
     createProperty(

@@ -15,7 +15,7 @@ import {
   type EntryPoint,
 } from './program-spec.ts';
 import type { SimulationSpec } from '../spec/simulation-spec.ts';
-import { getOutcome, type RunResult } from '../run/run-result.ts';
+import { getOutcome, type PropertyResult, type RunResult } from '../run/run-result.ts';
 import { runScenario, runScenarioAsync } from '../runner/run.ts';
 import type { RunOptions } from '../run/run-options.ts';
 import type { Scenario } from '../model/scenario.ts';
@@ -36,7 +36,8 @@ export interface SimulateOptions extends Omit<SimulationSpec, keyof OlderSpec>, 
   readonly clients?: readonly string[];
   /**
    * Rules that must hold after every event, once all nodes have started. A rule returns true,
-   * false, or a message that says what is wrong. The run stops at the first violation.
+   * false, or a message that says what is wrong. The run stops at the first violation, unless
+   * `runToEnd` is set.
    */
   readonly always?: MapRules | (() => MapRules);
   /** Rules that must become true within `liveness` after the faults have ended. */
@@ -88,6 +89,8 @@ export interface SimulatedRun extends EndedRun {
   readonly always: readonly string[];
   /** The first rule that was violated, or null. */
   readonly broken: BrokenInvariant | null;
+  /** The verdicts that `broken` does not imply: later violations, and checks cut short. @internal */
+  readonly otherVerdicts?: readonly PropertyResult[];
 }
 
 /**
@@ -152,8 +155,8 @@ function compileOptions(options: SimulateOptions): Scenario {
 function finishRun(result: RunResult): SimulatedRun {
   const caveats = result.properties
     .filter(
-      ({ name, verdict }) =>
-        [ENDS, FAULTS_TOOK_EFFECT, LIVENESS].includes(name) && verdict !== 'holds',
+      ({ name, verdict, cutShort }) =>
+        [ENDS, FAULTS_TOOK_EFFECT, LIVENESS].includes(name) && verdict !== 'holds' && !cutShort,
     )
     .map(({ name, sentence: message }) => ({ kind: name, message: message }));
   const notes = [...result.notes, ...listWarnings(result.scenario), ...caveats];
@@ -180,7 +183,12 @@ export function toSimulatedRun(result: RunResult): SimulatedRun {
       unsupported.length === 0 ||
       properties.some(({ name, verdict }) => name === invariant && verdict === 'violated'),
   );
+  const otherVerdicts = properties.filter(
+    ({ name, verdict, cutShort }) =>
+      cutShort === true || (verdict === 'violated' && name !== violation?.invariant),
+  );
   return {
+    ...(otherVerdicts.length > 0 && { otherVerdicts }),
     nodes: [...scenario.servers, ...scenario.clients],
     always: scenario.subject.invariants.flatMap(({ name, atEnd }) => (atEnd ? [] : [name])),
     hash,

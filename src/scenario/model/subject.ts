@@ -91,6 +91,8 @@ interface ProtocolSubject extends SubjectInterface<unknown> {
 export interface ServicesSubject<Monitor = unknown> extends SubjectInterface<Monitor> {
   /** `services` if `serviceNodes` is not empty, and otherwise `nodes`. */
   readonly kind: 'services' | 'nodes';
+  /** The rules, invariants and consistency levels that the user wrote. @internal */
+  readonly ownProperties?: readonly string[];
 }
 
 /** Among services, a client is an ordinary node, and a server may also record operations. */

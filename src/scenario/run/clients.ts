@@ -235,7 +235,7 @@ export class Clients implements DriverListener {
     countOutcome(this.operations, operation, outcome, faults.active > 0 && !faults.healed);
     if (this.violationEvent === null && this.follower?.complete(index, outcome) === true) {
       this.violationEvent = simulation.trace.events;
-      simulation.stop();
+      if (this.#world.scenario.runsToEnd !== true) this.#world.stopAtViolation();
     }
     if (this.#isImplied) return;
     const released = this.#holders?.onComplete(client.id, process, operation, outcome);

@@ -52,7 +52,7 @@ export interface PropertyResult {
   readonly notJudged?: string;
   /** Set if the property was violated only under a broken assumption, which `notJudged` names. */
   readonly excused?: true;
-  /** Set if the verdict is `inconclusive` because another property's violation ended the check. */
+  /** Set if the verdict is `inconclusive` because the check ended early. Another property says why. */
   readonly cutShort?: true;
   /** The violation as structured data. */
   readonly anomaly?: Anomaly;
@@ -137,7 +137,11 @@ export type RunOutcome = 'passed' | 'failed' | 'inconclusive';
  */
 export function getOutcome(properties: readonly PropertyResult[]): RunOutcome {
   if (properties.some((property) => isFailure(property))) return 'failed';
-  return properties.some(({ verdict }) => verdict === 'inconclusive' || verdict === 'vacuous')
+  // An expected violation may end the run, such as that of `liveness`.
+  const hasViolation = properties.some(({ verdict }) => verdict === 'violated');
+  return properties.some(({ verdict, cutShort }) =>
+    cutShort ? !hasViolation : verdict === 'inconclusive' || verdict === 'vacuous',
+  )
     ? 'inconclusive'
     : 'passed';
 }

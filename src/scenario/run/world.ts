@@ -45,6 +45,7 @@ import { Clients } from './clients.ts';
 import { createFaultWorld } from './fault-targets.ts';
 import { getStartDateMs } from '../spec/dates.ts';
 import { formatMark } from '../monitors/key-events.ts';
+import { shouldStop } from './stop-rule.ts';
 import type { Evidence } from './evidence.ts';
 
 export interface WorldOptions {
@@ -95,6 +96,8 @@ export class World {
   core: QuorumCore | null;
   readonly history: HistoryBuilder;
   readonly violations: LocatedViolation[] = [];
+  /** Properties of the user's own, besides those of the scenario, that a stop waits for. @internal */
+  readonly awaited: string[] = [];
   readonly exemptions: Exemptions = new Exemptions(this);
   /** @deprecated Use `exemptions`. */
   readonly excuses: Exemptions = this.exemptions;
@@ -135,6 +138,8 @@ export class World {
   readonly #onStart: (() => void)[] = [];
   #lastLeader: NodeId | undefined;
   #ignoresViolations = false;
+  #isStoppedByViolation = false;
+  #hasEnded = false;
   /** Set when the first server starts, because the schedule is drawn after the nodes are added. */
   #needsOnDemandMarks: boolean | undefined;
 
@@ -270,22 +275,19 @@ export class World {
       timeUs: simulation.elapsedUs,
       ...(isOverdue && { isOverdue }),
     });
-    if (this.isStoppedByViolation) simulation.stop();
+    if (!this.#hasEnded && shouldStop(this)) this.stopAtViolation();
     return null;
   }
 
-  /**
-   * True if an invariant's violation has stopped the run. An expected one does not, because the
-   * scenario demonstrates its consequences, and neither does any in an edited scenario.
-   * @internal
-   */
+  /** @internal */
+  stopAtViolation(): void {
+    this.#isStoppedByViolation = true;
+    this.simulation.stop();
+  }
+
+  /** True if a violation stopped the run before its end, so missing events are not failures. */
   get isStoppedByViolation(): boolean {
-    const { declared, isEdited, runsToEnd } = this.scenario;
-    return (
-      runsToEnd !== true &&
-      isEdited !== true &&
-      this.violations.some(({ invariant }) => declared[invariant] !== 'violated')
-    );
+    return this.#isStoppedByViolation;
   }
 
   /** Returns the subject's pending work as violations. It is empty without a monitor. */
@@ -347,13 +349,19 @@ export class World {
     return new Float64Array(this.#clients.requests.map((request) => positions.get(request) ?? NaN));
   }
 
-  /** Runs the monitor's final checks. Call this when the run ends, even if it ends early. */
-  end(): void {
+  /**
+   * Runs the monitor's final checks. Call this when the run ends, even if it ends early.
+   * @param isTruncated Whether an event limit ended the run.
+   */
+  end(isTruncated = false): void {
+    this.#hasEnded = true;
     const { monitor } = this;
     const { subject } = this.scenario;
     if (monitor === null) return;
     subject.onEnd?.(monitor);
-    if (subject.judgeEnd === undefined || this.endedAtViolation) return;
+    if (subject.judgeEnd === undefined || this.#isStoppedByViolation) return;
+    // A protocol's final checks would take work in progress for lost work.
+    if (subject.kind === 'protocol' && isTruncated) return;
     for (const violation of subject.judgeEnd(monitor, this.ended()))
       this.reportViolation(violation);
   }
@@ -464,12 +472,9 @@ export class World {
     return this.#clients.violationEvent;
   }
 
-  /**
-   * True if a violation occurred. The run may have stopped there, so missing events are not
-   * failures.
-   */
+  /** @deprecated Use `isStoppedByViolation`. */
   get endedAtViolation(): boolean {
-    return this.violations.length > 0 || this.historyViolationEvent !== null;
+    return this.#isStoppedByViolation;
   }
 
   #createMessageObservers(): readonly MessageObserver[] {

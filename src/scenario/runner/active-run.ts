@@ -8,6 +8,7 @@ import type { RunOptions } from '../run/run-options.ts';
 import type { Scenario } from '../model/scenario.ts';
 import { getBaseSeed } from '../model/run-name.ts';
 import { SetupError } from '../run/setup-error.ts';
+import { hasBrokenInvariant } from '../run/stop-rule.ts';
 import { World } from '../run/world.ts';
 import { HostProgramError, runPhase } from '../../util/index.ts';
 import { findServiceChecks, finishRun } from '../checks/service-checks.ts';
@@ -88,7 +89,7 @@ export class ActiveRun {
           simulation.run({ maxEvents });
         });
     } catch (error) {
-      throw addRunLocation(error, this.#world, this.#options.seed);
+      this.#stopOrThrow(addRunLocation(error, this.#world, this.#options.seed));
     }
     for (const { node, error } of simulation.failures)
       if (error instanceof HostProgramError)
@@ -102,14 +103,34 @@ export class ActiveRun {
     );
   }
 
+  /** A check may rely on a property that is already violated. Its error must not hide the violation. */
+  #stopOrThrow(error: unknown): void {
+    const world = this.#world;
+    if (
+      !hasBrokenInvariant(world) ||
+      error instanceof AmbientAccessError ||
+      error instanceof EndlessEventError
+    )
+      throw error;
+    world.stopAtViolation();
+    world.simulation.limits.note({
+      kind: 'check-failed',
+      message: `The run could not continue after the violation, because a check threw ${String(error)}`,
+    });
+  }
+
   finish(): RunResult {
     const world = this.#world;
     const { simulation } = world;
     const { plannedRun } = this.#options;
     const simulatedMs = performance.now();
-    world.end();
+    const truncated = simulation.trace.events >= this.#maxEvents && !simulation.stopped;
+    try {
+      world.end(truncated);
+    } catch (error) {
+      this.#stopOrThrow(error);
+    }
     const ended = world.ended();
-    const truncated = simulation.trace.events >= this.#maxEvents;
     const properties = checkRun(world, ended.history, this.#liveness, truncated);
     return Object.assign(new MeasuredRun(world, ended.history), {
       scenario: this.#scenario,

@@ -35,6 +35,8 @@ export interface SimulationSpec {
    * @defaultValue 1,000,000. `simulate()` and `simTest()` have no limit.
    */
   readonly maxEvents?: number | undefined;
+  /** Continues after a violation, so that every property gets a verdict. @defaultValue `false` */
+  readonly runToEnd?: boolean | undefined;
   /**
    * Network latency and loss. By default messages take 1 to 10 ms, and none is lost.
    * @example `{ latency: ['1ms', '10ms'], loss: '1%', links: [{ from: 'a', to: 'b', loss: '50%' }]

@@ -78,7 +78,7 @@ export function measureCoverage(
   const aspects: Record<string, AspectCount> = {};
   const count = (name: string, reasons: readonly string[] | null): void => {
     // A violation ends a run early, so it was not expected to test the rest.
-    if (reasons !== null && result.world.endedAtViolation) return;
+    if (reasons !== null && result.world.isStoppedByViolation) return;
     const example = reasons === null ? null : { seed: result.seed, reason: reasons.join(' ') };
     aspects[`${scenario}/${name}`] =
       example === null ? { tested: 1, untested: 0 } : { tested: 0, untested: 1, example };

@@ -94,20 +94,21 @@ function renderChecks(model: RunModel): HTMLElement[] {
     h(
       'ul',
       { class: 'properties', 'data-testid': 'properties' },
-      ...properties.map(({ name, checked, verdict, declared, notJudged, procedure, excused }) =>
-        notJudged === undefined
-          ? h(
-              'li',
-              { class: verdict === 'holds' ? '' : 'bad' },
-              `${signs[verdict]} ${displayName(checked ?? name)}${verdict === 'holds' ? '' : `: ${formatVerdict(verdict)}`}${declared === 'violated' ? ' (expected to fail)' : ''}`,
-            )
-          : h(
-              'li',
-              { class: 'not-judged' },
-              escapeControls(
-                `– ${displayName(checked ?? name)} ${formatUnchecked({ procedure, excused })}: ${notJudged}`,
+      ...properties.map(
+        ({ name, checked, verdict, declared, notJudged, procedure, excused, cutShort }) =>
+          notJudged === undefined
+            ? h(
+                'li',
+                { class: verdict === 'holds' ? '' : cutShort ? 'not-judged' : 'bad' },
+                `${signs[verdict]} ${displayName(checked ?? name)}${verdict === 'holds' ? '' : `: ${formatVerdict(verdict, cutShort)}`}${declared === 'violated' ? ' (expected to fail)' : ''}`,
+              )
+            : h(
+                'li',
+                { class: 'not-judged' },
+                escapeControls(
+                  `– ${displayName(checked ?? name)} ${formatUnchecked({ procedure, excused })}: ${notJudged}`,
+                ),
               ),
-            ),
       ),
     ),
   ];
