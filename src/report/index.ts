@@ -69,6 +69,7 @@ export {
   formatSharedScenarioArgument,
   projectPath,
   findOrigin,
+  formatScenarioArgument,
   recordOrigin,
   reproduceCommand,
   selectScenario,

@@ -338,3 +338,9 @@ export type {
 } from './adapters/transactions/types.ts';
 export { listUserFrames } from './checks/check-result.ts';
 export { formatMarkWords } from './monitors/key-events.ts';
+export {
+  runSourceSchema,
+  storedDocumentSchema,
+  type RunOrigin,
+  type RunSource,
+} from './spec/origin-schema.ts';

@@ -76,12 +76,9 @@ export {
   listMissedGoals,
   type CampaignEvaluation,
 } from './campaign/verdict.ts';
-export {
-  parseExpectation,
-  recordExpectation,
-  type Expectation,
-  type Expected,
-} from './corpus/entry.ts';
+export { parseExpectation, type Expectation, type Expected } from './corpus/entry.ts';
+export { recordExpectation } from './corpus/record.ts';
+export { toSnapshot, type Snapshot } from './documents/snapshot.ts';
 export { listSettingDifferences, type SettingDifference } from './documents/differences.ts';
 export {
   compileDocument,

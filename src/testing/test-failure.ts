@@ -22,6 +22,7 @@ import {
   toFailedRun,
   wrap,
   wrapMessage,
+  projectPath,
   toSavedRun,
   writeRunFiles,
 } from '../report/index.ts';
@@ -92,7 +93,7 @@ function formatFailure(
     ...(shrunk === null || isUnchanged(shrunk) ? [] : [...formatShrunkRun(shrunk), '']),
     ...counts,
     ...reproduceLines,
-    ...(modules === null ? [] : saveRun(reported, smallest, modules)),
+    ...(modules === null ? [] : saveRun(reported, smallest, modules, shrunk?.original)),
   ].join('\n');
 }
 
@@ -115,13 +116,20 @@ function isUnchanged({ before, after, experiment }: ShrinkResult): boolean {
 }
 
 /** Saves the run as `splitbrain run` does, and returns the lines that explain how to inspect it. */
-function saveRun(run: RunResult, { document }: Subject, modules: readonly string[]): string[] {
+function saveRun(
+  run: RunResult,
+  { document }: Subject,
+  modules: readonly string[],
+  original: ShrinkResult['original'],
+): string[] {
   try {
     // `scenario.file` is the test file, which must not be recorded as a scenario file.
     const scenario = { ...run.scenario, file: null };
     // `figures` is a lazy getter that the spread does not copy.
     const copy = { ...run, scenario, figures: run.figures };
-    const folder = writeRunFiles(toSavedRun(copy), writeScenario(document), modules);
+    const source = { scenario: document.name, file: modules.map(projectPath)[0] };
+    const text = writeScenario({ origin: { source, original }, ...document });
+    const folder = writeRunFiles(toSavedRun(copy), text, modules);
     return [
       `  Inspect     ${formatCommand('report', { target: folder })}`,
       '              (replay -v, show, diff and export also accept this path, or last-failed)',

@@ -66,7 +66,7 @@ export async function shrinkInBackground(
   const deadlineMs = performance.now() + (limits.maxMs ?? Infinity);
   let end = await shrinkOnce(background, job, limits, onProgress);
   while (end.abortedBy === 'heap' && end.shrunk !== null && performance.now() < deadlineMs) {
-    const { document, seed, failure, before, runs, elapsedMs } = end.shrunk;
+    const { document, seed, failure, before, runs, elapsedMs, original } = end.shrunk;
     const subject = withDocument(job.subject, document);
     const rest = { subject, seed, signature: failure.signature };
     const { shrunk, abortedBy: abortedBy } = await shrinkOnce(
@@ -80,7 +80,12 @@ export async function shrinkInBackground(
       end = { ...end, abortedBy: abortedBy };
       break;
     }
-    const totals = { before, runs: runs + shrunk.runs, elapsedMs: elapsedMs + shrunk.elapsedMs };
+    const totals = {
+      ...(original && { original }),
+      before,
+      runs: runs + shrunk.runs,
+      elapsedMs: elapsedMs + shrunk.elapsedMs,
+    };
     end = { shrunk: { ...shrunk, ...totals, subject: job.subject }, abortedBy: abortedBy };
     if (JSON.stringify(shrunk.document) === JSON.stringify(document)) break;
   }

@@ -2,11 +2,8 @@ import { existsSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 
 import {
+  isSuite,
   readSubject,
-  recordExpectation,
-  withDocument,
-  withExplicitFaults,
-  withPlannedFaults,
   type Expectation,
   type Expected,
   type Omission,
@@ -21,16 +18,14 @@ import {
   readExpectation,
   type CorpusFile,
 } from '../inputs/corpus-files.ts';
-import { writeCorpusScenario } from '../runs/corpus-scenario.ts';
+import { saveEntry } from '../runs/save-entry.ts';
 import { CommandError, EXIT, exitFor, formatSummary } from '../io/exit-codes.ts';
-import { readText, readSource } from '../inputs/find-scenarios.ts';
+import { loadScenario, readText, readSource } from '../inputs/find-scenarios.ts';
 import { print, printLines, printStderr } from '../io/output.ts';
 import { ProgressPrinter } from '../io/progress.ts';
 import { listProtocolOverrides } from '../inputs/protocol-option.ts';
 import { readEach } from '../inputs/read-each.ts';
-import { writeOutputFile } from '../runs/scenario-files.ts';
 import { catchSignals } from '../io/signals.ts';
-import { packageVersion } from '../../report/index.ts';
 import { openFailure } from './shrink.ts';
 import { displayName } from '../../util/index.ts';
 
@@ -66,34 +61,30 @@ function addEntry(
   options: CorpusAddOptions,
 ): Expectation & { readonly added: string } {
   const failure = openFailure(arg, options);
-  const planned = withPlannedFaults(failure.subject, failure.seed, failure.schedule);
-  const opened = planned === null ? failure : { ...planned, schedule: null };
-  const { seed } = opened;
-  const plain = withExplicitFaults(opened.subject.document, opened.schedule ?? []);
-  const document = opened.schedule === null ? opened.subject.document : plain;
-  const subject = withDocument(opened.subject, { ...document, seed });
+  const { document } = failure.subject;
   const expected = options.expect ?? (document.bug === undefined ? 'holds' : 'violated');
-  const expectation = recordExpectation(subject, seed, expected, packageVersion());
   const name = options.name ?? document.name;
   if (!/^[a-z0-9][a-z0-9-]*$/.test(name))
     throw new CommandError(`--name ${name}: expected lowercase letters, digits and hyphens`);
-  const scenarioFile = join(options.dir, `${name}.yaml`);
+  const replaces = options.name !== undefined;
   const expectFile = join(options.dir, `${name}.expect.json`);
-  const before = existsSync(expectFile) ? readExpectation({ expectFile }) : null;
-  const isGenerated = options.swarm === true || options.strategy !== 'random' || planned !== null;
+  const before = replaces && existsSync(expectFile) ? readExpectation({ expectFile }) : null;
+  const isGenerated = options.swarm === true || options.strategy !== 'random';
   const keepsText =
     listProtocolOverrides(arg).length === 0 &&
     arg.endsWith('.yaml') &&
     existsSync(arg) &&
     !isGenerated &&
     options.set === undefined &&
-    seed === opened.subject.document.seed;
-  writeCorpusScenario(
-    scenarioFile,
-    { ...subject.document, name },
-    keepsText ? readText(arg) : null,
-  );
-  writeOutputFile(expectFile, `${JSON.stringify(expectation, null, 2)}\n`);
+    failure.seed === document.seed &&
+    !isSuite(loadScenario(arg));
+  const { file: scenarioFile, expectation } = saveEntry(failure, {
+    dir: options.dir,
+    name,
+    replaces,
+    expected,
+    text: keepsText ? readText(arg) : null,
+  });
   if (options.json !== true)
     print(
       `added ${scenarioFile}: ${displayName(expectation.signature)}, expected ${expectation.expected}`,

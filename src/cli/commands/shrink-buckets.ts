@@ -5,7 +5,7 @@ import {
   type CampaignResult,
   type ShrunkRun,
 } from '../../search/index.ts';
-import { serializeShrinkResult, type Explanation } from '../../report/index.ts';
+import { selectGeneration, serializeShrinkResult, type Explanation } from '../../report/index.ts';
 import { matchRunName } from '../../scenario/index.ts';
 import type { Background } from '../background/background.ts';
 import {
@@ -15,6 +15,7 @@ import {
 } from '../background/shrink-in-background.ts';
 import { printStderr } from '../io/output.ts';
 import type { ProgressPrinter } from '../io/progress.ts';
+import { findRunOrigin } from '../runs/run-source.ts';
 import { writeShrunk } from './shrink.ts';
 import { displayName, omit, readTextFile } from '../../util/index.ts';
 
@@ -61,7 +62,8 @@ export async function shrinkBucket(
     (await tryShrink(result, bucket, background, budget, progress));
   progress.clear();
   if (shrunk === null) return null;
-  const file = writeShrunk(shrunk, undefined);
+  const subject = result.subjects.find(({ document }) => document.name === bucket.scenario)!;
+  const file = writeShrunk(shrunk, findRunOrigin(subject, selectGeneration(result.plan)));
   // `merge` restores the file from this text, because only the JSON may leave this machine.
   const text = readTextFile(file);
   const story = await explainInBackground(background, shrunk);

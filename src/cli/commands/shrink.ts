@@ -5,11 +5,12 @@ import {
   DEFAULT_PLAN,
   generateDocument,
   readSubject,
+  toSnapshot,
   withDocument,
+  withExplicitFaults,
   type ScenarioDocument,
   type ShrunkRun,
   type Strategy,
-  type Subject,
 } from '../../search/index.ts';
 import {
   createShrinkNotes,
@@ -20,8 +21,8 @@ import {
   serializeShrinkResult,
   type RunSelector,
 } from '../../report/index.ts';
-import { isExperiment } from '../../scenario/index.ts';
-import { onNextMacrotask, type Fault } from '../../sim/index.ts';
+import { getBaseSeed, isExperiment, type RunOrigin } from '../../scenario/index.ts';
+import { onNextMacrotask } from '../../sim/index.ts';
 import { Background } from '../background/background.ts';
 import { explainInBackground, shrinkInBackground } from '../background/shrink-in-background.ts';
 import { CommandError, EXIT } from '../io/exit-codes.ts';
@@ -33,6 +34,8 @@ import { displayName, omit, slugify } from '../../util/index.ts';
 import { ProgressPrinter } from '../io/progress.ts';
 import { readRunFolder, resolveRunFolder } from '../runs/run-folder.ts';
 import { SHRUNK_FOLDER, writeScenarioFile } from '../runs/scenario-files.ts';
+import { findRunOrigin } from '../runs/run-source.ts';
+import type { OpenedFailure } from '../runs/save-entry.ts';
 import { selectRun } from '../runs/select-run.ts';
 import { rememberShrunkRun } from '../runs/shrunk-runs.ts';
 import { catchSignals } from '../io/signals.ts';
@@ -51,20 +54,13 @@ export interface ShrinkCommandOptions {
   readonly ascii?: boolean;
 }
 
-/** The failing run that `shrink` or `corpus add` starts from. */
-export interface OpenedFailure {
-  readonly subject: Subject;
-  readonly seed: string;
-  readonly schedule: readonly Fault[] | null;
-}
-
 /**
  * Implements `splitbrain shrink`, which writes the smallest scenario that still fails. The exit
  * code is 1, because the scenario fails. After a signal it writes the smallest one so far and
  * returns 130 or 143.
  */
 export async function shrinkCommand(arg: string, options: ShrinkCommandOptions): Promise<number> {
-  const { selector, ...opened } = await onNextMacrotask(() => openFailure(arg, options));
+  const { selector, origin, ...opened } = await onNextMacrotask(() => openFailure(arg, options));
   const signals = catchSignals();
   const progress = new ProgressPrinter('auto', options.json === true);
   const background = new Background(signals.signal);
@@ -89,7 +85,7 @@ export async function shrinkCommand(arg: string, options: ShrinkCommandOptions):
     );
     return interrupted ? signals.exitCode() : EXIT.inconclusive;
   }
-  const file = writeShrunk(shrunk, options.out);
+  const file = writeShrunk(shrunk, origin, options.out);
   if (options.json === true)
     print(JSON.stringify(serializeShrinkResult(shrunk, file, story), null, 2));
   else {
@@ -122,21 +118,23 @@ function formatNextSteps(
 }
 
 /** Writes the shrunk scenario under a new name and returns the file's path. */
-export function writeShrunk(shrunk: ShrunkRun, out: string | undefined): string {
+export function writeShrunk(shrunk: ShrunkRun, origin: RunOrigin, out?: string): string {
   const name = createShrunkName(shrunk);
   const file = out ?? join(SHRUNK_FOLDER, `${name}.yaml`);
-  writeScenarioFile(file, createShrunkDocument(shrunk, name), createShrinkNotes(shrunk));
+  writeScenarioFile(file, createShrunkDocument(shrunk, name, origin), createShrinkNotes(shrunk));
   rememberShrunkRun(shrunk, file);
   return file;
 }
 
 function createShrunkDocument(
-  { document, failure, experiment }: ShrunkRun,
+  { document, failure, experiment, original }: ShrunkRun,
   name: string,
+  origin: RunOrigin,
 ): ScenarioDocument {
   return {
     ...omit(document, 'claim', 'source', 'baseline', 'tags'),
     name,
+    origin: { ...origin, original: origin.original ?? original },
     title: `${displayName(failure.property)} violated (${experiment === undefined ? 'shrunk run' : 'experiment'})`,
   };
 }
@@ -159,12 +157,21 @@ export function openFailure(
     const { scenario, seed, schedule, hash } = opened;
     const selector = selectRun(opened);
     const subject = readSubject(record.scenarioText, record.scenarioFile ?? folder);
-    if (!isExperiment(scenario, seed)) return { subject, seed, schedule, selector };
+    const origin = findRunOrigin({ ...subject, file: scenario.file! });
+    if (!isExperiment(scenario, seed)) {
+      // Unless the schedule was edited, the scenario and the seed give the original run.
+      if (hash === null)
+        origin.original ??= toSnapshot({
+          ...withExplicitFaults(subject.document, schedule!),
+          seed: getBaseSeed(scenario, seed),
+        });
+      return { subject, seed, schedule, selector, origin };
+    }
     if (hash === null)
       throw new CommandError(
         'an experiment chooses its own faults, so an edited schedule cannot be kept: restore schedule.json',
       );
-    return { subject, seed, schedule: null, selector };
+    return { subject, seed, schedule: null, selector, origin };
   }
   const entries = selectScenarios([arg]);
   if (entries.length > 1)
@@ -176,7 +183,8 @@ export function openFailure(
   const generated = withDocument(subject, generateDocument(subject, seed, plan));
   const { name, protocol } = subject.document;
   const selector = { ...selectScenario(name, file, protocol), ...selectGeneration(plan), seed };
-  return { subject: generated, seed, schedule: null, selector };
+  const origin = findRunOrigin(subject, selectGeneration(plan));
+  return { subject: generated, seed, schedule: null, selector, origin };
 }
 
 function isRunFolder(path: string): boolean {

@@ -28,13 +28,16 @@ export function writeCorpusScenario(
   const stored = withProtocolFile(document, file, copy?.file ?? code);
   writeScenarioText(
     file,
-    text === null ? writeScenario(stored) : setProtocolFile(text, stored.protocolFile),
+    text === null ? writeScenario(stored) : toEntryText(text, stored.protocolFile),
   );
 }
 
-function setProtocolFile(text: string, path: string | undefined): string {
+/** The origin moves to the entry's other file. */
+function toEntryText(text: string, protocolFile: string | undefined): string {
   const yaml = parseDocument(text);
-  if (path === undefined || yaml.get('protocolFile') === path) return text;
-  yaml.set('protocolFile', path);
+  const hasMoved = protocolFile !== undefined && yaml.get('protocolFile') !== protocolFile;
+  if (!hasMoved && !yaml.has('origin')) return text;
+  if (hasMoved) yaml.set('protocolFile', protocolFile);
+  yaml.delete('origin');
   return yaml.toString({ lineWidth: 0 });
 }

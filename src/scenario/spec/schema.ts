@@ -16,6 +16,7 @@ import {
   weight,
   PLAIN_NAME,
 } from './schema-values.ts';
+import { originSchema } from './origin-schema.ts';
 import {
   endpoints,
   markFilter,
@@ -236,6 +237,9 @@ export const scenarioSchema = z
       .describe(
         'set by the playground: every violation fails the run, even a declared or exempt one, and none ends it; an unmet `require` is only reported',
       )
+      .optional(),
+    origin: originSchema
+      .describe('set by `shrink`: where the run came from, which `corpus add` keeps')
       .optional(),
     protocol: z.string().describe('the protocol to run; see `splitbrain list --protocols`'),
     protocolFile: z

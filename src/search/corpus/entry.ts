@@ -5,15 +5,16 @@
 
 import { z } from 'zod';
 
-import { runScenario, type RunResult } from '../../scenario/index.ts';
+import { savedViolation } from '../campaign/identity.ts';
+import {
+  runSourceSchema,
+  storedDocumentSchema,
+  runScenario,
+  type RunResult,
+} from '../../scenario/index.ts';
 import { compileDocument, type Subject } from '../documents/document.ts';
 import { CampaignError } from '../campaign/seeds.ts';
-import {
-  listViolationsByPriority,
-  listFailures,
-  listViolations,
-  withoutLine,
-} from '../campaign/signature.ts';
+import { listFailures, listViolations, withoutLine } from '../campaign/signature.ts';
 import { displayName } from '../../util/index.ts';
 
 export const CORPUS_FORMAT = 'splitbrain-corpus/1';
@@ -41,6 +42,20 @@ const expectation = z.strictObject({
   ),
   /** The number of client operations in the recorded run. */
   operations: z.int(),
+  /** What the saved and the original run showed. Older entries lack this and the keys below. */
+  violations: z.array(savedViolation).min(1).optional(),
+  /** What the saved run also shows if it runs to its end. `--known` does not accept these. */
+  otherViolations: z.array(savedViolation).optional(),
+  /** Set if the scenario declared the violations. */
+  isDeclared: z.boolean().optional(),
+  /** The number of the protocol's assumptions that the saved run broke. */
+  brokenAssumptions: z.int().optional(),
+  /** The system that the entry's scenario defined, which shows later edits of that file. */
+  settings: storedDocumentSchema.optional(),
+  /** Its `file` is relative to the entry. */
+  source: runSourceSchema.optional(),
+  /** The scenario of the run as it was found. */
+  original: storedDocumentSchema.optional(),
 });
 
 /**
@@ -61,35 +76,6 @@ export interface CorpusVerdict {
   readonly asExpected: boolean;
   readonly sentence: string;
   readonly result: RunResult;
-}
-
-/**
- * Runs a scenario and records its failure.
- * @throws CampaignError if the run passes.
- */
-export function recordExpectation(
-  subject: Subject,
-  seed: string,
-  expected: Expected,
-  version: string,
-): Expectation {
-  const result = runScenario(compileDocument(subject), { seed });
-  const [failure] = listViolationsByPriority(result);
-  if (failure === undefined)
-    throw new CampaignError(
-      `${subject.document.name} seed ${seed} has no violation. A corpus stores failing runs, so add the run before you fix the bug`,
-    );
-  return {
-    format: CORPUS_FORMAT,
-    splitbrain: version,
-    seed,
-    expected,
-    property: failure.property,
-    signature: failure.signature,
-    hash: result.hash,
-    faults: summarizeFaults(result),
-    operations: result.history.length,
-  };
 }
 
 /** @throws CampaignError if the file is invalid or has another format version. */

@@ -17,6 +17,7 @@ export const DESCRIPTIVE_KEYS: readonly string[] = [
   'baseline',
   'tags',
   'edited',
+  'origin',
   'require',
   'properties',
   'checks',

@@ -55,6 +55,7 @@ const KEY_ORDER: readonly string[] = [
   'skippedRoutes',
   'require',
   'properties',
+  'origin',
 ];
 const LISTS: readonly string[] = ['script', 'faults'];
 

@@ -36,6 +36,7 @@ import { coversSignature, listViolationsByPriority, type Failure } from '../camp
 import { displayName } from '../../util/index.ts';
 import { withPlannedFaults } from '../documents/planned-faults.ts';
 import type { SettingDifference } from '../documents/differences.ts';
+import { toSnapshot, type Snapshot } from '../documents/snapshot.ts';
 import { listChance } from './chance/list-chance.ts';
 import { analyzeNecessity, type FaultNecessity } from './necessity.ts';
 import { ServiceRuns } from './services/service-runs.ts';
@@ -91,6 +92,8 @@ export interface ShrinkFindings {
   readonly document: ScenarioDocument;
   /** The evidence for the failure in the shrunk run. */
   readonly because?: readonly string[];
+  /** The scenario of the original run, unless it is the same. @internal */
+  readonly original?: Snapshot;
   /** The trace hash of the original run. */
   readonly originalHash?: string;
   /** The trace hash of the shrunk run. */
@@ -195,6 +198,7 @@ export function shrink(options: ShrinkOptions): ShrinkResult {
   const limits = resolveLimits(scenario.subject, options.limits);
   const whole = withExplicitFaults(subject.document, first.schedule);
   const before = measureSize(withExplicitOperations(whole, first), first);
+  const original = toSnapshot({ ...subject.document, seed });
   const unexplained = { necessity: [], twin: null, explained: false };
   const trials = new Trials(
     subject,
@@ -207,7 +211,7 @@ export function shrink(options: ShrinkOptions): ShrinkResult {
     limits,
     (now) => {
       const found = collectFindings(now, now.best, before);
-      options.onFound?.({ ...found, minimal: false, ...unexplained });
+      options.onFound?.({ ...found, original, minimal: false, ...unexplained });
     },
     services ?? new SearchRuns(),
   );
@@ -231,6 +235,7 @@ export function shrink(options: ShrinkOptions): ShrinkResult {
       }),
     ...(services === null && { chance: listChance(last.document) }),
     ...(trials.bug.passesWithCorrectCode(last.document) && { passesWithCorrectCode: true }),
+    original,
     originalHash: first.hash,
     reports,
     words: Object.fromEntries(details),

@@ -81,6 +81,7 @@ const OUTSIDE_A_RUN = [
   'baseline',
   'tags',
   'pinned',
+  'origin',
   'skippedRoutes',
   'protocol',
   'protocolFile',

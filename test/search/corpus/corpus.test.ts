@@ -1,11 +1,7 @@
 import { describe, expect, it } from 'vitest';
 
-import {
-  CORPUS_FORMAT,
-  recordExpectation,
-  parseExpectation,
-  verifyEntry,
-} from '../../../src/search/corpus/entry.ts';
+import { CORPUS_FORMAT, parseExpectation, verifyEntry } from '../../../src/search/corpus/entry.ts';
+import { recordExpectation } from '../../../src/search/corpus/record.ts';
 import { matchMessage } from '../../message.ts';
 import { toySubject } from '../toy-subject.ts';
 

@@ -1,0 +1,107 @@
+import { existsSync } from 'node:fs';
+import { join, relative, resolve, sep } from 'node:path';
+import { isDeepStrictEqual } from 'node:util';
+
+import { packageVersion, selectGeneration } from '../../report/index.ts';
+import type { RunOrigin } from '../../scenario/index.ts';
+import {
+  generateDocument,
+  recordExpectation,
+  toSnapshot,
+  withDocument,
+  withExplicitFaults,
+  withPlannedFaults,
+  type Expectation,
+  type Expected,
+  type Failure,
+  type RunPlan,
+  type Subject,
+} from '../../search/index.ts';
+import type { Fault } from '../../sim/index.ts';
+import { omit, realPath, slugify } from '../../util/index.ts';
+import { readExpectation } from '../inputs/corpus-files.ts';
+import { writeCorpusScenario } from './corpus-scenario.ts';
+import { describeSource } from './run-source.ts';
+import { writeOutputFile } from './scenario-files.ts';
+
+/** The failing run that `shrink` or `corpus add` starts from. */
+export interface OpenedFailure {
+  readonly subject: Subject;
+  readonly seed: string;
+  readonly schedule: readonly Fault[] | null;
+  readonly origin: RunOrigin;
+}
+
+export interface EntryOptions {
+  readonly dir: string;
+  /** If an entry of another bug has this name, a number is added, unless `replaces` is set. */
+  readonly name: string;
+  readonly replaces?: boolean;
+  readonly expected: Expected;
+  /** Selects the violations that other entries stand for. */
+  readonly isKnown?: (failure: Failure) => boolean;
+  /** The text of the scenario, if it is to be copied with its comments. */
+  readonly text?: string | null;
+}
+
+export interface SavedEntry {
+  readonly name: string;
+  readonly file: string;
+  readonly violations: NonNullable<Expectation['violations']>;
+  readonly expectation: Expectation;
+}
+
+/**
+ * Saves a run of a campaign. It runs the scenario, so call it from `onNextMacrotask`.
+ * @throws CampaignError if the run has no violation.
+ */
+export function saveCampaignRun(
+  subject: Subject,
+  seed: string,
+  plan: RunPlan,
+  options: EntryOptions,
+): SavedEntry {
+  const generated = withDocument(subject, generateDocument(subject, seed, plan));
+  const origin = { source: describeSource(subject, selectGeneration(plan)) };
+  const name = slugify(options.name, 80);
+  return saveEntry({ subject: generated, seed, schedule: null, origin }, { ...options, name });
+}
+
+/** Writes the two files of a corpus entry. */
+export function saveEntry(failure: OpenedFailure, options: EntryOptions): SavedEntry {
+  const { dir, expected, isKnown, text = null } = options;
+  const planned = withPlannedFaults(failure.subject, failure.seed, failure.schedule);
+  const { subject, seed } = planned ?? failure;
+  const schedule = planned === null ? failure.schedule : null;
+  const written = { ...omit(subject.document, 'origin'), seed };
+  const document = schedule === null ? written : withExplicitFaults(written, schedule);
+  const { source, original } = failure.origin;
+  const file = source.file && relative(realPath(dir), resolve(source.file)).replaceAll(sep, '/');
+  const expectation = recordExpectation(
+    withDocument(subject, document),
+    seed,
+    expected,
+    packageVersion(),
+    {
+      source: { ...source, file },
+      original: original ?? (schedule === null ? undefined : toSnapshot(written)),
+      isKnown,
+    },
+  );
+  const name = options.replaces === true ? options.name : findFreeName(options, expectation);
+  const scenarioFile = join(dir, `${name}.yaml`);
+  writeCorpusScenario(scenarioFile, { ...document, name }, planned === null ? text : null);
+  writeOutputFile(join(dir, `${name}.expect.json`), `${JSON.stringify(expectation, null, 2)}\n`);
+  return { name, file: scenarioFile, violations: expectation.violations!, expectation };
+}
+
+/** Two bugs can have the same violations, so only the same run replaces an entry. */
+function findFreeName({ dir, name }: EntryOptions, added: Expectation): string {
+  for (let number = 1; ; number += 1) {
+    const candidate = number === 1 ? name : `${name}-${number}`;
+    const expectFile = join(dir, `${candidate}.expect.json`);
+    if (!existsSync(expectFile)) return candidate;
+    const { hash, violations = added.violations } = readExpectation({ expectFile });
+    if (hash === added.hash && isDeepStrictEqual(violations, added.violations)) return candidate;
+  }
+}
