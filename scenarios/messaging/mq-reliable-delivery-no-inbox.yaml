@@ -29,4 +29,4 @@ require:
     - { mark: credited, node: b, where: { amount: 30 }, times: 2, print: each }
   metrics:
     window-max: { atLeast: 900ms, atMost: 1s }
-properties: { effectively-once: violated, conservation: violated }
+properties: { effectively-once: violated, conservation: violated, balances-explained: violated }

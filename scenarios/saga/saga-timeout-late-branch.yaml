@@ -27,4 +27,4 @@ require:
     - { mark: timed-out, times: 1 }
     - { message: Compensate, on: delivered, times: 1 }
     - { message: Action, on: delivered }
-properties: { no-late-action: violated }
+properties: { no-late-action: violated, balances-explained: violated }

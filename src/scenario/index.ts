@@ -32,7 +32,7 @@ export { formatClusterTarget } from './compile/cluster-targets.ts';
 export { withTopology } from './compile/clusters.ts';
 export { compileScenario, compileSource, compileStoredDocument } from './compile/compile.ts';
 export { readCompletedDocument } from './compile/complete-document.ts';
-export { listCheckedLevels, SUITE_LEVELS } from './model/consistency-levels.ts';
+export { CONVERGENCE, listCheckedLevels, SUITE_LEVELS } from './model/consistency-levels.ts';
 export {
   expandCompose,
   type ComposeServiceOptions,

@@ -1,5 +1,6 @@
 import type { Figure } from '../../protocols/index.ts';
-import { formatMetric, isFailure, runScenario } from '../../scenario/index.ts';
+import { formatVerdict } from '../../report/index.ts';
+import { formatMetric, getVerdictLabel, isFailure, runScenario } from '../../scenario/index.ts';
 import { listOverrideSets, parseSweep, withChanges } from '../inputs/changed-scenarios.ts';
 import { CommandError, EXIT } from '../io/exit-codes.ts';
 import { loadScenario, printWarnings, selectScenarios } from '../inputs/find-scenarios.ts';
@@ -20,8 +21,10 @@ interface Step {
   readonly value: string;
   /** The median of each metric over the seeds. A metric that no run measured is missing. */
   readonly figures: ReadonlyMap<string, Figure>;
-  /** Number of runs with an unexpected violation or without a verdict. They may have ended early. */
+  /** Number of runs with an unexpected violation or without a verdict. */
   readonly notPassed: number;
+  /** For each property that is declared or was violated, the number of runs with each verdict. */
+  readonly properties: Readonly<Record<string, Record<string, number>>>;
 }
 
 /**
@@ -50,41 +53,61 @@ export function sweep(name: string, flags: SweepOptions): number {
       `--metric ${displayName(unknown)}: no run measured it. \`splitbrain list --metrics\` lists the names`,
     );
   if (options.json === true) {
-    const plain = steps.map(({ value, figures: metrics, notPassed }) => ({
+    const plain = steps.map(({ value, figures: metrics, notPassed, properties }) => ({
       value,
       notPassed,
+      properties,
       figures: [...metrics.values()],
     }));
     print(JSON.stringify({ scenario: name, key, steps: plain }, null, 2));
   } else for (const line of formatSweep(key, steps, options.metric)) print(line);
-  for (const { value, notPassed } of steps)
+  for (const { value, notPassed, properties } of steps)
     if (notPassed > 0)
       printStderr(
-        `warning: with ${key}=${value}, ${notPassed} of ${options.seeds} runs failed or were inconclusive, so their metrics may cover only a part of the run`,
+        `warning: with ${key}=${value}, ${notPassed} of ${options.seeds} runs failed or were inconclusive${formatVerdicts(properties)}`,
       );
   return 0;
+}
+
+function formatVerdicts(properties: Step['properties']): string {
+  return Object.entries(properties)
+    .map(([name, counts]) => {
+      const parts = Object.entries(counts).map(
+        ([verdict, runs]) => `${runs} ${formatVerdict(verdict)}`,
+      );
+      return `\n  ${displayName(name)}: ${parts.join(', ')}`;
+    })
+    .join('');
 }
 
 function measureMedians(file: string, { seeds, metric }: SweepOptions): Omit<Step, 'value'> {
   const scenario = loadScenario(file);
   printWarnings(scenario);
   const measured = new Map<string, Figure[]>();
+  const verdicts: Record<string, Record<string, number>> = {};
   let notPassed = 0;
   for (let seed = 1; seed <= seeds; seed += 1) {
     const {
       figures: metrics,
       unsupported,
       properties,
-    } = runScenario(scenario, { seed: String(seed) });
+    } = runScenario({ ...scenario, runsToEnd: true }, { seed: String(seed) });
     // Metrics from a run that stopped early would be misleading.
     if (unsupported[0] !== undefined)
       throw new CommandError(`seed ${seed}: ${unsupported[0].message}`, EXIT.inconclusive);
     if (
       properties.some(
-        (one) => one.verdict === 'inconclusive' || (one.verdict === 'violated' && isFailure(one)),
+        (one) =>
+          (one.verdict === 'inconclusive' && !one.cutShort) ||
+          (one.verdict === 'violated' && isFailure(one)),
       )
     )
       notPassed += 1;
+    for (const one of properties) {
+      const counts = (verdicts[one.name] ??= {});
+      const verdict = getVerdictLabel(one);
+      counts[verdict] = (counts[verdict] ?? 0) + 1;
+    }
     for (const one of metrics)
       if (metric.includes(one.name))
         measured.set(one.name, [...(measured.get(one.name) ?? []), one]);
@@ -95,7 +118,10 @@ function measureMedians(file: string, { seeds, metric }: SweepOptions): Omit<Ste
       return [name, sorted[(sorted.length - 1) >> 1]!];
     }),
   );
-  return { figures: medians, notPassed };
+  const reported = Object.entries(verdicts).filter(
+    ([name, counts]) => name in scenario.declared || 'violated' in counts,
+  );
+  return { figures: medians, notPassed, properties: Object.fromEntries(reported) };
 }
 
 function formatSweep(key: string, steps: readonly Step[], metrics: readonly string[]): string[] {

@@ -25,10 +25,35 @@ export interface ExplorationReport {
 
 const WIDTH = 100;
 
-/** A violation counts however the search ended, and a search without a step checked nothing. */
-export function getExplorationOutcome({ end, reached }: ExplorationReport): RunOutcome {
-  if (reached.violations.length > 0) return 'failed';
-  return end === 'covered' && reached.transitions > 0 ? 'passed' : 'inconclusive';
+/** An unexpected violation counts however the search ended. An expected one may lie beyond the bounds. */
+export function getExplorationOutcome(report: ExplorationReport): RunOutcome {
+  const { declared } = report.world.exploration;
+  if (report.reached.violations.some(({ property }) => declared[property] !== 'violated'))
+    return 'failed';
+  return isCovered(report) && report.reached.transitions > 0 ? 'passed' : 'inconclusive';
+}
+
+function isCovered({ end, reached }: ExplorationReport): boolean {
+  return reached.frontier === 0 && (end === 'covered' || end === 'violated');
+}
+
+/** Whether the states after a violation were left out, in which any other property may fail. */
+function isCutShort({ reached, world }: ExplorationReport): boolean {
+  return reached.violations.length > 0 && world.exploration.scenario.runsToEnd !== true;
+}
+
+const VERDICT_TEXTS = {
+  violated: 'violated',
+  holds: 'no step within these bounds violates it (checks at the end of a run are not made)',
+  inconclusive: 'inconclusive: the search did not finish',
+  'not judged': 'not checked: it needs a complete run',
+};
+
+function decideDeclared(report: ExplorationReport, name: string): keyof typeof VERDICT_TEXTS {
+  const { violations, transitions } = report.reached;
+  if (violations.some(({ property }) => property === name)) return 'violated';
+  if (!report.world.exploration.awaited.includes(name)) return 'not judged';
+  return isCovered(report) && transitions > 0 ? 'holds' : 'inconclusive';
 }
 
 /** Formats the states visited, the violations found, and whether the search was exhaustive. */
@@ -48,6 +73,9 @@ export function formatExploration(report: ExplorationReport, style: Style): stri
     ...formatCutoffs(reached).map((line) => `  ${line}`),
     `  ${rate(report)} steps/s; ${formatReplayRatio(reached)} steps replayed per new step to restore states`,
     '',
+    ...Object.keys(world.exploration.declared).flatMap((name) =>
+      wrapMessage(`${displayName(name)}: ${VERDICT_TEXTS[decideDeclared(report, name)]}`, WIDTH),
+    ),
     formatConclusion(report, style),
   );
   return lines;
@@ -61,12 +89,13 @@ function formatViolation(
 ): string[] {
   const { property, sentence, path } = violation;
   const { name, protocol } = world.subject.document;
+  const isExpected = world.exploration.declared[property] === 'violated';
   const run = `${formatCommand('run', selectScenario(name, file, protocol))} -v`;
   return [
     paint(
       style,
-      'red',
-      `${getVerdictSign(style, 'violated')} ${displayName(property)} violated in ${formatCount(path.length, 'step')}`,
+      isExpected ? 'cyan' : 'red',
+      `${getVerdictSign(style, isExpected ? 'expected failure' : 'violated')} ${displayName(property)} violated in ${formatCount(path.length, 'step')}${isExpected ? ', as expected' : ''}`,
     ),
     ...wrapMessage(sentence, WIDTH - 2).map((line) => `  ${line}`),
     `  Written to  ${file}`,
@@ -89,7 +118,8 @@ function formatCutoffs({ ends, cutByDepth, cutByMessages, frontier }: ExplorePro
   ];
 }
 
-function formatConclusion({ end, reached }: ExplorationReport, style: Style): string {
+function formatConclusion(report: ExplorationReport, style: Style): string {
+  const { end, reached } = report;
   const found = reached.violations.length;
   if (reached.transitions === 0 && end === 'covered')
     return 'nothing was checked: these bounds allow no step. Widen --bounds';
@@ -97,9 +127,11 @@ function formatConclusion({ end, reached }: ExplorationReport, style: Style): st
     case 'covered':
       return `${paint(style, 'green', getVerdictSign(style, 'holds'))} covered: every state within these bounds was visited, and no property is violated${formatCollisionRisk(reached)}`;
     case 'violated':
+      if (reached.frontier === 0 && isCutShort(report))
+        return `${formatCount(found, 'property is', 'properties are')} violated. The others were cut short there: set \`runToEnd: true\` to decide them`;
       return reached.frontier === 0
         ? `covered: every state within these bounds was visited; ${found} ${found === 1 ? 'property is' : 'properties are'} violated`
-        : 'stopped at the first violation; use --all to continue';
+        : `stopped at ${found === 1 ? 'the first violation' : 'these violations'}; use --all to continue`;
     case 'states':
       return 'not covered: reached the --states limit';
     case 'time':
@@ -141,7 +173,13 @@ export function serializeExploration(report: ExplorationReport): Record<string, 
     bounds: world.exploration.bounds,
     outcome: getExplorationOutcome(report),
     end,
-    covered: reached.frontier === 0 && (end === 'covered' || end === 'violated'),
+    covered: isCovered(report),
+    ...(isCutShort(report) && { cutShort: true }),
+    properties: Object.entries(world.exploration.declared).map(([name, declared]) => ({
+      name,
+      declared,
+      verdict: decideDeclared(report, name),
+    })),
     ...counts,
     stepsPerSecond: rate(report),
     elapsedMs: Math.round(elapsedMs),

@@ -42,6 +42,13 @@ export function serializeRun(
       ...(property.subject === undefined ? {} : { subject: property.subject }),
       ...(property.operations.length === 0 ? {} : { operations: property.operations }),
       ...(property.event === null ? {} : { event: property.event }),
+      ...(property.further !== undefined && {
+        further: property.further.map(({ anomaly, sentence, operations }) => ({
+          anomaly,
+          sentence,
+          operations,
+        })),
+      }),
       procedure: property.procedure,
     })),
     ...splitExplanation(story),

@@ -130,7 +130,7 @@ export function formatRunParts(
   if (outcome === 'passed')
     lines.push(...context, ...(verbose ? [] : formatDeclaredProperties(result, style)));
   const reported = selectReportedProperties(properties, outcome);
-  const [main, ...others] = reported;
+  const [main, ...others] = [...reported, ...reported.flatMap(({ further = [] }) => further)];
   // The full tables come last, because a reader first wants to know what went wrong.
   const table = verbose
     ? [

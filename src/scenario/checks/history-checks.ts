@@ -10,10 +10,12 @@ import {
 } from '../model/consistency-levels.ts';
 import { withClientMoves } from './client-moves.ts';
 import { excuseAnomalies } from './excused-anomalies.ts';
+import { findFurtherAnomalies, hasIndependentKeys } from './further-anomalies.ts';
 import { checkLevels } from './level-checks.ts';
 import { PassedHistories } from './passed-histories.ts';
 import { canInferModel, createUncheckedNote, checkWithInferredModel } from './infer-model.ts';
 import {
+  createProperty,
   isUntested,
   NOT_HEALED,
   skip,
@@ -91,15 +93,35 @@ export function checkHistoryLevels(world: World, history: History): Findings {
     if (isUntested(result) && scenario.declared[level] !== undefined)
       return [level, { verdict: 'holds', procedure: 'no answer that could be wrong' }] as const;
     if (result.verdict !== 'violated') return [level, result] as const;
-    const remaining = excuseAnomalies(world, level, named, result, (rest) =>
-      checkLevels(rest, { model: used.model!, levels: [level], quietAfter }).get(level)!,
-    );
-    if (dependsOnSessions(level)) return [level, withClientMoves(world, named, remaining)] as const;
-    if (remaining !== result) return [level, remaining] as const;
-    const event = level === LINEARIZABLE ? world.historyViolationEvent : null;
-    return [level, { ...result, event }] as const;
+    return [level, explainViolation(world, level, named, used.model!, result)] as const;
   });
   return [...findings.reverse(), ...unguaranteed];
+}
+
+/** Looks past the anomalies that are excused, and with `runToEnd` also past the first that is not. */
+function explainViolation(
+  world: World,
+  level: Consistency,
+  history: History,
+  model: string | Model,
+  result: CheckResult,
+): CheckResult {
+  const { scenario, quietAfter, historyViolationEvent } = world;
+  const check = (rest: History): CheckResult =>
+    checkLevels(rest, { model, levels: [level], quietAfter }).get(level)!;
+  const explain = (checked: History, found: CheckResult): CheckResult => {
+    if (found.verdict !== 'violated') return found;
+    const remaining = excuseAnomalies(world, level, checked, found, check);
+    return dependsOnSessions(level) ? withClientMoves(world, history, remaining) : remaining;
+  };
+  let first = explain(history, result);
+  if (first === result && level === LINEARIZABLE)
+    first = { ...first, event: historyViolationEvent };
+  if (scenario.runsToEnd !== true || !hasIndependentKeys(model)) return first;
+  const further = findFurtherAnomalies(history, first, (rest) => explain(rest, check(rest))).map(
+    (one) => createProperty(level, one, scenario.declared[level]),
+  );
+  return further.length === 0 ? first : { ...first, further };
 }
 
 /** A store that replicates in the background may have left a write on a server that stays cut off. */

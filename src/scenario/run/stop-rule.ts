@@ -1,6 +1,28 @@
 import { NO_EXCEPTIONS } from '../model/property-names.ts';
 import type { World } from './world.ts';
 
+const MIN_FURTHER_EVENTS = 50_000;
+const MAX_RATE_INCREASE = 10;
+/** A shorter time says little about the rate of events. */
+const MIN_SAMPLE_US = 100_000;
+
+/**
+ * Corrupt state can make messages multiply. Returns the event at which a run that has just had a
+ * violation gives up on its declared properties: far more than its rate so far would need.
+ */
+export function findLastEvent(world: World): number {
+  const { scenario, simulation } = world;
+  if (!mayStop(world) || scenario.subject.kind !== 'protocol') return Infinity;
+  const { events } = simulation.trace;
+  const projected = (events * scenario.durationUs) / Math.max(simulation.elapsedUs, MIN_SAMPLE_US);
+  return events + Math.max(MIN_FURTHER_EVENTS, MAX_RATE_INCREASE * projected);
+}
+
+function mayStop(world: World): boolean {
+  const { isEdited, runsToEnd } = world.scenario;
+  return runsToEnd !== true && isEdited !== true && hasBrokenInvariant(world);
+}
+
 /** Whether an invariant is violated that the scenario does not expect to be. */
 export function hasBrokenInvariant({ violations, scenario }: World): boolean {
   return violations.some(({ invariant }) => scenario.declared[invariant] !== 'violated');
@@ -11,8 +33,8 @@ export function hasBrokenInvariant({ violations, scenario }: World): boolean {
  * Before the end of a run, only its violation decides a property.
  */
 export function shouldStop(world: World): boolean {
-  const { declared, isEdited, runsToEnd, subject } = world.scenario;
-  if (runsToEnd === true || isEdited === true || !hasBrokenInvariant(world)) return false;
+  const { declared, subject } = world.scenario;
+  if (!mayStop(world)) return false;
   const violated = world.violations.map(({ invariant }) => invariant);
   if (world.simulation.failures.length > 0) violated.push(NO_EXCEPTIONS);
   const own = subject.kind === 'protocol' ? [] : (subject.ownProperties ?? []);

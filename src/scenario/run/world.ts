@@ -45,7 +45,7 @@ import { Clients } from './clients.ts';
 import { createFaultWorld } from './fault-targets.ts';
 import { getStartDateMs } from '../spec/dates.ts';
 import { formatMark } from '../monitors/key-events.ts';
-import { shouldStop } from './stop-rule.ts';
+import { findLastEvent, shouldStop } from './stop-rule.ts';
 import type { Evidence } from './evidence.ts';
 
 export interface WorldOptions {
@@ -140,6 +140,7 @@ export class World {
   #ignoresViolations = false;
   #isStoppedByViolation = false;
   #hasEnded = false;
+  #lastEvent = Infinity;
   /** Set when the first server starts, because the schedule is drawn after the nodes are added. */
   #needsOnDemandMarks: boolean | undefined;
 
@@ -275,6 +276,7 @@ export class World {
       timeUs: simulation.elapsedUs,
       ...(isOverdue && { isOverdue }),
     });
+    this.#lastEvent = Math.min(this.#lastEvent, findLastEvent(this));
     if (!this.#hasEnded && shouldStop(this)) this.stopAtViolation();
     return null;
   }
@@ -532,6 +534,7 @@ export class World {
         hub.onDiskChange(node, change, file);
       },
       onEvent: (event) => {
+        if (event >= this.#lastEvent) this.stopAtViolation();
         hub.onEvent(event);
         supervisor?.onEvent();
         if (hasEventHook) subject.onEvent!(monitor);

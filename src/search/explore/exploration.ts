@@ -16,6 +16,10 @@ export interface ServerHashes {
 /** The input of an exploration: a scenario, a seed, the client operations and the bounds. */
 export interface Exploration {
   readonly scenario: Scenario;
+  /** What the original scenario declares. */
+  readonly declared: Scenario['declared'];
+  /** The declared properties that a step can violate. The search continues until each is decided. */
+  readonly awaited: readonly string[];
   readonly seed: string;
   readonly bounds: Bounds;
   /** Each client's operations, in order. */

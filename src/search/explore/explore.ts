@@ -141,7 +141,16 @@ class Search {
   }
 
   #stopped(): boolean {
-    return this.#options.stopAtFirst && this.#violations.length > 0;
+    if (!this.#options.stopAtFirst || this.#violations.length === 0) return false;
+    const { declared, awaited } = this.#exploration;
+    return (
+      this.#violations.some(({ property }) => declared[property] !== 'violated') &&
+      awaited.every((name) => this.#isViolated(name))
+    );
+  }
+
+  #isViolated(name: string): boolean {
+    return this.#violations.some(({ property }) => property === name);
   }
 
   #full(): boolean {
@@ -192,7 +201,11 @@ class Search {
       this.#head += 1;
       const path = this.#pathTo(state);
       for (const step of enabled) {
-        if (this.#stopped()) return;
+        if (this.#stopped()) {
+          // The state has steps left, so the search must not look complete.
+          this.#head -= 1;
+          return;
+        }
         this.#follow(state, path, step);
       }
       this.#compact();
@@ -226,14 +239,15 @@ class Search {
     return path.reverse();
   }
 
-  #enter({ state: reached, violation }: Reached, from: number, step: Action): void {
+  #enter({ state: reached, violations }: Reached, from: number, step: Action): void {
     this.#depth = Math.max(this.#depth, reached.steps);
-    if (violation !== null) {
-      if (this.#violations.some(({ property }) => property === violation.property)) return;
+    const endsPath = violations.length > 0 && this.#exploration.scenario.runsToEnd !== true;
+    for (const violation of endsPath ? violations.slice(0, 1) : violations) {
+      if (this.#isViolated(violation.property)) continue;
       const path = from < 0 ? [] : [...this.#pathTo(from), step];
       this.#violations.push({ ...violation, path });
-      return;
     }
+    if (endsPath) return;
     const isNew = this.#visited.add(reached.key());
     if (!isNew && this.#options.prune) return;
     const enabled = this.#listAllowedSteps(reached);

@@ -163,30 +163,30 @@ export class ExploredCluster {
     );
   }
 
-  /** Returns a violation, checking the invariants and exceptions before the client history. */
-  violation(): FoundViolation | null {
-    const [violation] = this.world.violations;
-    if (violation !== undefined)
-      return { property: violation.invariant, sentence: violation.sentence };
-    const [failure] = this.world.simulation.failures;
+  /** Lists the violated invariants and an exception, and then the levels that the history violates. */
+  listViolations(): FoundViolation[] {
+    const { violations, simulation } = this.world;
+    const found = violations.map(({ invariant, sentence }) => ({ property: invariant, sentence }));
+    const [failure] = simulation.failures;
     if (failure !== undefined)
-      return {
+      found.push({
         property: NO_EXCEPTIONS,
-        sentence: `${this.world.simulation.nameOf(failure.node)} crashed: ${failure.error.message}`,
-      };
-    return this.effects.at(-1)!.completedClients.length > 0 ? this.#checkHistory() : null;
+        sentence: `${simulation.nameOf(failure.node)} crashed: ${failure.error.message}`,
+      });
+    if (this.effects.at(-1)!.completedClients.length > 0) found.push(...this.#checkHistory());
+    return found;
   }
 
-  #checkHistory(): FoundViolation | null {
+  #checkHistory(): FoundViolation[] {
     const { scenario } = this.#exploration;
     const model = getModel(scenario.subject);
-    if (model === null) return null;
+    if (model === null) return [];
     // A user-defined model is not simulated code, so it may need the host's globals.
     this.suspend();
     const checkOptions = { model, levels: listCheckedLevels(scenario), quietAfter: null };
-    for (const [property, result] of checkLevels(this.world.buildHistory(), checkOptions))
-      if (result.verdict === 'violated') return { property, sentence: result.sentence ?? '' };
-    return null;
+    return [...checkLevels(this.world.buildHistory(), checkOptions)]
+      .filter(([, { verdict }]) => verdict === 'violated')
+      .map(([property, { sentence = '' }]) => ({ property, sentence }));
   }
 
   /** The trace hash, computed as in an ordinary run. */

@@ -1,5 +1,12 @@
-import type { OperationRequest } from '../../protocols/index.ts';
-import { expandNames, OperationSource } from '../../scenario/index.ts';
+import { isConsistency } from '../../checker/index.ts';
+import { getModel, type OperationRequest } from '../../protocols/index.ts';
+import {
+  CONVERGENCE,
+  expandNames,
+  NO_EXCEPTIONS,
+  OperationSource,
+  type Scenario,
+} from '../../scenario/index.ts';
 import { RandomStreams } from '../../sim/index.ts';
 import {
   compileDocument,
@@ -8,6 +15,7 @@ import {
   type ScenarioDocument,
   type Subject,
 } from '../documents/document.ts';
+import { isSuite } from '../documents/suite.ts';
 import { omit } from '../../util/index.ts';
 import type { Bounds } from './bounds.ts';
 import { getMonitorMemory } from './state-space.ts';
@@ -70,10 +78,18 @@ export function createSmallWorld(
   bounds: Bounds,
   size: { readonly servers: number | null; readonly clients: number; readonly seed: string },
 ): SmallWorld {
-  const small = withDocument(
-    subject,
-    reduceDocument(subject.document, reduceTopology(subject, bounds, size)),
-  );
+  const original = compileDocument(subject);
+  // A suite declares properties only to turn their checks on.
+  const declared = isSuite(original) ? {} : original.declared;
+  const awaited = Object.keys(declared).filter((name) => isExplorable(original, name));
+  const small = withDocument(subject, {
+    ...reduceDocument(subject.document, reduceTopology(subject, bounds, size)),
+    // A counterexample need not have the violations that the scenario expects.
+    ...(awaited.length > 0 && {
+      runToEnd: true,
+      properties: Object.fromEntries(awaited.map((name) => [name, 'holds' as const])),
+    }),
+  });
   const scenario = compileDocument(small);
   const { ignored = [], constants = [] } = scenario.subject.states ?? {};
   const memory = getMonitorMemory(scenario);
@@ -81,6 +97,8 @@ export function createSmallWorld(
     subject: small,
     exploration: {
       scenario,
+      declared,
+      awaited,
       seed: size.seed,
       bounds,
       operations: generateOperations(subject, scenario.clients, bounds.requests, size.seed),
@@ -93,6 +111,17 @@ export function createSmallWorld(
       timers: [],
     },
   };
+}
+
+/** A path has no recovery and no end, so only safety properties are checked. */
+function isExplorable(scenario: Scenario, property: string): boolean {
+  const invariant = scenario.subject.invariants.find(({ name }) => name === property);
+  if (invariant !== undefined)
+    return (invariant.from ?? invariant.atEnd ?? invariant.isAsync) === undefined;
+  return (
+    property === NO_EXCEPTIONS ||
+    (property !== CONVERGENCE && getModel(scenario.subject) !== null && isConsistency(property))
+  );
 }
 
 /** Self-driving nodes keep their topology, because it is unknown which nodes they depend on. */

@@ -10,7 +10,7 @@ import { PathReplayer } from './path-replayer.ts';
 /** The state at the end of a path. */
 export interface Reached {
   readonly state: ClusterState;
-  readonly violation: FoundViolation | null;
+  readonly violations: readonly FoundViolation[];
 }
 
 /** A cached step had a different effect when it was executed, because it depended on a duration. */
@@ -80,7 +80,7 @@ export class TransitionCache {
     const next = before.beginStep(step, observation.learned);
     if (next.actor < 0) {
       next.observation = observation;
-      this.#reached.push({ state: next, violation: null });
+      this.#reached.push({ state: next, violations: [] });
       return;
     }
     const cause = next.hashCause(observation);
@@ -91,13 +91,13 @@ export class TransitionCache {
       const nodes = observation.nodes.slice();
       nodes[next.actor] = actor;
       next.observation = { nodes, monitor, learned };
-      this.#reached.push({ state: next, violation: null });
+      this.#reached.push({ state: next, violations: [] });
       return;
     }
     const cluster = this.#execute();
     const effect = cluster.effects.at(-1)!;
-    const { violation } = this.#arrive(cluster, next.finishStep(effect), observation);
-    if (violation !== null) return;
+    const { violations } = this.#arrive(cluster, next.finishStep(effect), observation);
+    if (violations.length > 0) return;
     const { nodes, monitor, learned } = next.observation!;
     known.add(cause, next.steps, { effect, actor: nodes[next.actor]!, monitor, learned });
   }
@@ -120,7 +120,7 @@ export class TransitionCache {
   #executeAll(path: readonly Action[]): void {
     const cluster = this.#replayer.after(path);
     for (let length = this.#path.length + 1; length < path.length; length += 1)
-      this.#reached.push({ state: this.#follow(cluster, path[length - 1]!), violation: null });
+      this.#reached.push({ state: this.#follow(cluster, path[length - 1]!), violations: [] });
     const { observation } = this.#reached.at(-1)!.state;
     this.#arrive(cluster, this.#follow(cluster, path.at(-1)!), observation);
   }
@@ -136,7 +136,7 @@ export class TransitionCache {
    * Records that the cluster is now in `state`. `before` is the observation before the latest step.
    */
   #arrive(cluster: ExploredCluster, state: ClusterState, before: Observation | null): Reached {
-    const reached = { state, violation: cluster.violation() };
+    const reached = { state, violations: cluster.listViolations() };
     state.observation = observeCluster(cluster, state, this.#space, before, this.#known !== null);
     this.#reached.push(reached);
     // The cache would miss events that fire on their own, so stop using it.

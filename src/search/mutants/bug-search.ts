@@ -17,6 +17,7 @@ import {
 import { listViolations, type Failure } from '../campaign/signature.ts';
 import { AbstractStates } from '../strategies/abstract-states.ts';
 import { searchExhaustively } from './exhaustive-search.ts';
+import { findBugViolation } from './own-violation.ts';
 import { directedDocument } from '../strategies/directed.ts';
 import { priorityDocument } from '../strategies/priorities.ts';
 import { applySwarm } from '../strategies/swarm.ts';
@@ -134,11 +135,12 @@ export function* searchForBug(
       events += result.events;
       mergeGoals(goals, measureGoals(task.protocol, result));
       if (controls.length < MAX_CONTROL_RUNS) controls.push([subject, candidate]);
-      const expectedViolations = task.bug === null ? (getCurrentSetup()?.breaks ?? []) : [];
-      const failure = listViolations(result).find(
-        ({ property }) => !expectedViolations.includes(property),
-      );
-      if (failure === undefined || isFalseAlarm(task, subject, candidate, failure)) continue;
+      const expected = getCurrentSetup()?.breaks ?? [];
+      const failure =
+        task.bug === null
+          ? listViolations(result).find(({ property }) => !expected.includes(property))
+          : findBugViolation(withDocument(subject, candidate.document), result, task.invariants);
+      if (failure === undefined) continue;
       alarms += 1;
       alarmSeeds[failure.signature] ??= candidate.seed;
       found ??= { failure, seed: candidate.seed };
@@ -259,19 +261,6 @@ function runCandidate(
   });
   search.recordCoverage(candidate, result, coverage);
   return { result, candidate };
-}
-
-/** A violation that the correct code also has in the same run was not caused by the bug. */
-function isFalseAlarm(
-  task: BugSearchTask,
-  subject: Subject,
-  { document, seed }: Candidate,
-  { signature }: Failure,
-): boolean {
-  if (task.bug === null) return false;
-  const correct = compileDocument(withDocument(subject, omit(document, 'bug')));
-  const result = runScenario(correct, { seed, invariants: task.invariants });
-  return listViolations(result).some((violation) => violation.signature === signature);
 }
 
 /** Plants the bug and removes all expected violations, so that any violation counts. */

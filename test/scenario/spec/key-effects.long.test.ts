@@ -86,6 +86,8 @@ const OUTSIDE_A_RUN = [
   'protocol',
   'protocolFile',
 ];
+/** It needs a violation: see test/scenario/stop-rule.long.test.ts. */
+const AFTER_A_VIOLATION = ['runToEnd'];
 const SECTIONS = ['topology', 'network', 'disk', 'liveness', 'nemesis', 'workload', 'require'];
 
 const outage = {
@@ -204,7 +206,9 @@ test('the table has every key of the schema', () => {
   const keys = listKeysAt([]).flatMap((key) =>
     SECTIONS.includes(key) ? listKeysAt([key]).map((inner) => `${key}.${inner}`) : [key],
   );
-  expect([...Object.keys(KEYS), ...OUTSIDE_A_RUN]).toEqual(expect.arrayContaining(keys));
+  expect([...Object.keys(KEYS), ...OUTSIDE_A_RUN, ...AFTER_A_VIOLATION]).toEqual(
+    expect.arrayContaining(keys),
+  );
   expect(keys).toContain('liveness.within');
 });
 
