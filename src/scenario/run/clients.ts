@@ -32,6 +32,7 @@ interface ClientsContext {
   readonly faults: FaultEngine;
   readonly required: RequirementMonitor;
   readonly traffic: TrafficMonitor | null;
+  stopAtViolation(): void;
 }
 
 /**
