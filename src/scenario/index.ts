@@ -2,7 +2,7 @@
 
 export { toCheckResult } from './checks/check-result.ts';
 export { checkNodes, evaluate, type Evaluation } from './define/evaluate.ts';
-export { ASSERTION_SITE, describeLines } from './checks/failed-assertion.ts';
+export { ASSERTION_SITE, describeLines, nameStatements } from './checks/failed-assertion.ts';
 export { UNTESTED_HISTORY } from './checks/history-checks.ts';
 export { INFERRED_MODEL, UNCHECKED_HISTORY } from './checks/infer-model.ts';
 export { checkLevels } from './checks/level-checks.ts';
@@ -336,7 +336,7 @@ export type {
   TransferBranch,
   TransferRequest,
 } from './adapters/transactions/types.ts';
-export { listUserFrames } from './checks/check-result.ts';
+export { listUserFrames } from './checks/exceptions.ts';
 export { formatMarkWords } from './monitors/key-events.ts';
 export {
   runSourceSchema,

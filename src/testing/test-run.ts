@@ -11,6 +11,7 @@ import {
   LIVENESS,
   listNodeNames,
   matchRunName,
+  nameStatements,
   observeBaseline,
   PLAN_SEED,
   runScenarioAsync,
@@ -281,6 +282,10 @@ function toAssertionViolation(error: Error): InvariantViolation {
       },
       frame === undefined ? [] : [because('stack frame', fact`${frame.trim()}`)],
     ),
+    identity: {
+      kind: error.name,
+      place: frame === undefined ? {} : { function: nameStatements(frames) },
+    },
     nodes: [],
   };
 }

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 
-import { listUserFrames } from '../../src/scenario/checks/check-result.ts';
+import { listUserFrames } from '../../src/scenario/checks/exceptions.ts';
 
 it.each(['/home/ada/shop', '/home/ada/first try', '/home/ada/shop (copy)'])(
   'a failure shows only the frames of the user code in %s',

@@ -9,8 +9,8 @@ import { checkAgreement } from './checker-agreement.ts';
 import { checkCoverage } from './coverage.ts';
 import { checkHistoryLevels } from './history-checks.ts';
 import {
+  combineViolations,
   reportExempt,
-  checkExceptions,
   createProperty,
   cutShort,
   NOT_HEALED,
@@ -19,6 +19,7 @@ import {
   type Findings,
   type CheckResult,
 } from './check-result.ts';
+import { checkExceptions } from './exceptions.ts';
 import { checkLiveness, reportEventLimit } from './liveness-verdict.ts';
 import type { LivenessPhase } from './liveness.ts';
 import {
@@ -40,7 +41,7 @@ import { withServerStates } from './server-states.ts';
 import { measureRun } from '../run/run-metrics.ts';
 import type { PropertyResult } from '../run/run-result.ts';
 import { formatDuration } from '../spec/units.ts';
-import type { World } from '../run/world.ts';
+import type { LocatedViolation, World } from '../run/world.ts';
 import { displayName } from '../../util/index.ts';
 import { listMetricDefinitions } from '../metrics/metric-definitions.ts';
 import { findServiceChecks } from './service-checks.ts';
@@ -82,6 +83,7 @@ export function checkRun(
         world.simulation.failures,
         (node) => world.simulation.nameOf(node),
         (node) => node >= scenario.servers.length,
+        services && ((node) => services.nameService(world.simulation, node)),
       ),
     ],
     [FAULTS_TOOK_EFFECT, checkFaultEffects(world)],
@@ -163,14 +165,18 @@ export function requireChecked(result: CheckResult, declared: boolean): CheckRes
 }
 
 function checkInvariant(world: World, name: string): CheckResult {
-  const violation = world.violations.find((candidate) => candidate.invariant === name);
-  if (violation === undefined)
+  const violations = world.violations.filter(({ invariant }) => invariant === name);
+  if (violations.length === 0)
     return (
       reportDifference(world, name) ??
       reportExempt(world, name) ??
       skipIfInapplicable(world, name) ?? { verdict: 'holds' }
     );
-  const { event, timeUs, evidence, subject } = violation;
+  return combineViolations(violations.map((violation) => reportViolation(world, violation)));
+}
+
+function reportViolation(world: World, violation: LocatedViolation): CheckResult {
+  const { invariant: name, event, timeUs, evidence, subject, identity } = violation;
   const {
     anomaly = { kind: name, ...fact`${violation.sentence}` },
     reasons = violation.because.map((line) => fact`${line}`),
@@ -184,6 +190,7 @@ function checkInvariant(world: World, name: string): CheckResult {
     ...renderViolation(anomaly, [...reasons, seen]),
     nodes: violation.nodes.map((node) => world.simulation.nameOf(node)),
     event,
+    ...(identity !== undefined && { identity }),
     ...(subject !== undefined && { subject }),
     ...(evidence !== undefined && { evidence }),
   };

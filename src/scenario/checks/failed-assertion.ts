@@ -1,4 +1,8 @@
 import { isInternalFrame } from '../../util/index.ts';
+import { nameStatement } from './statement-name.ts';
+
+/** Enough to get from an assertion through two helpers to their caller. */
+const MAX_STATEMENTS = 3;
 
 /**
  * Returns whether an uncaught error is a failed assertion rather than a crash. That is the case for
@@ -20,6 +24,11 @@ export function isFailedAssertion(error: Error, isClient: boolean): boolean {
 export function describeLines(frames: readonly string[]): string {
   const lines = new Set(frames.flatMap((frame) => /:(\d+):\d+\)?$/.exec(frame)?.[1] ?? []));
   return lines.size === 0 ? '' : ` at line ${[...lines].join(' from line ')}`;
+}
+
+/** Like {@link describeLines}, for the place of a failure, which must survive an edit. */
+export function nameStatements(frames: readonly string[]): string {
+  return [...new Set(frames)].slice(0, MAX_STATEMENTS).map(nameStatement).join(' from ');
 }
 
 /** Matches the end of a signature that identifies an assertion. @own Signatures */

@@ -38,6 +38,8 @@ export interface ServiceChecks {
   /** Whether the run has an invariant that can fail it, which makes a model optional. */
   hasInvariants(simulation: Simulation): boolean;
   checkInvariants(world: World): Findings;
+  /** Names a node in the place of a failure. */
+  nameService(simulation: Simulation, node: number): string;
   /** Decides whether the run tested the services. Returns null if it has none. */
   checkCoverage(world: World): CheckResult | null;
   /** @param reports The messages of the run's properties, which the notes do not repeat. */

@@ -2,12 +2,12 @@ import { check, fact, renderViolation, type CheckOptions } from '../../checker/i
 import { History } from '../../history/index.ts';
 import { createLimitProperty } from '../checks/simulator-limits.ts';
 import {
-  checkExceptions,
   toCheckResult,
   createProperty,
   cutShort,
   reportNoSuccess,
 } from '../checks/check-result.ts';
+import { checkExceptions } from '../checks/exceptions.ts';
 import { NO_EXCEPTIONS } from '../model/property-names.ts';
 import {
   getOutcome,

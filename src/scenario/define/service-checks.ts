@@ -7,6 +7,7 @@ import type { FollowUps } from '../run/follow-up.ts';
 import type { RunOptions } from '../run/run-options.ts';
 import type { RunResult } from '../run/run-result.ts';
 import type { World } from '../run/world.ts';
+import { nameService } from '../services/activity/service-activity.ts';
 import { listServiceNotes } from '../services/activity/service-notes.ts';
 import { createAutoSchedule } from '../services/auto/auto-schedule.ts';
 import { countAttempts } from '../services/checks/client-attempts.ts';
@@ -35,6 +36,7 @@ export const SERVICE_CHECKS: ServiceChecks = {
   isFinishing,
   hasInvariants,
   checkInvariants: checkUserInvariants,
+  nameService,
   checkCoverage,
   listNotes: listServiceNotes,
   followUp: followUpServices,

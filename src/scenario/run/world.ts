@@ -264,7 +264,10 @@ export class World {
   /** @internal */
   reportViolation(violation: InvariantViolation, isOverdue = false): 'excused' | null {
     if (this.#ignoresViolations) return null;
-    if (this.violations.some(({ invariant }) => invariant === violation.invariant)) return null;
+    const isRepeated = ({ invariant, identity }: InvariantViolation): boolean =>
+      invariant === violation.invariant &&
+      JSON.stringify(identity) === JSON.stringify(violation.identity);
+    if (this.violations.some(isRepeated)) return null;
     if (this.exemptions.tryExempt(violation.invariant, { violation })) return 'excused';
     if (this.exemptions.tryAllowDifference(violation)) return null;
     const { simulation } = this;

@@ -35,3 +35,4 @@ export {
 export type { ServiceProcess } from './service-process.ts';
 export type { Connection as SqliteConnection } from './sqlite/engine/connection.ts';
 export { RunDatabases, type CommitListener } from './sqlite/engine/run-databases.ts';
+export { PortableStacks } from './portable-stacks.ts';

@@ -75,6 +75,16 @@ export interface NodeFailure {
   readonly timeUs: number;
   /** The exception. A thrown value that is not an `Error` is wrapped in one. */
   readonly error: Error;
+  /** The event of a socket that the process was handling, if any. @internal */
+  readonly socketEvent?: SocketEvent;
+}
+
+/** @internal */
+export interface SocketEvent {
+  readonly peer: NodeId;
+  readonly atUs: number;
+  /** Whether the connection was refused, closed or broken. */
+  readonly isLost: boolean;
 }
 
 /**

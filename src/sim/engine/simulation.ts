@@ -21,6 +21,7 @@ import {
   noTransport,
   type DiskProvider,
   type NodeFailure,
+  type SocketEvent,
   type SimulationObserver,
   type Transport,
   type Watchdog,
@@ -132,6 +133,8 @@ export class Simulation {
   hasReliableMocks = false;
   /** The uncaught exceptions of node code, in order. */
   readonly failures: NodeFailure[] = [];
+  /** The latest of each node. The error of a socket does not name its peer. @internal */
+  readonly socketEvents: Map<NodeId, SocketEvent> = new Map();
   /** The unsupported features that this run has used. */
   readonly limits: SimulatorLimits = new SimulatorLimits(() => ({
     event: this.trace.events,
@@ -361,12 +364,14 @@ export class Simulation {
 
   /** Records an uncaught exception of a node and notifies the observer. */
   recordFailure(host: NodeHost, error: Error): void {
+    const socketEvent = this.socketEvents.get(host.id);
     const failure = {
       node: host.id,
       incarnation: host.incarnation,
       event: this.trace.events,
       timeUs: this.elapsedUs,
       error,
+      ...(socketEvent?.atUs === this.nowUs && { socketEvent }),
     };
     this.failures.push(failure);
     this.observer?.onFailure?.(failure);

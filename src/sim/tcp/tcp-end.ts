@@ -612,6 +612,7 @@ export class TcpEnd implements KernelNotification {
     if (this.#isConnectPending) {
       this.#isConnectPending = false;
       this.#callLog?.onConnected(this.route);
+      this.#recordEvent(this.#failure !== null);
       this.observer?.connected(this.#failure === null);
       owner.connected(this.#failure);
     } else if (this.#isReadable()) {
@@ -623,7 +624,13 @@ export class TcpEnd implements KernelNotification {
     this.#scheduleNotify();
   }
 
+  #recordEvent(isLost: boolean): void {
+    const { id, simulation } = this.#machine.host;
+    simulation.socketEvents.set(id, { peer: this.peer, atUs: simulation.nowUs, isLost });
+  }
+
   #deliverReadable(owner: SocketOwner): void {
+    this.#recordEvent(this.#unread.length === 0);
     if (this.#unread.length > 0) {
       const bytes = this.#unread.take(READ_BYTES);
       this.bytesRead += bytes.length;

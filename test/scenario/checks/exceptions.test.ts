@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 
-import { checkExceptions } from '../../../src/scenario/checks/check-result.ts';
+import { checkExceptions } from '../../../src/scenario/checks/exceptions.ts';
 
 const describeCrash = (error: Error): string =>
   JSON.stringify(

@@ -139,6 +139,11 @@ export interface InvariantViolation {
   readonly subject?: ViolationSubject;
   /** `sentence` as structured data. */
   readonly anomaly?: Anomaly;
+  /** A run keeps one violation of an invariant for each identity. @internal */
+  readonly identity?: {
+    readonly kind: string;
+    readonly place: Readonly<Partial<Record<'route' | 'service' | 'peer' | 'function', string>>>;
+  };
   /** `because` as structured data. */
   readonly reasons?: readonly Fact[];
   /** The measurement that exceeded an assumed bound and explains this violation, for `findExemption`. */

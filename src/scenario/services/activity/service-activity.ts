@@ -1,11 +1,13 @@
 import type { NodeActivity, ProcessExitRecord } from '../../../services/runtime/index.ts';
-import type {
-  ClusterLayout,
-  HostEntries,
-  SimulatedTcp,
-  Simulation,
-  ContextKey,
+import {
+  Primaries,
+  type ClusterLayout,
+  type HostEntries,
+  type SimulatedTcp,
+  type Simulation,
+  type ContextKey,
 } from '../../../sim/index.ts';
+import { withoutNumber } from '../../checks/exceptions.ts';
 import { listRequests, listUnsentRequests, type Request } from './requests.ts';
 import { applySuccessRules, type Responder } from './success-rules.ts';
 
@@ -169,6 +171,14 @@ export class ServiceActivity {
       })),
     );
   }
+}
+
+/** Names a node in the place of a failure: replicas, members of a cluster and clients share a name. */
+export function nameService(simulation: Simulation, node: number): string {
+  const name = simulation.nameOf(node);
+  const activity = ServiceActivity.find(simulation);
+  if (activity === null || activity.clients.has(node)) return withoutNumber(name);
+  return Primaries.of(simulation).findCluster(name)?.name ?? activity.getServiceName(node);
 }
 
 /** Returns the exit of the node's last process, or undefined if that is running or was killed. */

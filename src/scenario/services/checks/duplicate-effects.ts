@@ -9,15 +9,15 @@ export interface DuplicateEffect {
 }
 
 /**
- * Finds a request that was executed twice because it was retried after its response was lost. Both
+ * Finds each request that was executed twice because it was retried after its response was lost. Both
  * executions must stem from one client action. A repeat is not reported if the first response
  * arrived (it is then deliberate), or if both requests have the same idempotency key.
  */
-export function findDuplicateEffect(
+export function* findDuplicateEffects(
   effects: readonly SideEffect[],
   trace: Trace,
   isClient: (node: NodeId) => boolean,
-): DuplicateEffect | null {
+): Generator<DuplicateEffect> {
   const lost = new Map<string, SideEffect>();
   for (const effect of effects) {
     const first = lost.get(effect.identity);
@@ -25,11 +25,10 @@ export function findDuplicateEffect(
     if (first !== undefined && (key === null || key !== first.idempotencyKey)) {
       const cause = findClientCause(first, trace, isClient);
       if (cause >= 0 && cause === findClientCause(effect, trace, isClient))
-        return { first, second: effect, cause: trace.row(cause) };
+        yield { first, second: effect, cause: trace.row(cause) };
     }
     if (effect.isResponseLost) lost.set(effect.identity, effect);
   }
-  return null;
 }
 
 /**

@@ -13,7 +13,12 @@ export function describeFailedRestarts(host: NodeHost, healedUs: number): Fact |
   const exit = activity?.services.get(id)?.exits.at(-1);
   if (restarter === undefined || exit === undefined || activity!.expectsExit(id)) return null;
   // The `no-exceptions` property already reports this crash.
-  if (simulation.failures.some(({ node }) => node === id)) return null;
+  if (
+    simulation.failures.some(
+      ({ node, incarnation }) => node === id && incarnation === exit.incarnation,
+    )
+  )
+    return null;
   const time = formatDuration(exit.atUs);
   if (restarter.hasGivenUp && host.isDown)
     return fact`${name} exited with code ${exit.code} at ${time}, and its restart policy (${restarter.policy}) has no attempt left.${quoteCause(exit)}`;

@@ -1,5 +1,6 @@
 import { because, fact, type Fact } from '../../../checker/index.ts';
 import type { ReportViolation } from '../../../protocols/index.ts';
+import { getRoute } from '../../../services/wire/index.ts';
 import {
   CallLog,
   type Call,
@@ -13,7 +14,7 @@ import {
 } from '../../../sim/index.ts';
 import type { World } from '../../run/world.ts';
 import { formatDuration } from '../../spec/units.ts';
-import { ServiceActivity } from '../activity/service-activity.ts';
+import { nameService, ServiceActivity } from '../activity/service-activity.ts';
 import { NO_HUNG_REQUESTS } from '../../model/property-names.ts';
 
 /** It exceeds the usual long polls and timeouts, but not the 5 minutes after which `fetch` gives up. */
@@ -100,7 +101,10 @@ export class HungRequests {
         });
         return;
       }
-      if (pending.length > 0) this.#reportHang(simulation, pending);
+      // A service that is itself waiting is rarely the cause, but a known hang must not hide its own.
+      const causes = pending.map((one) => findEndOfChain(one, pending));
+      for (const one of new Set([...causes, ...(scenario.runsToEnd === true ? pending : [])]))
+        this.#reportHang(simulation, one, pending);
       then();
     };
     poll(
@@ -153,10 +157,8 @@ export class HungRequests {
     );
   }
 
-  #reportHang(simulation: Simulation, hung: readonly PendingRequest[]): void {
+  #reportHang(simulation: Simulation, last: PendingRequest, hung: readonly PendingRequest[]): void {
     const nameOf = (node: NodeId): string => simulation.nameOf(node);
-    // Blame the end of the wait chain: a service that is itself waiting is not the cause.
-    const last = findEndOfChain(hung);
     const { from, end, call, sinceUs } = last;
     const message = fact`${nameOf(end.peer)} never responded to ${call.text}, which ${nameOf(from)} sent at ${formatDuration(sinceUs)}`;
     // A service whose calls stopped in the first half of the wait is not about to finish.
@@ -189,6 +191,14 @@ export class HungRequests {
       because: [],
       nodes: [from, end.peer],
       anomaly: { ...message, kind: NO_HUNG_REQUESTS },
+      identity: {
+        kind: NO_HUNG_REQUESTS,
+        place: {
+          route: getRoute(call),
+          service: nameService(simulation, end.peer),
+          peer: nameService(simulation, from),
+        },
+      },
       reasons,
     });
   }
@@ -247,10 +257,10 @@ function listTimedOutBeforeCrash({ host: { id, simulation } }: TcpMachine): read
   return ServiceActivity.find(simulation)?.clients.get(id)?.hung ?? [];
 }
 
-/** Follows the chain of waiting requests from the oldest to its end, or until it forms a cycle. */
-function findEndOfChain(all: readonly PendingRequest[]): PendingRequest {
+/** Follows the chain of waiting requests to its end, or until it forms a cycle. */
+function findEndOfChain(first: PendingRequest, all: readonly PendingRequest[]): PendingRequest {
   const seen = new Set<PendingRequest>();
-  for (let current = all[0]!; ;) {
+  for (let current = first; ;) {
     seen.add(current);
     const next = all.find((one) => one.from === current.end.peer && !seen.has(one));
     if (next === undefined) return current;

@@ -1,8 +1,13 @@
 import { because, fact, renderViolation } from '../../../checker/index.ts';
-import { createProperty } from '../../checks/check-result.ts';
-import type { PropertyResult, RunResult } from '../../run/run-result.ts';
-import { findFinalExit, ServiceActivity, type NodeExit } from '../activity/service-activity.ts';
-import { SERVICE_RECOVERS } from './service-monitor.ts';
+import { combineViolations, createProperty, type CheckResult } from '../../checks/check-result.ts';
+import type { RunResult } from '../../run/run-result.ts';
+import {
+  findFinalExit,
+  nameService,
+  ServiceActivity,
+  type NodeExit,
+} from '../activity/service-activity.ts';
+import { EXITS, SERVICE_RECOVERS } from './service-monitor.ts';
 import type { World } from '../../run/world.ts';
 import { formatDuration } from '../../spec/units.ts';
 import { quoteLogLine } from '../activity/service-notes.ts';
@@ -16,8 +21,8 @@ import { withProperties } from '../../run/run-metrics.ts';
 export function listExitsAfterRestart({ world, properties, failures }: RunResult): NodeExit[] {
   const activity = ServiceActivity.find(world.simulation);
   const property = properties.find(({ name }) => name === SERVICE_RECOVERS);
-  if (activity === null || property?.verdict !== 'holds' || property.notJudged !== undefined)
-    return [];
+  const isDecided = property?.verdict === 'holds' || property?.verdict === 'violated';
+  if (activity === null || !isDecided || property.notJudged !== undefined) return [];
   const services = [...activity.services].filter(([id]) => !activity.expectsExit(id));
   const exits = activity.listExits(new Map(services));
   return exits.filter(
@@ -37,36 +42,40 @@ export function* checkExitsAfterRestart(
   runWithoutFaults: () => FollowUps<World | null>,
 ): FollowUps {
   const faultFree = exits.length === 0 ? null : yield* runWithoutFaults();
-  const violation = faultFree && findViolation(exits, faultFree);
-  if (violation === null) return result;
-  return withProperties(
-    result,
-    result.properties.map((old) => (old.name === violation.name ? violation : old)),
-  );
+  const found = faultFree === null ? [] : findViolations(exits, faultFree);
+  if (found.length === 0) return result;
+  const properties = result.properties.map((old) => {
+    if (old.name !== SERVICE_RECOVERS) return old;
+    const earlier = old.verdict === 'violated' ? [old, ...(old.further ?? [])] : [];
+    return createProperty(old.name, combineViolations([...earlier, ...found]), old.declared);
+  });
+  return withProperties(result, properties);
 }
 
-function findViolation(
+function findViolations(
   exits: readonly NodeExit[],
   { simulation, scenario }: World,
-): PropertyResult | null {
-  if (simulation.elapsedUs < scenario.durationUs) return null;
+): CheckResult[] {
+  if (simulation.elapsedUs < scenario.durationUs) return [];
   const survivors = [...ServiceActivity.find(simulation)!.services.values()]
     .filter((service) => findFinalExit(service) === undefined)
-    .map(({ machine }) => machine.host.name);
-  const exit = exits.find(({ node }) => survivors.includes(node));
-  if (exit === undefined) return null;
+    .map(({ machine }) => machine.host);
+  return exits.flatMap((exit) => {
+    const host = survivors.find(({ name }) => name === exit.node);
+    return host === undefined ? [] : reportExit(exit, nameService(simulation, host.id));
+  });
+}
+
+function reportExit(exit: NodeExit, service: string): CheckResult {
   const { node, code, event, atUs, lastLogLine } = exit;
   const anomaly = fact`${node} exited with code ${code} at ${formatDuration(atUs)}, after a fault restarted it.${quoteLogLine(lastLogLine)}`;
   const proof = because('without faults', fact`Without faults, ${node} runs until the end.`);
-  return createProperty(
-    SERVICE_RECOVERS,
-    {
-      verdict: 'violated',
-      ...renderViolation({ ...anomaly, kind: SERVICE_RECOVERS }, [proof]),
-      nodes: [node],
-      event,
-      procedure: 'run without faults',
-    },
-    scenario.declared[SERVICE_RECOVERS],
-  );
+  return {
+    verdict: 'violated',
+    ...renderViolation({ ...anomaly, kind: SERVICE_RECOVERS }, [proof]),
+    identity: { kind: EXITS, place: { service } },
+    nodes: [node],
+    event,
+    procedure: 'run without faults',
+  };
 }

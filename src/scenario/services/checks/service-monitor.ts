@@ -19,12 +19,14 @@ import {
 } from '../../../sim/index.ts';
 import { because, fact, type Fact } from '../../../checker/index.ts';
 import type { SideEffect } from '../../../services/servers/index.ts';
-import { findDuplicateEffect } from './duplicate-effects.ts';
+import { maskIdentifiers } from '../../../services/wire/index.ts';
+import { stripQuery } from '../../checks/request-kinds.ts';
+import { findDuplicateEffects } from './duplicate-effects.ts';
 import { describeFailedRestarts } from './failed-restarts.ts';
 import { listClosedPorts, rememberPorts } from './former-ports.ts';
 import { findEndOfFaults, HungRequests } from './hung-requests.ts';
 import { Restarter } from '../lifecycle/restarter.ts';
-import { findFinalExit, ServiceActivity } from '../activity/service-activity.ts';
+import { findFinalExit, nameService, ServiceActivity } from '../activity/service-activity.ts';
 import { quoteLogLine } from '../activity/service-notes.ts';
 import { formatDuration } from '../../spec/units.ts';
 import { PROPERTY_ALIASES } from '../../../util/index.ts';
@@ -33,6 +35,10 @@ import type { Kernel } from '../lifecycle/service-runtime.ts';
 import type { Evidence } from '../../run/evidence.ts';
 
 export const SERVICE_RECOVERS = PROPERTY_ALIASES['service-recovers'];
+
+/** The kinds of an outage. */
+export const EXITS = 'exits';
+export const DOES_NOT_LISTEN = 'does not listen';
 
 const invariant = (name: string, statement: string): InvariantDefinition => ({
   name,
@@ -105,9 +111,7 @@ export class ServiceMonitor {
   #listFailedRestarts(healedUs: number): InvariantViolation[] {
     return [...this.#machines.values()].flatMap(({ host }) => {
       const message = describeFailedRestarts(host, healedUs);
-      return message === null
-        ? []
-        : [this.#createViolation(SERVICE_RECOVERS, message, [], [host.id])];
+      return message === null ? [] : [this.#reportOutage(host.id, EXITS, message)];
     });
   }
 
@@ -118,14 +122,20 @@ export class ServiceMonitor {
       if (Restarter.find(host)?.isRecovering === true) return [];
       if (host.isDown && ServiceActivity.find(host.simulation)!.expectsExit(node)) return [];
       // The `no-exceptions` property already reports this crash.
-      if (host.simulation.failures.some((failure) => failure.node === node)) return [];
+      if (
+        host.simulation.failures.some(
+          (failure) =>
+            failure.node === node && (host.isDown || failure.incarnation === host.incarnation),
+        )
+      )
+        return [];
       const message =
         host.program === null
           ? describeExit(host)
           : missing.length > 0
             ? fact`${host.name} restarted, but no longer listens on port ${missing}`
             : fact`${host.name} restarted, but no longer listens on any port`;
-      return [this.#createViolation(SERVICE_RECOVERS, message, [], [node])];
+      return [this.#reportOutage(node, host.program === null ? EXITS : DOES_NOT_LISTEN, message)];
     });
   }
 
@@ -154,10 +164,10 @@ export class ServiceMonitor {
     if (trace === undefined) return [];
     const isClient = (node: NodeId): boolean =>
       !this.#nodes.programs.has(this.#nameOf(node)) && !this.#nodes.done.has(this.#nameOf(node));
-    for (const [name, done] of this.#nodes.done) {
-      const duplicate = findDuplicateEffect(done(), trace, isClient);
-      if (duplicate === null) continue;
-      const { first, second, cause: asked } = duplicate;
+    const duplicates = [...this.#nodes.done].flatMap(([name, done]) =>
+      [...findDuplicateEffects(done(), trace, isClient)].map((one) => ({ name, ...one })),
+    );
+    return duplicates.map(({ name, first, second, cause: asked }) => {
       const message = fact`${name} executed ${first.text} twice for one request from ${this.#nameOf(asked.node)}`;
       const reasons = [
         because(
@@ -180,9 +190,22 @@ export class ServiceMonitor {
       const violation = this.#createViolation(NO_DUPLICATE_SIDE_EFFECTS, message, reasons, [
         asked.node,
       ]);
-      return [{ ...violation, evidence: { executions: [first.event, second.event] } }];
-    }
-    return [];
+      const { request } = first.content as { readonly request?: string };
+      const place = {
+        ...(request !== undefined && { route: maskIdentifiers(stripQuery(request)) }),
+        service: name,
+      };
+      return {
+        ...violation,
+        identity: { kind: NO_DUPLICATE_SIDE_EFFECTS, place },
+        evidence: { executions: [first.event, second.event] },
+      };
+    });
+  }
+
+  #reportOutage(node: NodeId, kind: string, message: Fact): InvariantViolation {
+    const identity = { kind, place: { service: nameService(this.#simulation!, node) } };
+    return { ...this.#createViolation(SERVICE_RECOVERS, message, [], [node]), identity };
   }
 
   #nameOf(node: NodeId): string {

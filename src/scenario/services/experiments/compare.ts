@@ -67,11 +67,22 @@ export class Comparison {
   }
 
   /** Names each field, key and mock of these parts in which two outcomes differ. */
-  listLocations(one: Outcome, other: Outcome, parts: readonly Part[]): string[] {
-    const locations = this.listDifferences(one, other, parts).flatMap(([part, place]) =>
-      listLocations(place, this.clean(one, part)[place], this.clean(other, part)[place], part),
-    );
+  listLocations(
+    one: Outcome,
+    other: Outcome,
+    parts: readonly Part[],
+    isIgnored: (place: string) => boolean = () => false,
+  ): string[] {
+    const locations = this.listDifferences(one, other, parts)
+      .filter(([, place]) => !isIgnored(place))
+      .flatMap(([part, place]) =>
+        listLocations(place, this.clean(one, part)[place], this.clean(other, part)[place], part),
+      );
     return [...new Set(locations)];
+  }
+
+  accepts(location: string): boolean {
+    return this.#accepted.includes(location);
   }
 
   matches(one: Outcome, other: Outcome, parts: readonly Part[]): boolean {

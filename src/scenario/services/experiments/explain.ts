@@ -2,7 +2,7 @@
 
 import { because, fact, renderViolation, type Fact } from '../../../checker/index.ts';
 import type { Call } from '../../../sim/index.ts';
-import { maskSecrets } from '../../../util/index.ts';
+import { compareText, maskSecrets } from '../../../util/index.ts';
 import type { CheckResult } from '../../checks/check-result.ts';
 import type { TrialRunner, Outcome } from './trial-runner.ts';
 import { describeDifference } from './describe-difference.ts';
@@ -24,7 +24,15 @@ import {
 
 const MAX_CALLS = 8;
 const MAX_PLACES = 4;
-const MAX_ACCEPTED_LOCATIONS = 3;
+/** The kind of a failure, by its effect. */
+const KINDS = {
+  repeated: 'repeated effect',
+  lost: 'lost effect',
+  partial: 'partial effect',
+  error: 'server error',
+  ids: 'mixed-up ids',
+  other: 'no serial order',
+} as const;
 
 export function summarize(experiment: Experiment, { summary }: Difference): string {
   if (experiment.check === REQUESTS_ATOMIC)
@@ -54,36 +62,35 @@ export function explainFailure(
   const fix = isInterruption
     ? suggestForWrite(finding)
     : suggestForRace(experiment, finding, operations);
+  const route = formatAcceptance(experiment);
+  const data = [...new Set(difference.locations)].sort(compareText);
   const reasons = [
     ...differences.map(stateDifference),
     ...(difference.effect === 'error' ? explainError(runner, operations) : []),
     ...(fix === null ? [] : [because('fix', fact`${fix}`)]),
     because(
       'accept',
-      fact`If this is intended, add \`acceptedDifferences: [${listAcceptances(experiment, difference).join(', ')}]\` to the simulation.`,
+      fact`If this is intended, add \`acceptedDifferences: [${listAcceptances(route, data).join(', ')}]\` to the simulation.`,
     ),
   ];
   const anomaly = {
     ...fact`${summarize(experiment, difference)}.`,
-    kind:
-      formatAcceptance(experiment) +
-      (difference.effect === undefined ? '' : ` (${difference.effect})`),
+    kind: route + (difference.effect === undefined ? '' : ` (${difference.effect})`),
   };
   const { call, samples } = finding;
   return {
     verdict: 'violated',
     ...renderViolation(anomaly, reasons),
+    identity: { kind: KINDS[difference.effect ?? 'other'], place: { route, data } },
     nodes: [runner.getName(call?.from ?? samples[0]!.call.to)],
     procedure: 'experiment',
     evidence: { experiment: { steps, differences } },
   };
 }
 
-/** Lists the narrowest entries that accept a difference, as string literals. */
-function listAcceptances(experiment: Experiment, { locations = [] }: Difference): string[] {
-  const subject = formatAcceptance(experiment);
-  const isNarrow = locations.length > 0 && locations.length <= MAX_ACCEPTED_LOCATIONS;
-  const entries = isNarrow ? locations.map((location) => `${subject}: ${location}`) : [subject];
+/** Lists the entries that accept exactly this data, as string literals. */
+function listAcceptances(route: string, data: readonly string[]): string[] {
+  const entries = data.length > 0 ? data.map((location) => `${route}: ${location}`) : [route];
   return entries.map((entry) => `'${entry.replaceAll(/['\\]/g, '\\$&')}'`);
 }
 

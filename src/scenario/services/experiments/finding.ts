@@ -26,7 +26,7 @@ export interface Difference {
   /** Tells apart the failures of one experiment's requests, which have different causes. */
   readonly effect?: 'repeated' | 'lost' | 'partial' | 'error' | 'ids';
   readonly places: readonly (readonly [Part, string])[];
-  /** The fields, keys and mocks whose acceptance ends the failure. Absent if the statuses decide it. */
+  /** The fields, keys, mocks and statuses whose acceptance ends the failure. A note needs none. */
   readonly locations?: readonly string[];
 }
 

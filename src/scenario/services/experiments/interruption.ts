@@ -1,6 +1,6 @@
 // `requests-atomic`: a fault interrupts a write, which must then have happened completely or not at all.
 
-import { listAcceptedLocations, type Interruption } from '../../model/experiment.ts';
+import type { Interruption } from '../../model/experiment.ts';
 import { getStartDateMs } from '../../spec/dates.ts';
 import { Comparison, VISIBLE, type Part } from './compare.ts';
 import { findClosest, findIdDifference, type Difference, type Finding } from './finding.ts';
@@ -28,8 +28,12 @@ const HANDLED = 'was undone or marked as failed, which left traces';
 /** The trial that sends the request without a fault, the one that never sends it, and their variants. */
 type References = [done: Reference, omitted: Reference, ...Reference[]];
 
-export function* runInterruption(runner: TrialRunner, interruption: Interruption): Steps<Finding> {
-  return yield* new WriteCheck(runner, interruption).run();
+export function* runInterruption(
+  runner: TrialRunner,
+  interruption: Interruption,
+  accepted: readonly string[],
+): Steps<Finding> {
+  return yield* new WriteCheck(runner, interruption, accepted).run();
 }
 
 class WriteCheck {
@@ -37,11 +41,10 @@ class WriteCheck {
   readonly #trials: WriteTrials;
   readonly #comparison: Comparison;
 
-  constructor(runner: TrialRunner, interruption: Interruption) {
+  constructor(runner: TrialRunner, interruption: Interruption, accepted: readonly string[]) {
     const { scenario } = runner;
     this.#runner = runner;
     this.#trials = new WriteTrials(runner, interruption);
-    const accepted = listAcceptedLocations(interruption, scenario.acceptedDifferences);
     this.#comparison = new Comparison([this.#trials.sample], getStartDateMs(scenario), accepted);
   }
 

@@ -1,10 +1,10 @@
 // Names the fields, keys and mocks that `acceptedDifferences` can exclude from a comparison:
-// `remaining in GET /state`, `attempts in cache`, `analytics`.
+// `remaining in GET /state`, `attempts in cache`, `POST /events in analytics`.
 
 import { maskIdentifiers } from '../../../services/wire/index.ts';
-import { compareText, isRecord } from '../../../util/index.ts';
+import { compareText, groupBy, isRecord } from '../../../util/index.ts';
 import { listChanges } from './describe-difference.ts';
-import { toText } from './noise.ts';
+import { listValues, toText } from './noise.ts';
 import type { Places } from './observe.ts';
 
 /** Leaves out the ids, the query, the replica and the user of a read. */
@@ -18,7 +18,19 @@ function findKey(row: unknown): string | null {
   return isRecord(row) && typeof row['key'] === 'string' ? maskIdentifiers(row['key']) : null;
 }
 
-/** Names the locations in which two values of one place differ. */
+/** Returns the route of a request that a mock has executed, or null for any other value. */
+function findRoute(row: unknown): string | null {
+  return isRecord(row) && typeof row['request'] === 'string' ? generalize(row['request']) : null;
+}
+
+/** An object may be keyed by ids, but `line2` and `sha256` are names. */
+function nameField(keys: readonly string[]): string {
+  return keys
+    .map((key) => (/^[a-z_]+\d{0,3}[a-z_]*$/i.test(key) ? key : maskIdentifiers(key)))
+    .join('.');
+}
+
+/** Names the narrowest locations in which two values of one place differ. */
 export function listLocations(
   place: string,
   ours: unknown,
@@ -26,15 +38,49 @@ export function listLocations(
   part: string,
 ): string[] {
   const name = generalize(place);
-  if (part === 'effects') return [name];
-  const rows = part === 'stored' ? [ours, theirs].flat() : [];
-  const texts = rows.map(toText);
-  const keys = rows
-    .filter((_, at) => texts.indexOf(texts[at]!) === texts.lastIndexOf(texts[at]!))
-    .flatMap((row) => findKey(row) ?? []);
-  const fields =
-    keys.length > 0 ? keys : listChanges([ours, theirs]).map(({ field }) => field.join('.'));
-  return fields.map((field) => (field === '' ? name : `${field} in ${name}`));
+  const candidates =
+    part === 'effects'
+      ? [listChangedRows(ours, theirs, findRoute)]
+      : [
+          part === 'stored' ? listChangedRows(ours, theirs, findKey) : [],
+          listChangedColumns(ours, theirs),
+          listChanges([ours, theirs]).map(({ field }) => nameField(field)),
+        ];
+  const isComplete = (locations: readonly string[]): boolean =>
+    toText(omitFields(ours, name, locations)) === toText(omitFields(theirs, name, locations));
+  const named = candidates.map((fields) => fields.map((field) => `${field} in ${name}`));
+  return named.find(isComplete) ?? [name];
+}
+
+function listChangedRows(
+  ours: unknown,
+  theirs: unknown,
+  findName: (row: unknown) => string | null,
+): string[] {
+  const changed = listChangedKeys(
+    groupBy([ours].flat(), findName),
+    groupBy([theirs].flat(), findName),
+  );
+  return changed.filter((name) => name !== null);
+}
+
+/** Finds the fields that differ even if the items of two lists cannot be paired up. */
+function listChangedColumns(ours: unknown, theirs: unknown): string[] {
+  const paths = listChangedKeys(listValues(ours), listValues(theirs));
+  return paths
+    .filter((path) => !paths.some((outer) => path.startsWith(`${outer}/`)))
+    .map((path) => nameField(path.replaceAll('/[]', '').split('/').slice(1)));
+}
+
+function listChangedKeys<Key>(
+  ours: ReadonlyMap<Key, readonly unknown[]>,
+  theirs: ReadonlyMap<Key, readonly unknown[]>,
+): Key[] {
+  const show = (items: readonly unknown[] = []): string =>
+    items.map(toText).sort(compareText).join();
+  return [...new Set([...ours.keys(), ...theirs.keys()])].filter(
+    (key) => show(ours.get(key)) !== show(theirs.get(key)),
+  );
 }
 
 /** Returns the places without these locations. */
@@ -49,15 +95,17 @@ export function omitLocations(places: Places, locations: readonly string[]): Pla
 
 function omitFields(value: unknown, name: string, locations: readonly string[]): unknown {
   const isOmitted = (field: string | null): boolean => locations.includes(`${field} in ${name}`);
-  const visit = (item: unknown, prefix: string): unknown => {
+  const visit = (item: unknown, path: readonly string[]): unknown => {
     if (Array.isArray(item))
       return item
-        .filter((row) => !isOmitted(findKey(row)))
-        .map((row) => visit(row, prefix))
+        .filter((row) => ![findKey(row), findRoute(row)].some(isOmitted))
+        .map((row) => visit(row, path))
         .sort((one, other) => compareText(toText(one), toText(other)));
     if (!isRecord(item)) return item;
-    const kept = Object.entries(item).filter(([key]) => !isOmitted(prefix + key));
-    return Object.fromEntries(kept.map(([key, field]) => [key, visit(field, `${prefix}${key}.`)]));
+    const kept = Object.entries(item).filter(
+      ([key]) => ![[...path, key].join('.'), nameField([...path, key])].some(isOmitted),
+    );
+    return Object.fromEntries(kept.map(([key, field]) => [key, visit(field, [...path, key])]));
   };
-  return visit(value, '');
+  return visit(value, []);
 }

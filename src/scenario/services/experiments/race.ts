@@ -1,6 +1,7 @@
 // `requests-linearizable`: operations overlap, and some serial order must explain the outcome.
 
-import { listAcceptedLocations, type Race } from '../../model/experiment.ts';
+import { compareText } from '../../../util/index.ts';
+import type { Race } from '../../model/experiment.ts';
 import { getStartDateMs } from '../../spec/dates.ts';
 import { getStepKey, isBookkeeping, mayWrite } from './call-relations.ts';
 import { Comparison, VISIBLE, type Part } from './compare.ts';
@@ -23,11 +24,15 @@ const SERVICE_UNAVAILABLE = 503;
 const UNEXPLAINED_STATE = 'left a state that no serial order explains';
 const UNEXPLAINED_DATA = 'stored data that no serial order explains, although no read showed it';
 
-export function* runRace(runner: TrialRunner, race: Race): Steps<Finding> {
-  const finding = yield* new RaceCheck(runner, race, OBSERVE_AFTER_US).run();
+export function* runRace(
+  runner: TrialRunner,
+  race: Race,
+  accepted: readonly string[],
+): Steps<Finding> {
+  const finding = yield* new RaceCheck(runner, race, accepted, OBSERVE_AFTER_US).run();
   // Data that no read shows may be work that a slow job has yet to do.
   if (finding.difference?.severity !== 'note' || !hasSlowWork(runner.recording)) return finding;
-  return yield* new RaceCheck(runner, race, TAIL_US).run();
+  return yield* new RaceCheck(runner, race, accepted, TAIL_US).run();
 }
 
 function hasSlowWork({ background, samples }: Recording): boolean {
@@ -44,12 +49,16 @@ class RaceCheck {
   /** The serial trials so far, with the way to run each again. */
   readonly #serial = new Map<Reference, readonly [Order, SerialOptions] | null>();
 
-  constructor(runner: TrialRunner, race: Race, observeAfterUs: number) {
+  constructor(
+    runner: TrialRunner,
+    race: Race,
+    accepted: readonly string[],
+    observeAfterUs: number,
+  ) {
     const { scenario } = runner;
     this.#runner = runner;
     this.#race = race;
     this.#trials = new RaceTrials(runner, race, observeAfterUs);
-    const accepted = listAcceptedLocations(race, scenario.acceptedDifferences);
     this.#comparison = new Comparison(this.#trials.samples, getStartDateMs(scenario), accepted);
   }
 
@@ -126,10 +135,17 @@ class RaceCheck {
   }
 
   #judge(outcome: Outcome, references: readonly Reference[]): Difference | null {
-    const difference = findDifference(this.#comparison, this.#trials.samples, outcome, references);
+    const holdsJobs = (place: string): boolean => isQueue(this.#runner.recording, place);
+    const difference = findDifference(
+      this.#comparison,
+      this.#trials.samples,
+      outcome,
+      references,
+      holdsJobs,
+    );
     const isOnlyInQueues =
       difference?.summary === UNEXPLAINED_DATA &&
-      difference.places.every(([, place]) => isQueue(this.#runner.recording, place));
+      difference.places.every(([, place]) => holdsJobs(place));
     return isOnlyInQueues ? { ...difference, severity: 'note' } : difference;
   }
 
@@ -221,55 +237,78 @@ function findDifference(
   samples: readonly Sample[],
   outcome: Outcome,
   references: readonly Reference[],
+  holdsJobs: (place: string) => boolean,
 ): Difference | null {
-  const describe = (
-    summary: string,
-    among: readonly Reference[],
-    deciding: readonly Part[] | null,
-  ): Difference => {
-    const closest = findClosest(comparison, outcome, among, deciding ?? VISIBLE);
-    const shown =
-      deciding?.includes('stored') === true ? deciding : [...VISIBLE, 'stored' as const];
-    return {
-      severity: 'failure',
-      summary,
-      places: comparison.listDifferences(outcome, closest, shown),
-      ...(deciding !== null && { locations: comparison.listLocations(outcome, closest, deciding) }),
-    };
-  };
-  const error = outcome.responses.find(isServerError);
+  const errors = nameStatuses(outcome.responses.filter(isServerError)).filter(
+    (status) => !comparison.accepts(status),
+  );
   const isUsualError = references.some(({ responses }) => responses.some(isServerError));
-  if (error != null && !isUsualError && !isDeliberateRefusal(outcome)) {
-    const summary = `got ${error.status ?? 'no response'}, which no serial order gives`;
-    return { severity: 'failure', summary, effect: 'error', places: [] };
+  if (errors.length > 0 && !isUsualError && !isDeliberateRefusal(outcome)) {
+    const { status } = outcome.responses.find((one) => errors.includes(nameStatus(one)))!;
+    const summary = `got ${status ?? 'no response'}, which no serial order gives`;
+    return { severity: 'failure', summary, effect: 'error', places: [], locations: errors };
   }
-  const possible = listPossible(samples, outcome, references);
-  if (possible.length === 0) {
-    const summary = outcome.responses.every((one) => one!.isSuccess)
-      ? `${samples.length === 2 ? 'both' : 'all'} succeeded, which they do in no serial order`
-      : 'got responses that no serial order gives';
-    return describe(summary, references, null);
-  }
-  const visible = possible.filter((one) => comparison.matches(outcome, one, VISIBLE));
-  const equal = visible.filter((one) => comparison.matches(outcome, one, ['stored']));
-  const ids = findIdDifference(comparison, outcome, equal.length > 0 ? equal : visible);
-  if (equal.length > 0 || ids !== null) return ids;
+  const allowed = listPossible(samples, outcome, references);
+  const possible = allowed.length > 0 ? allowed : references;
   // A response may show a state between the two requests, so it counts only with the stored data.
   const hasOtherBodies =
     samples.every(({ isWrite }) => isWrite) &&
     !possible.some((one) => comparison.matches(outcome, one, ['bodies']));
   // The bodies would fail the run once the state is accepted, so they must be accepted too.
-  if (visible.length === 0)
-    return describe(UNEXPLAINED_STATE, possible, hasOtherBodies ? [...VISIBLE, 'bodies'] : VISIBLE);
+  const seen: readonly Part[] = hasOtherBodies ? [...VISIBLE, 'bodies'] : VISIBLE;
+  const describe = (
+    summary: string,
+    among: readonly Reference[],
+    deciding: readonly Part[],
+    statuses: readonly string[] = [],
+  ): Difference => {
+    const closest = findClosest(comparison, outcome, among, deciding);
+    const shown = deciding.includes('stored') ? deciding : [...VISIBLE, 'stored' as const];
+    return {
+      severity: 'failure',
+      summary,
+      places: comparison.listDifferences(outcome, closest, shown),
+      locations: [
+        ...statuses,
+        ...comparison.listLocations(outcome, closest, seen),
+        ...comparison.listLocations(outcome, closest, ['stored'], holdsJobs),
+      ],
+    };
+  };
+  const statuses = nameStatuses(outcome.responses).join(' and ');
+  if (allowed.length === 0 && !comparison.accepts(statuses)) {
+    const summary = outcome.responses.every((one) => one!.isSuccess)
+      ? `${samples.length === 2 ? 'both' : 'all'} succeeded, which they do in no serial order`
+      : 'got responses that no serial order gives';
+    return describe(summary, references, VISIBLE, [statuses]);
+  }
+  const visible = possible.filter((one) => comparison.matches(outcome, one, VISIBLE));
+  const equal = visible.filter((one) => comparison.matches(outcome, one, ['stored']));
+  const ids = findIdDifference(comparison, outcome, equal.length > 0 ? equal : visible);
+  if (equal.length > 0 || ids !== null) return ids;
+  if (visible.length === 0) return describe(UNEXPLAINED_STATE, possible, seen);
   if (hasOtherBodies)
     return describe('got responses, and stored data, that no serial order explains', possible, [
       'bodies',
       'stored',
     ]);
   const hidden = describe(UNEXPLAINED_DATA, visible, ['stored']);
-  // A difference that the user accepts in a read is stored somewhere.
-  const isAccepted = visible.every((one) => comparison.needsAcceptance(outcome, one, VISIBLE));
+  // A difference that the user accepts in a read is stored somewhere, unless an entry says where.
+  const isAccepted = visible.every(
+    (one) =>
+      comparison.needsAcceptance(outcome, one, VISIBLE) &&
+      !comparison.needsAcceptance(outcome, one, ['stored']),
+  );
   return isAccepted ? { ...hidden, severity: 'note' } : hidden;
+}
+
+/** Names a status as a location for `acceptedDifferences`. */
+function nameStatus(response: Response | null): string {
+  return response?.status == null ? 'no response' : `status ${response.status}`;
+}
+
+function nameStatuses(responses: Outcome['responses']): string[] {
+  return [...new Set(responses.map(nameStatus))].sort(compareText);
 }
 
 /** @param serial Null if the serial trial did not send the request. */

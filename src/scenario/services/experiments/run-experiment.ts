@@ -5,14 +5,25 @@
 // with serial ones, and explain.ts describes a difference.
 
 import { ScenarioError } from '../../../util/index.ts';
-import { createProperty, skip, type CheckResult } from '../../checks/check-result.ts';
+import {
+  combineViolations,
+  createProperty,
+  cutShort,
+  skip,
+  type CheckResult,
+} from '../../checks/check-result.ts';
 import { FULLY_SIMULATED, NO_EXCEPTIONS } from '../../model/property-names.ts';
 import type { RunOptions } from '../../run/run-options.ts';
 import type { RunResult } from '../../run/run-result.ts';
 import type { Scenario } from '../../model/scenario.ts';
 import { parseExperimentName } from '../../model/run-name.ts';
 import { TrialRunner, NotCovered, type Steps } from './trial-runner.ts';
-import { isAccepted, REQUESTS_ATOMIC, type Experiment } from '../../model/experiment.ts';
+import {
+  isAccepted,
+  listAcceptedLocations,
+  REQUESTS_ATOMIC,
+  type Experiment,
+} from '../../model/experiment.ts';
 import { explainFailure, summarize } from './explain.ts';
 import type { Finding } from './finding.ts';
 import { runInterruption } from './interruption.ts';
@@ -60,7 +71,7 @@ function* runExperiment(
   const verdict: CheckResult = !isCovered
     ? reportNotCovered(finding)
     : difference?.severity === 'failure'
-      ? explainFailure(runner, experiment, finding)
+      ? yield* explainFailures(runner, options, experiment, finding)
       : { verdict: 'holds', procedure: 'experiment' };
   const undecided = isIntended ? null : yield* checkDoubt(runner, options, experiment, finding);
   // A crash after a fault is left to the systematic plan.
@@ -69,10 +80,14 @@ function* runExperiment(
       ? [FULLY_SIMULATED]
       : [FULLY_SIMULATED, NO_EXCEPTIONS];
   const others = finished.properties.filter(({ name }) => kept.includes(name));
-  const hasCrashed = others.some((one) => one.verdict !== 'holds');
+  const obstacle = others.find((one) => one.verdict !== 'holds');
+  const unchecked =
+    obstacle?.name === NO_EXCEPTIONS
+      ? cutShort('a process crashed during the experiment.')
+      : obstacle && skip('another property failed first');
   const own = createProperty(
     experiment.check,
-    hasCrashed ? skip('another property failed first') : (undecided ?? verdict),
+    unchecked ?? undecided ?? verdict,
     scenario.declared[experiment.check],
   );
   const notes =
@@ -93,6 +108,26 @@ function* runExperiment(
     unsupported: finished.world.simulation.limits.unsupported,
     experiment: { experiment, number, isCovered, description },
   });
+}
+
+/** With `runToEnd`, accepts each difference and repeats the experiment, until none is left. */
+function* explainFailures(
+  runner: TrialRunner,
+  { seed, schedule }: RunOptions,
+  experiment: Experiment,
+  finding: Finding,
+): Steps<CheckResult> {
+  const { scenario } = runner;
+  const violations = [explainFailure(runner, experiment, finding)];
+  while (scenario.runsToEnd === true) {
+    const reported = violations.flatMap(({ identity }) => identity!.place.data!);
+    const again = new TrialRunner(scenario, { seed, ...(schedule && { schedule }) });
+    const next = yield* attempt(again, experiment, reported);
+    if (next instanceof NotCovered || next.difference?.severity !== 'failure') break;
+    if (next.difference.locations!.every((location) => reported.includes(location))) break;
+    violations.push(explainFailure(again, experiment, next));
+  }
+  return combineViolations(violations);
 }
 
 /**
@@ -134,11 +169,19 @@ function reportNotCovered({ message }: NotCovered): CheckResult {
   };
 }
 
-function* attempt(runner: TrialRunner, experiment: Experiment): Steps<Finding | NotCovered> {
+function* attempt(
+  runner: TrialRunner,
+  experiment: Experiment,
+  reported: readonly string[] = [],
+): Steps<Finding | NotCovered> {
+  const accepted = [
+    ...listAcceptedLocations(experiment, runner.scenario.acceptedDifferences),
+    ...reported,
+  ];
   try {
     return yield* experiment.check === REQUESTS_ATOMIC
-      ? runInterruption(runner, experiment)
-      : runRace(runner, experiment);
+      ? runInterruption(runner, experiment, accepted)
+      : runRace(runner, experiment, accepted);
   } catch (error) {
     if (!(error instanceof NotCovered)) throw error;
     return error;

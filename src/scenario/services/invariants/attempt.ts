@@ -1,5 +1,6 @@
 import { inspect, stripVTControlCharacters } from 'node:util';
 
+import { PortableStacks } from '../../../services/runtime/index.ts';
 import { AmbientAccessError, type Simulation } from '../../../sim/index.ts';
 import { ignoredAssertions, isError, isInternalFrame } from '../../../util/index.ts';
 import { describeLines, isFailedAssertion } from '../../checks/failed-assertion.ts';
@@ -166,8 +167,10 @@ function interpretValue({ kind, run }: Check, value: unknown): Verdict {
   if (value === false) return { result: 'failed', message: 'the invariant returned false' };
   const { canFail, onlyAsserts, messages } = analyzeCheck(run);
   if (typeof value === 'string' && value !== '' && kind !== 'sometimes') {
-    const index = messages.length > 1 ? messages.findIndex((one) => one.test(value)) : -1;
-    return { result: 'failed', message: value, site: index < 0 ? '' : ` at message ${index + 1}` };
+    const index = messages.findIndex((one) => one.test(value));
+    if (index < 0) return { result: 'failed', message: value };
+    const site = messages.length > 1 ? ` at message ${index + 1}` : '';
+    return { result: 'failed', message: value, site, origin: `message ${String(messages[index])}` };
   }
   if (value === undefined && kind !== 'sometimes' && !canFail)
     return {
@@ -195,7 +198,12 @@ function interpretError(error: unknown): Verdict {
     .replace(/(?<=falsy value:)\s+/, ' ')
     .trim();
   const frames = listUserFrames(error);
-  const place = frames.length > 0 && { frames, site: describeLines(frames) };
+  PortableStacks.restore(error);
+  const place = frames.length > 0 && {
+    frames,
+    site: describeLines(frames),
+    origin: listUserFrames(error),
+  };
   // The errors of `http` have the caller's stack, and look like the user's own otherwise.
   if (!isFailedAssertion(error, true) || REQUEST_ERROR.test(message))
     return { ...fault(`${error.name}: ${message}`), details: [], ...place };

@@ -26,6 +26,8 @@ export interface Attempt extends Pick<FailedAssertion, 'compared' | 'lastRead'> 
   readonly reads: readonly CheckRead[];
   /** Tells the assertions of one check apart, such as ` at line 14`. */
   readonly site?: string;
+  /** The same in a form that survives an edit: the full stack frames, or the returned message. */
+  readonly origin?: readonly string[] | string;
 }
 
 /** The last attempt of a check. */

@@ -1,6 +1,7 @@
 import { because, fact, renderViolation } from '../../../checker/index.ts';
-import { skip, type CheckResult, type Findings } from '../../checks/check-result.ts';
-import { STACK_FRAME, type PropertyResult } from '../../run/run-result.ts';
+import { cutShort, skip, type CheckResult, type Findings } from '../../checks/check-result.ts';
+import { nameStatements } from '../../checks/failed-assertion.ts';
+import { STACK_FRAME, type FailurePlace, type PropertyResult } from '../../run/run-result.ts';
 import type { World } from '../../run/world.ts';
 import { formatDuration } from '../../spec/units.ts';
 import type { Check } from './parse-checks.ts';
@@ -37,9 +38,14 @@ export function checkUserInvariants(world: World): Findings {
   ];
 }
 
-function explainMissing({ monitor, endedAtViolation, simulation, scenario }: World): CheckResult {
+function explainMissing({
+  monitor,
+  isStoppedByViolation,
+  simulation,
+  scenario,
+}: World): CheckResult {
   if (monitor === null) return skip('invariant checks were turned off');
-  if (endedAtViolation) return skip('the run stopped at another violation');
+  if (isStoppedByViolation) return cutShort();
   const reason =
     simulation.trace.events >= scenario.maxEvents
       ? 'reached its event limit before this invariant was decided. Increase `maxEvents`'
@@ -82,9 +88,16 @@ function toResult({ name, kind, withinUs }: Check, outcome: Outcome): CheckResul
   return {
     verdict: 'violated',
     ...renderViolation({ ...fact`${place}${message}`, kind: name + site }, reasons),
+    identity: { kind: name, place: locate(outcome) },
     event,
     evidence: { assertion: { message, place: line, compared, lastRead } },
   };
+}
+
+/** A check that returns `false` has only its last read to tell where it did. */
+function locate({ frames, origin = frames }: Outcome): FailurePlace {
+  const name = typeof origin === 'string' ? origin : nameStatements(origin);
+  return name === '' ? {} : { function: name };
 }
 
 /** Campaigns show only the sentence, so it has to name the line. */

@@ -1,7 +1,7 @@
 import { stripVTControlCharacters } from 'node:util';
 
 import { visible } from '../../../util/index.ts';
-import { listCauses, listUserFrames } from '../../checks/check-result.ts';
+import { listCauses, listUserFrames } from '../../checks/exceptions.ts';
 import type { Place } from './origin.ts';
 import { SetupError, SetupHookError } from '../../run/setup-error.ts';
 

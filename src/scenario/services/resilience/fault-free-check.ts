@@ -11,7 +11,12 @@ import type { RunOptions } from '../../run/run-options.ts';
 import type { World } from '../../run/world.ts';
 import { formatDuration } from '../../spec/units.ts';
 import { getBaseSeed, PLAN_SEED } from '../../model/run-name.ts';
-import { createProperty, skip, type CheckResult } from '../../checks/check-result.ts';
+import {
+  combineViolations,
+  createProperty,
+  skip,
+  type CheckResult,
+} from '../../checks/check-result.ts';
 import { requireChecked } from '../../checks/check-run.ts';
 import { stripQuery } from '../../checks/request-kinds.ts';
 import { WORKS_WITHOUT_FAULTS } from '../../model/resilience-checks.ts';
@@ -22,19 +27,19 @@ import { findFirstFaultUs } from '../checks/service-coverage.ts';
 import { quoteCause, quoteLog } from '../activity/service-notes.ts';
 import type { FollowUps } from '../../run/follow-up.ts';
 import { withProperties } from '../../run/run-metrics.ts';
+import { DOES_NOT_LISTEN, EXITS } from '../checks/service-monitor.ts';
 
 /** UNKNOWN, UNIMPLEMENTED, INTERNAL, UNAVAILABLE and DATA_LOSS. */
 const GRPC_SERVER_ERRORS = [2, 12, 13, 14, 15];
 /** The HTTP and gRPC statuses of a service or its gateway while the service starts. */
 const NOT_READY = [502, 503, 14];
-const EXITS = 'exits';
-const DOES_NOT_LISTEN = 'does not listen';
 const MAX_RESPONSE_LENGTH = 160;
 const MAX_CACHED_RUNS = 100;
 
 /** A route with server errors, or a service that exited or does not listen. */
 interface Problem {
   readonly kind: string;
+  readonly identity: NonNullable<PropertyResult['identity']>;
   readonly text: string;
   /** The entry of `expectedFailures` that declares it. */
   readonly entry: string;
@@ -99,6 +104,7 @@ export class FaultFreeCheck {
   /** Returns the run's result with the check as a further property. */
   *followUp(result: RunResult): FollowUps {
     if (!this.#isEnabled) return result;
+    const violations: CheckResult[] = [];
     for (const seed of this.#seeds) {
       const key = this.#keyPrefix + seed;
       if (!this.#known.has(key)) {
@@ -106,10 +112,18 @@ export class FaultFreeCheck {
         const isValid = faultFree?.simulation.limits.rejectedAt === null;
         this.#known.set(key, isValid ? listProblems(faultFree) : []);
       }
-      if (this.#known.get(key)!.length > 0) break;
+      const problems = this.#known.get(key)!;
+      violations.push(
+        ...problems.map((one, at) => this.#report(seed, at === 0 ? problems : [one])),
+      );
+      const isExplained = this.#suspects.every(({ kind }) =>
+        problems.some((one) => one.kind === kind),
+      );
+      if (result.scenario.runsToEnd === true ? isExplained : problems.length > 0) break;
     }
     const declared = result.scenario.declared[WORKS_WITHOUT_FAULTS];
-    const checked = requireChecked(this.#decide(), declared !== undefined);
+    const decided = this.#isCutShort ? skip('the run ended early') : combineViolations(violations);
+    const checked = requireChecked(decided, declared !== undefined);
     const property = createProperty(
       WORKS_WITHOUT_FAULTS,
       { procedure: 'run without faults', ...checked },
@@ -118,17 +132,9 @@ export class FaultFreeCheck {
     return withProperties(result, [...result.properties, property]);
   }
 
-  /** Returns the first seed that is not known to be free of problems. */
-  #findOpenSeed(): string | undefined {
-    return this.#seeds.find((seed) => this.#known.get(this.#keyPrefix + seed)?.length !== 0);
-  }
-
-  #decide(): CheckResult {
-    if (this.#isCutShort) return skip('the run ended early');
-    const seed = this.#findOpenSeed();
-    if (seed === undefined) return { verdict: 'holds' };
-    const problems = this.#known.get(this.#keyPrefix + seed)!;
-    const { kind, text, log = [] } = problems[0]!;
+  /** Reports the first problem, and mentions the others. */
+  #report(seed: string, problems: readonly Problem[]): CheckResult {
+    const { kind, identity, text, log = [] } = problems[0]!;
     const { node, event } = this.#suspects.find((one) => one.kind === kind) ?? this.#suspects[0]!;
     const advice = adviseOnDeclaring(problems.map(({ entry }) => entry));
     const others = problems.slice(1).map((other) => other.text);
@@ -146,6 +152,7 @@ export class FaultFreeCheck {
           fact`This happened in seed ${seed}, run without faults and without random failures of mocks.`,
         ),
       ]),
+      identity,
       nodes: [node],
       event,
     };
@@ -200,7 +207,16 @@ function findExit(activity: ServiceActivity, node: NodeActivity): Problem | null
   const entry = activity.getServiceName(id);
   const job = code === 0 ? ', although it is not a job (`job: true`)' : '';
   const text = `${name} exited with code ${code} ${time}${job}${loop}.${cause}`;
-  return { kind: `${entry} ${EXITS}`, text, entry, node: name, event, atUs, log };
+  return {
+    kind: `${entry} ${EXITS}`,
+    identity: { kind: EXITS, place: { service: entry } },
+    text,
+    entry,
+    node: name,
+    event,
+    atUs,
+    log,
+  };
 }
 
 /** A worker needs no port, so only a refused connection shows that one is missing. */
@@ -217,6 +233,7 @@ function findClosedPort(activity: ServiceActivity, node: NodeActivity): Problem 
     const entry = activity.getServiceName(host.id);
     return {
       kind: `${entry} ${DOES_NOT_LISTEN}`,
+      identity: { kind: DOES_NOT_LISTEN, place: { service: entry } },
       text: `${host.name} ${state}, so ${simulation.nameOf(refused.from)} could not connect to it.`,
       entry,
       node: host.name,
@@ -270,6 +287,10 @@ function listServerErrors(activity: ServiceActivity): Problem[] {
     const response = shorten(first.response!.text, MAX_RESPONSE_LENGTH);
     return {
       kind: `${route} responds with 5xx`,
+      identity: {
+        kind: 'responds with 5xx',
+        place: { route: getRoute(first), service: activity.getServiceName(first.to) },
+      },
       text: `${failed.length} of ${calls.length} requests to ${getRoute(first)} got a server error. ${node} responded: ${response}`,
       entry: getRoute(first),
       node,

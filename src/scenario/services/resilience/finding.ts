@@ -1,11 +1,13 @@
 import type { Anomaly, Fact } from '../../../checker/index.ts';
 import type { CheckPhase } from './check-phase.ts';
 import type { Call } from '../../../sim/index.ts';
+import type { PropertyResult } from '../../run/run-result.ts';
 
 /** A violation, or the suspicion of one. */
 export interface Finding {
   /** Its `kind` becomes part of the failure's signature, so it has no times or counts. */
   readonly anomaly: Anomaly;
+  readonly identity: NonNullable<PropertyResult['identity']>;
   readonly reasons: readonly Fact[];
   /** The affected service comes first. */
   readonly nodes: readonly string[];
@@ -38,4 +40,6 @@ export type CheckOutcome =
       readonly skipped: string;
       /** The check applies but could not test anything, so the run is inconclusive. */
       readonly isUnexercised?: true;
+      /** Another property's violation prevented the check. */
+      readonly isCutShort?: true;
     };

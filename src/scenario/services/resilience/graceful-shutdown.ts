@@ -184,6 +184,7 @@ function createFinding({ simulation }: CheckPhase, call: Call, shutdown: Shutdow
       ),
       because('fix', fix),
     ],
+    identity: { kind, place: { service: getServiceName(shutdown.service) } },
     nodes: [name, sender],
     event: (call.received ?? call.endedAt!).event,
     comparison: compareWithUsualTime(call, shutdown),

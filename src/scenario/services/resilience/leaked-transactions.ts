@@ -4,8 +4,9 @@
 
 import { because, fact } from '../../../checker/index.ts';
 import type { NodeActivity } from '../../../services/runtime/index.ts';
+import { getRoute } from '../../../services/wire/index.ts';
 import { CallLog, type Call, type Simulation } from '../../../sim/index.ts';
-import { ServiceActivity } from '../activity/service-activity.ts';
+import { nameService, ServiceActivity } from '../activity/service-activity.ts';
 import type { Finding } from './finding.ts';
 import { formatTime, getServiceName, hasSucceeded, isSqlStatement } from './service-state.ts';
 
@@ -19,12 +20,13 @@ export function mayHaveLeakedTransaction(simulation: Simulation): boolean {
   return listServices(simulation).some((service) => listSuspects(service).length > 0);
 }
 
-/** Returns the first leak of each service. The run needs a call log with sites. */
+/** The run needs a call log with sites. */
 export function findLeakedTransactions(simulation: Simulation): Finding[] {
-  return listServices(simulation).flatMap((service) => {
-    const statement = listSuspects(service).find(isInForeignTransaction);
-    return statement === undefined ? [] : [createFinding(service, statement)];
-  });
+  return listServices(simulation).flatMap((service) =>
+    listSuspects(service)
+      .filter(isInForeignTransaction)
+      .map((statement) => createFinding(service, statement)),
+  );
 }
 
 /** Whether a statement belongs to another request than the `BEGIN` of its transaction does. */
@@ -97,6 +99,7 @@ function listSteps({ machine: { host } }: NodeActivity): Step[] {
 function createFinding(service: NodeActivity, statement: Call): Finding {
   const { name, simulation } = service.machine.host;
   const server = simulation.nameOf(statement.to);
+  const opener = statement.transaction!.calls[0]!.parent;
   const describe = ({ text, site, sent, parent }: Call): string =>
     `${text}${site === null ? '' : ` (${site})`} at ${formatTime(simulation, sent)}${parent === null ? '' : ` for ${parent.text}`}`;
   return {
@@ -112,6 +115,14 @@ function createFinding(service: NodeActivity, statement: Call): Finding {
         fact`Give each transaction its own connection, and commit or roll back before you release it.`,
       ),
     ],
+    identity: {
+      kind: 'leaked transaction',
+      place: {
+        ...(opener !== null && { route: getRoute(opener) }),
+        service: getServiceName(service),
+        peer: nameService(simulation, statement.to),
+      },
+    },
     nodes: [name, server],
     calls: [statement.transaction!.calls[0]!, statement],
     event: (statement.transaction!.end?.received ?? statement.received ?? statement.answered!)

@@ -13,6 +13,7 @@ import {
   isSqlStatement,
   listConnections,
 } from './service-state.ts';
+import { nameService } from '../activity/service-activity.ts';
 
 interface Transaction {
   readonly owner: NodeActivity;
@@ -70,6 +71,14 @@ function createFinding({ simulation }: CheckPhase, { owner, begin, last }: Trans
         fact`Commit or roll back on every path, and release the connection in a finally block.`,
       ),
     ],
+    identity: {
+      kind: 'idle transaction',
+      place: {
+        service: getServiceName(owner),
+        peer: nameService(simulation, begin.to),
+        data: [(begin.transaction!.calls[1] ?? begin).pattern],
+      },
+    },
     nodes: [name, server],
     calls: [begin],
     event: simulation.trace.events,

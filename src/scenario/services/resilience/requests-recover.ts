@@ -54,7 +54,12 @@ export function checkRequests(phase: CheckPhase): CheckOutcome {
   const skipped = explainNoRecovery(phase);
   if (skipped !== null) return { skipped };
   const unfinished = findUnfinishedResponses(phase);
-  if (unfinished.length > 0) return unfinished;
+  if (unfinished.length === 0) return checkReplays(phase);
+  const replays = phase.world.scenario.runsToEnd === true ? checkReplays(phase) : [];
+  return 'skipped' in replays ? unfinished : [...unfinished, ...replays];
+}
+
+function checkReplays(phase: CheckPhase): CheckOutcome {
   const kinds = phase.prober === undefined ? [] : listRequestKinds(phase);
   const trials = kinds.flatMap(createTrials).filter((trial) => !hasRecovered(phase, trial));
   const lockedOut = findLockedOutRequest(phase);
@@ -264,6 +269,7 @@ function createFinding(
       kind: `${getServiceName(target)} ${problem}`,
     },
     reasons,
+    identity: { kind: problem, place: { route: getRoute(call), service: getServiceName(target) } },
     nodes: [name],
     calls: worker.calls,
     event: simulation.trace.events,

@@ -23,11 +23,11 @@ const FAULT_ROUNDS = 2;
 /** Checks `no-resource-leaks`. */
 export function checkLeaks(phase: CheckPhase): CheckOutcome {
   const transactions = findIdleTransactions(phase);
-  if (transactions.length > 0) return transactions;
+  if (transactions.length > 0 && phase.world.scenario.runsToEnd !== true) return transactions;
   const suspects = phase.services
     .flatMap((owner) => listResources(phase, owner))
     .filter(hasSurplus);
-  return suspects.flatMap((group) => investigate(phase, group) ?? []);
+  return [...transactions, ...suspects.flatMap((group) => investigate(phase, group) ?? [])];
 }
 
 function hasSurplus(group: ResourceGroup | undefined): group is ResourceGroup {
@@ -144,6 +144,7 @@ function createFinding(
       kind: `${getServiceName(owner)} ${type}`,
     },
     reasons: [because('origin', group.describeOrigin()), because('growth', evidence)],
+    identity: { kind: `leaked ${type}`, place: { service: getServiceName(owner), ...group.place } },
     nodes: [name],
     event: simulation.trace.events,
   };

@@ -6,6 +6,8 @@ import { formatDuration } from '../../spec/units.ts';
 import type { CheckPhase } from './check-phase.ts';
 import { listConnections } from './service-state.ts';
 import { groupTimers } from './timer-levels.ts';
+import { nameService } from '../activity/service-activity.ts';
+import type { FailurePlace } from '../../run/run-result.ts';
 
 const START_UP_US = 1_000_000;
 const MAX_CODE_LENGTH = 100;
@@ -16,6 +18,8 @@ export interface ResourceGroup {
   readonly type: 'connections' | 'timers';
   /** Identifies the group among those of its owner, in any run. */
   readonly key: string;
+  /** The same for all replicas, and after an edit elsewhere. */
+  readonly place: FailurePlace;
   readonly count: number;
   /** How many of them neither start-up nor a pool can explain. */
   readonly surplus: number;
@@ -47,6 +51,7 @@ function listConnectionGroups(phase: CheckPhase, owner: NodeActivity): ResourceG
       owner,
       type: 'connections',
       key: `connections ${peer}`,
+      place: { peer: nameService(simulation, peer) },
       count: group.length,
       surplus: abandoned.length,
       noun: `connections to ${simulation.nameOf(peer)}`,
@@ -94,6 +99,7 @@ function listTimerGroups({ timerLevels }: CheckPhase, owner: NodeActivity): Reso
       owner,
       type: 'timers',
       key,
+      place: { function: shortCode },
       count,
       surplus: count - Math.min(firstLevel, 16),
       noun: `${repeats ? 'intervals' : 'timeouts'} of ${formatDuration(delayMs * 1_000)}`,

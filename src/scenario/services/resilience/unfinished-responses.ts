@@ -1,4 +1,5 @@
 import { because, fact } from '../../../checker/index.ts';
+import { getRoute } from '../../../services/wire/index.ts';
 import type { Call } from '../../../sim/index.ts';
 import { formatDuration } from '../../spec/units.ts';
 import { PATIENCE_US, type CheckPhase } from './check-phase.ts';
@@ -31,7 +32,7 @@ export function findUnfinishedResponses(phase: CheckPhase): Finding[] {
     phase.waitWithClients(POLL_US);
     open = open.filter(isPending);
   }
-  return open.slice(0, 1).map((call) => createFinding(phase, call));
+  return open.map((call) => createFinding(phase, call));
 }
 
 function listUnfinished({ calls, activity }: CheckPhase): Call[] {
@@ -61,6 +62,10 @@ function createFinding({ simulation, activity, recoveredUs }: CheckPhase, call: 
       because('waited', fact`${client} was still waiting ${waited} after the last fault ended.`),
       because('state', fact`${worker.sentence}`),
     ],
+    identity: {
+      kind: 'never finishes a response',
+      place: { route: getRoute(call), service: activity.getServiceName(call.to) },
+    },
     nodes: [name, client],
     calls: worker.calls,
     event: simulation.trace.events,

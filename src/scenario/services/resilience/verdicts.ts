@@ -5,9 +5,20 @@
 
 import { because, renderViolation, type Fact } from '../../../checker/index.ts';
 import { MeasuredRun } from '../../run/run-metrics.ts';
-import { getOutcome, type PropertyResult, type RunResult } from '../../run/run-result.ts';
+import {
+  getOutcome,
+  isFailure,
+  type PropertyResult,
+  type RunResult,
+} from '../../run/run-result.ts';
 import type { World } from '../../run/world.ts';
-import { createProperty, skip, type CheckResult } from '../../checks/check-result.ts';
+import {
+  combineViolations,
+  createProperty,
+  cutShort,
+  skip,
+  type CheckResult,
+} from '../../checks/check-result.ts';
 import { requireChecked } from '../../checks/check-run.ts';
 import { ServiceActivity } from '../activity/service-activity.ts';
 import { applyLimits } from '../../checks/simulator-limits.ts';
@@ -30,6 +41,8 @@ import { checkWorkers } from './workers-recover.ts';
 import type { FollowUps } from '../../run/follow-up.ts';
 import type { RunOptions } from '../../run/run-options.ts';
 import { referToCall } from '../../run/evidence.ts';
+import { LIVENESS, NO_EXCEPTIONS, NO_HUNG_REQUESTS } from '../../model/property-names.ts';
+import { SERVICE_RECOVERS } from '../checks/service-monitor.ts';
 
 type Check = (phase: CheckPhase, earlier: CheckOutcome) => CheckOutcome;
 
@@ -41,6 +54,8 @@ const CHECKS: readonly (readonly [CheckName, Check])[] = [
   [WORKERS_RECOVER, retest],
   [NO_RESOURCE_LEAKS, checkLeaks],
 ];
+/** After one of these has failed, the checks would mostly report the same outage again. */
+const OUTAGES: readonly string[] = [NO_EXCEPTIONS, SERVICE_RECOVERS, NO_HUNG_REQUESTS, LIVENESS];
 /** It applies to `simTest()`, which has no event limit of its own. */
 const MAX_PHASE_EVENTS = 1_000_000;
 const MAX_CACHED_MEASUREMENTS = 100;
@@ -59,6 +74,8 @@ export class ResilienceChecks {
   /** The length of the run without the checks. */
   readonly #events: number;
   readonly #needsCallSites: boolean;
+  /** The nodes that are down, which another property has reported. */
+  readonly #lostNodes: readonly string[];
 
   /** Returns null if the run has no checks. */
   static run(result: RunResult, untilEvent: number = Infinity): ResilienceChecks | null {
@@ -85,6 +102,7 @@ export class ResilienceChecks {
     const obstacle = findObstacle(result, untilEvent);
     const phase = ServiceActivity.find(world.simulation) && createPhase(world, untilEvent);
     this.#events = result.events;
+    this.#lostNodes = listLostNodes(result);
     this.#needsCallSites =
       phase !== null &&
       obstacle === null &&
@@ -98,7 +116,7 @@ export class ResilienceChecks {
         this.#outcomes.delete(name);
         this.#outcomes.set(
           name,
-          isPossible ? check(phase, earlier) : { skipped: obstacle ?? 'no service started' },
+          isPossible ? check(phase, earlier) : (obstacle ?? { skipped: 'no service started' }),
         );
       }
     });
@@ -139,7 +157,9 @@ export class ResilienceChecks {
     // The findings of a run that went differently would not be about this one.
     const leaks =
       simulation.trace.events === this.#events ? findLeakedTransactions(simulation) : [];
-    if (leaks.length > 0) this.#outcomes.set(NO_RESOURCE_LEAKS, leaks);
+    const others = this.#outcomes.get(NO_RESOURCE_LEAKS) ?? [];
+    if (leaks.length > 0)
+      this.#outcomes.set(NO_RESOURCE_LEAKS, [...leaks, ...('skipped' in others ? [] : others)]);
   }
 
   #addTo(finished: RunResult): RunResult {
@@ -183,26 +203,33 @@ export class ResilienceChecks {
   #decide(name: CheckName): CheckResult {
     const outcome = this.#outcomes.get(name);
     if (outcome === undefined) return UNDECIDED;
+    if ('isCutShort' in outcome) return cutShort(outcome.skipped);
     if ('skipped' in outcome)
       return outcome.isUnexercised === true
         ? { verdict: 'vacuous', sentence: outcome.skipped, procedure: PROCEDURE }
         : skip(outcome.skipped);
-    let doubt: string | undefined;
-    for (const finding of outcome) {
-      if (finding.comparison === undefined) return toViolation(finding, []);
-      const measured = this.#measured.get(this.#keyPrefix + finding.comparison.key);
-      if (measured === undefined) return UNDECIDED;
-      const proof = finding.comparison.confirm(measured);
-      if (proof === null) continue;
-      if (finding.doubt === undefined)
-        return toViolation(finding, [because('without faults', proof)]);
-      doubt ??= finding.doubt;
-    }
-    if (doubt !== undefined)
-      return { verdict: 'inconclusive', sentence: doubt, procedure: PROCEDURE };
+    const results = outcome.flatMap((finding) => this.#confirm(name, finding) ?? []);
+    const violations = results.filter(({ verdict }) => verdict === 'violated');
+    if (violations.length > 0) return combineViolations(violations);
+    if (results.length > 0) return results.find((one) => one.cutShort !== true) ?? results[0]!;
     return outcome.length === 0
       ? { verdict: 'holds', procedure: PROCEDURE }
       : skip(outcome[0]!.comparison!.exemption ?? 'a run without faults ends in the same way');
+  }
+
+  /** Returns null if the faults did not cause the finding. */
+  #confirm(name: CheckName, finding: Finding): CheckResult | null {
+    const { comparison, doubt, nodes } = finding;
+    if (name !== GRACEFUL_SHUTDOWN && this.#lostNodes.includes(nodes[0]!))
+      return cutShort(`${nodes[0]!} is down after another failure.`);
+    if (comparison === undefined) return toViolation(finding, []);
+    const measured = this.#measured.get(this.#keyPrefix + comparison.key);
+    if (measured === undefined) return UNDECIDED;
+    const proof = comparison.confirm(measured);
+    if (proof === null) return null;
+    return doubt === undefined
+      ? toViolation(finding, [because('without faults', proof)])
+      : { verdict: 'inconclusive', sentence: doubt, procedure: PROCEDURE };
   }
 }
 
@@ -218,21 +245,56 @@ function retest(_: CheckPhase, outcome: CheckOutcome): CheckOutcome {
 }
 
 function toViolation(
-  { anomaly, reasons, nodes, event, calls = [] }: Finding,
+  { anomaly, identity, reasons, nodes, event, calls = [] }: Finding,
   proof: readonly Fact[],
 ): CheckResult {
   const violation = renderViolation(anomaly, [...reasons, ...proof]);
   const evidence = { calls: calls.map(referToCall) };
-  return { verdict: 'violated', ...violation, nodes, event, procedure: PROCEDURE, evidence };
+  return {
+    verdict: 'violated',
+    ...violation,
+    identity,
+    nodes,
+    event,
+    procedure: PROCEDURE,
+    evidence,
+  };
 }
 
 /** Returns the reason why the run cannot continue, or null if it can. */
-function findObstacle(result: RunResult, untilEvent: number): string | null {
+function findObstacle(result: RunResult, untilEvent: number): CheckOutcome | null {
   const { world, scenario, properties, events, unsupported } = result;
-  if (getOutcome(properties) === 'failed' || world.endedAtViolation)
-    return 'another property failed first';
-  const isCutShort = unsupported.length > 0 || events >= Math.min(scenario.maxEvents, untilEvent);
-  return isCutShort || !world.faults.healed ? 'the run ended early' : null;
+  const isWanted =
+    scenario.runsToEnd === true || scenario.checks!.some((name) => name in scenario.declared);
+  const hasEndedEarly =
+    world.isStoppedByViolation ||
+    !world.faults.healed ||
+    unsupported.length > 0 ||
+    events >= Math.min(scenario.maxEvents, untilEvent);
+  if (!hasEndedEarly && (isWanted || !properties.some(isOutage))) return null;
+  return properties.some(({ verdict }) => verdict === 'violated')
+    ? { skipped: 'another property failed first.', isCutShort: true }
+    : { skipped: 'the run ended early' };
+}
+
+function isOutage(property: PropertyResult): boolean {
+  return OUTAGES.includes(property.name) && property.verdict === 'violated' && isFailure(property);
+}
+
+function listLostNodes({
+  properties,
+  failures,
+  world: { simulation, violations },
+}: RunResult): string[] {
+  const hasFailed = (name: string): boolean =>
+    properties.some((one) => one.name === name && isOutage(one));
+  const reported = [
+    ...(hasFailed(NO_EXCEPTIONS) ? failures.map(({ node }) => node) : []),
+    ...violations.flatMap(({ invariant, nodes }) => (invariant === SERVICE_RECOVERS ? nodes : [])),
+  ];
+  return reported
+    .filter((node) => simulation.hosts[node]!.isDown)
+    .map((node) => simulation.nameOf(node));
 }
 
 function createPhase(world: World, untilEvent: number): CheckPhase {

@@ -18,6 +18,7 @@ import {
   listConnections,
 } from './service-state.ts';
 import { isSubscription, listWorkSources, type WorkSource } from './work-sources.ts';
+import { nameService } from '../activity/service-activity.ts';
 
 /** A worker that asked for work this recently is still at it. */
 const RECENT_US = 5_000_000;
@@ -204,6 +205,13 @@ function createFinding(phase: CheckPhase, { worker, source }: Stall, since: Sinc
           ]),
       because('waited', fact`It had not resumed ${waited} after the last fault ended.`),
     ],
+    identity: {
+      kind: state,
+      place: {
+        service,
+        ...(source && { peer: nameService(simulation, source.server), data: [source.name] }),
+      },
+    },
     nodes: [name, ...server],
     calls: last === undefined ? calls : [...calls, last],
     event: simulation.trace.events,
