@@ -110,7 +110,7 @@ describe('the text of a run', () => {
   it('lists every property with --verbose', () => {
     const lines = formatRun(RUNS['invariant']!(), PLAIN, true).join('\n');
     expect(lines).toContain('✗ at-most-five-writes  violated');
-    expect(lines).toContain('✓ linearizable         passed');
+    expect(lines).toContain('? linearizable         cut short');
   });
 });
 

@@ -126,8 +126,8 @@ test('an anomaly does not hide one of another kind on another key', () => {
       ['write', 2],
       ['read', read],
     ] as const) {
-      builder.add({ process: 0, type: 'invoke', f, key, value: f === 'read' ? null : value });
-      builder.add({ process: 0, type: 'ok', f, key, value });
+      builder.invoke(0, f, key, f === 'read' ? null : value);
+      builder.complete(0, 'ok', value);
     }
   const history = builder.build();
   const check = (rest: typeof history) =>
@@ -140,8 +140,11 @@ test('an anomaly does not hide one of another kind on another key', () => {
 
 test.each([
   [{}, ['one-vote-a-term']],
-  [{ 'election-safety': 'holds' }, ['one-vote-a-term', 'election-safety']],
-  [{ 'one-vote-a-term': 'violated' }, ['one-vote-a-term', 'election-safety']],
+  [
+    { 'election-safety': 'holds' },
+    ['one-vote-a-term', 'election-quorum', 'election-safety', 'log-matching'],
+  ],
+  [{ 'one-vote-a-term': 'violated' }, ['one-vote-a-term', 'election-quorum']],
 ])('explore with %j finds %j', (declared, expected) => {
   const document = {
     protocol: 'raft',

@@ -16,6 +16,9 @@ export function getMaxLogLength(liveEntries: number): number {
   return 16 + 4 * liveEntries;
 }
 
+/** A bug may leave more records than this. Compacting them at every event would take quadratic time. */
+const MAX_EXCESS_RECORDS = 256;
+
 /** The {@link LoggedNode.generation} of a server that has never lost its memory. */
 export const FIRST_GENERATION = 1;
 
@@ -35,6 +38,7 @@ export abstract class LoggedNode<R, S = never> implements NodeProgram {
    * have been handled and forgotten, like one on a connection that a restart has closed.
    */
   protected generation: number;
+  #retryAtLength = 0;
 
   constructor(env: NodeEnv, observer: LogObserver<R> | null) {
     this.env = env;
@@ -92,8 +96,12 @@ export abstract class LoggedNode<R, S = never> implements NodeProgram {
   protected abstract timeout(purpose: string, subject: string): void;
 
   #compactIfDue(): void {
-    if (this.compact !== undefined && this.log.length > getMaxLogLength(this.countLiveEntries()))
-      this.log.compact(this.compact.bind(this));
+    if (this.compact === undefined) return;
+    const maxLength = getMaxLogLength(this.countLiveEntries());
+    if (this.log.length <= Math.max(maxLength, this.#retryAtLength)) return;
+    this.log.compact(this.compact.bind(this));
+    const { length } = this.log;
+    this.#retryAtLength = length > maxLength + MAX_EXCESS_RECORDS ? 2 * length : 0;
   }
 
   #restart(): void {

@@ -34,7 +34,8 @@ export function markUnfinished(
         ? { ...result, cutShort: true }
         : result;
     if (notJudged !== undefined && procedure !== 'none') return result;
-    if (name === FAULTS_TOOK_EFFECT && verdict === 'holds') return result;
+    const isFinal = name === FAULTS_TOOK_EFFECT || (name === LIVENESS && !unreached.includes(name));
+    if (isFinal && verdict === 'holds') return result;
     if (isStopped)
       return { ...stopped, ...(result.checked !== undefined && { checked: result.checked }) };
     return unreached.includes(name) ? cutShort(BOUND_EXPIRED) : result;
@@ -54,6 +55,13 @@ export function markUnfinished(
 function listUnreached(world: World, liveness: LivenessPhase | null): string[] {
   if (liveness === null || liveness.isSettled) return [];
   const { subject, checksProgress } = world.scenario;
+  const hasMoreRequests =
+    subject.createFinalWrite !== undefined ||
+    subject.exerciseFeatures !== undefined ||
+    subject.readsAfterPending === true;
   const invariants = subject.invariants.filter(({ from }) => from === 'idle');
-  return [...invariants.map(({ name }) => name), ...(checksProgress === true ? [LIVENESS] : [])];
+  return [
+    ...invariants.map(({ name }) => name),
+    ...(checksProgress === true && hasMoreRequests ? [LIVENESS] : []),
+  ];
 }
