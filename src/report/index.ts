@@ -5,6 +5,7 @@ export { describeReplacedWorkers, describeSkipped } from './campaign/campaign-no
 export { formatProgressDisplay, formatProgressLine } from './campaign/campaign-progress.ts';
 export {
   formatBucket,
+  nameBucket,
   formatFoundFailure,
   formatShrinkCommand,
   selectGeneration,

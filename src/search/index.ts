@@ -30,7 +30,14 @@ export { listGoals } from './campaign/goal-tally.ts';
 export { listExemptions } from './campaign/exemption-tally.ts';
 export { formatDivergence } from './campaign/divergence.ts';
 export { listHandlers, type HandlerRuns, type HandlerTally } from './campaign/handler-tally.ts';
-export type { KnownFailure } from './campaign/known-failure.ts';
+export {
+  isAccepted,
+  isKnown,
+  listUnseenFailures,
+  selectKnown,
+  type KnownFailure,
+  type UnseenFailure,
+} from './campaign/known-failure.ts';
 export type { LimitTally } from './campaign/limit-tally.ts';
 export { isFolder, makeFolder } from './campaign/make-folder.ts';
 export {
@@ -68,7 +75,15 @@ export {
 } from './campaign/seeds.ts';
 export { listViolations, type Failure } from './campaign/signature.ts';
 export { getStartupOptions } from './campaign/startup-failure.ts';
-export { listBuckets, type Bucket, type Tally, type VerdictCounts } from './campaign/tally.ts';
+export {
+  getIdentity,
+  isSameFailure,
+  toBucketKey,
+  type StoredFailure,
+  listBuckets,
+  type Bucket,
+} from './campaign/bucket.ts';
+export { type Tally, type VerdictCounts, listNewFailures } from './campaign/tally.ts';
 export { explainEmptyPlan } from './campaign/unexercised-experiments.ts';
 export {
   countMarks,

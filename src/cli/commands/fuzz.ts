@@ -21,6 +21,7 @@ import {
   type RunPlan,
   type Bucket,
   type CampaignResult,
+  type KnownFailure,
   type SeedList,
   type Strategy,
   type Subject,
@@ -46,7 +47,9 @@ import {
 import { Background } from '../background/background.ts';
 import { exitForCampaign } from '../io/campaign-exit.ts';
 import { checkChangedOption, findChanges } from '../inputs/changed-option.ts';
-import { withChanges } from '../inputs/changed-scenarios.ts';
+import { checkAcceptOption, prepareScenarios } from '../inputs/known-option.ts';
+import { acceptFailures, formatAccepted } from '../runs/accept-failures.ts';
+import type { SavedEntry } from '../runs/save-entry.ts';
 import { CommandError, EXIT } from '../io/exit-codes.ts';
 import { readKnownFailures } from '../inputs/corpus-files.ts';
 import {
@@ -93,6 +96,8 @@ export interface FuzzOptions {
   readonly errorHandlers?: boolean;
   /** The folder of a corpus whose expected failures are ignored. */
   readonly known?: string;
+  /** Adds the new failures to that corpus. */
+  readonly accept?: boolean;
   readonly state?: string | false;
   readonly resume?: boolean;
   readonly bail?: boolean;
@@ -114,15 +119,15 @@ const DEFAULT_SEEDS = '100';
 /** Implements `splitbrain fuzz`, which runs a campaign. Returns the exit code. */
 export async function fuzz(names: readonly string[], options: FuzzOptions): Promise<number> {
   checkChangedOption(options);
+  checkAcceptOption(options);
   if (options.set?.some((change) => change.startsWith('seed=')) === true)
     printStderr('warning: --set seed has no effect on `fuzz`: choose the seeds with --seeds');
   if (!options.shrink && options.shrinkTime !== undefined)
     printStderr('warning: --shrink-time has no effect together with --no-shrink');
-  const entries = withChanges(
-    selectScenarios(withDefaultScenarios(names)),
-    options.set,
-    options.swarm,
-  );
+  const { accept = false } = options;
+  const stored =
+    options.known === undefined ? [] : readKnownFailures(options.known, { mayBeEmpty: accept });
+  const entries = prepareScenarios(selectScenarios(withDefaultScenarios(names)), stored, options);
   const subjects = entries.map(({ file }) => readSubject(readSource(file), file));
   for (const subject of subjects) warnOfUnusedKeys(subject, options);
   const changes = findChanges(options, subjects);
@@ -134,46 +139,53 @@ export async function fuzz(names: readonly string[], options: FuzzOptions): Prom
   const { env } = process;
   const file = resolveStateFile(options, subjects);
   const previous = file === null || options.resume === true ? null : readTally(file);
-  const result = await runCampaign({
-    subjects,
-    seeds: resolveSeeds(options),
-    plan: {
-      swarm: options.swarm ?? false,
-      strategy: options.strategy,
-      ...resolveVerification(options),
-      ...(options.metrics === true ? { figures: true } : {}),
-      ...(options.errorHandlers !== undefined && { errorHandlers: options.errorHandlers }),
-      ...(options.known === undefined ? {} : { known: readKnownFailures(options.known) }),
-    },
-    workers: options.workers ?? null,
-    timeMs: options.time ?? null,
-    shard: options.shard === undefined ? null : parseShard(options.shard, env),
-    changes,
-    omissions: listModuleOmissions(withDefaultScenarios(names)),
-    stateFile: file,
-    resume: options.resume ?? false,
-    bail: options.bail ?? false,
-    version: packageVersion(),
-    signal: signals.signal,
-    hold: signals.hold,
-    keepRun: toSavedRun,
-    stopsAtStartupFailure: options.json !== true,
-    onPlanned: (runCounts) => {
-      for (const [index, subject] of subjects.entries())
-        if (!hasSmallRuns(subject))
-          printStderr(
-            `note: the plan for ${subject.document.name} has ${formatCount(runCounts[index]!, options.strategy === 'experiments' ? 'experiment' : 'run')}`,
-          );
-    },
-    onFailure: (bucket, plan) => {
-      progress.announce(formatFoundFailure({ subjects, plan }, bucket));
-      events?.reportFailure(bucket);
-    },
-    onProgress: (state) => {
-      progress.show(formatProgressLine(state), () => formatProgressDisplay(state));
-      events?.progress(state);
-    },
-  }).catch(async (error: unknown) => {
+  const search = (known: readonly KnownFailure[]): Promise<CampaignResult> =>
+    runCampaign({
+      subjects,
+      seeds: resolveSeeds(options),
+      plan: {
+        swarm: options.swarm ?? false,
+        strategy: options.strategy,
+        ...resolveVerification(options),
+        ...(options.metrics === true ? { figures: true } : {}),
+        ...(options.errorHandlers !== undefined && { errorHandlers: options.errorHandlers }),
+        ...(options.known === undefined ? {} : { known }),
+      },
+      workers: options.workers ?? null,
+      timeMs: options.time ?? null,
+      shard: options.shard === undefined ? null : parseShard(options.shard, env),
+      changes,
+      omissions: listModuleOmissions(withDefaultScenarios(names)),
+      stateFile: file,
+      resume: options.resume ?? false,
+      bail: options.bail ?? false,
+      version: packageVersion(),
+      signal: signals.signal,
+      hold: signals.hold,
+      keepRun: toSavedRun,
+      stopsAtStartupFailure: options.json !== true,
+      onPlanned: (runCounts) => {
+        for (const [index, subject] of subjects.entries())
+          if (!hasSmallRuns(subject))
+            printStderr(
+              `note: the plan for ${subject.document.name} has ${formatCount(runCounts[index]!, options.strategy === 'experiments' ? 'experiment' : 'run')}`,
+            );
+      },
+      onFailure: (bucket, plan) => {
+        if (accept) return;
+        progress.announce(formatFoundFailure({ subjects, plan }, bucket));
+        events?.reportFailure(bucket);
+      },
+      onProgress: (state) => {
+        progress.show(formatProgressLine(state), () => formatProgressDisplay(state));
+        events?.progress(state);
+      },
+    });
+  const accepted: SavedEntry[] = [];
+  const campaign = accept
+    ? acceptFailures(options.known!, search, (entry) => accepted.push(entry))
+    : search(stored);
+  const result = await campaign.catch(async (error: unknown) => {
     progress.clear();
     signals.release();
     // A service that cannot start leaves the campaign with an empty plan.
@@ -183,6 +195,7 @@ export async function fuzz(names: readonly string[], options: FuzzOptions): Prom
   });
   if (result === null) return EXIT.violated;
   progress.clear();
+  if (accept && options.json !== true) printLines(formatAccepted(accepted));
   const evaluation = evaluateCampaign(result, requireCoverage);
   events?.end(result, evaluation);
   // After --bail, a failure that is missing may only have been left for a later seed.
@@ -199,7 +212,11 @@ export async function fuzz(names: readonly string[], options: FuzzOptions): Prom
   const isSaved = saved !== null && !(saved instanceof CommandError);
   const shrunk = await reportFailures(result, options, background, progress);
   if (isSaved && options.json !== true)
-    printLines([`  last-failed is now ${saved.scenario} seed ${saved.seed}   ${saved.folder}`, '']);
+    printLines([
+      `  last-failed is now ${saved.scenario} seed ${saved.seed}   ${saved.folder}`,
+      `  To ignore these failures for now, add ${options.known === undefined ? '--known corpus ' : ''}--accept`,
+      '',
+    ]);
   await background.close();
   signals.release();
   if (options.json === true)
@@ -208,6 +225,9 @@ export async function fuzz(names: readonly string[], options: FuzzOptions): Prom
         {
           ...serializeCampaign(result, requireCoverage, comparison),
           shrunk: shrunk.map(({ json }) => json),
+          ...(accept && {
+            accepted: accepted.map(({ file, violations }) => ({ file, violations })),
+          }),
           lastFailed: isSaved ? saved.folder : null,
         },
         null,

@@ -5,7 +5,12 @@ import {
   type CampaignResult,
   type ShrunkRun,
 } from '../../search/index.ts';
-import { selectGeneration, serializeShrinkResult, type Explanation } from '../../report/index.ts';
+import {
+  selectGeneration,
+  nameBucket,
+  serializeShrinkResult,
+  type Explanation,
+} from '../../report/index.ts';
 import { matchRunName } from '../../scenario/index.ts';
 import type { Background } from '../background/background.ts';
 import {
@@ -72,16 +77,17 @@ export async function shrinkBucket(
 
 async function tryShrink(
   { subjects, plan }: CampaignResult,
-  { scenario, seed, signature }: Bucket,
+  bucket: Bucket,
   background: Background,
   budget: ShrinkBudget,
   progress: ProgressPrinter,
 ): Promise<ShrunkRun | null> {
+  const { scenario, seed, signature } = bucket;
   const subject = subjects.find(({ document }) => document.name === scenario)!;
   try {
     const { shrunk, abortedBy: abortedBy } = await shrinkInBackground(
       background,
-      { subject, seed, signature, plan, budget },
+      { subject, seed, signature: nameBucket(bucket), plan, budget },
       (line) => {
         progress.show(line);
       },

@@ -20,7 +20,7 @@ export interface CorpusFile {
 }
 
 /** @throws CommandError if the folder has no entries. */
-export function listCorpusFiles(dir: string): CorpusFile[] {
+export function listCorpusFiles(dir: string, { mayBeEmpty = false } = {}): CorpusFile[] {
   if (existsSync(dir) && !statSync(dir).isDirectory())
     throw new CommandError(`--dir ${dir}: expected the corpus folder, but this is a file`);
   const names = existsSync(dir)
@@ -29,7 +29,7 @@ export function listCorpusFiles(dir: string): CorpusFile[] {
         .filter((file) => file.endsWith('.expect.json'))
         .sort((a, b) => (a < b ? -1 : 1))
     : [];
-  if (names.length === 0)
+  if (names.length === 0 && !mayBeEmpty)
     throw new CommandError(
       `no corpus entries in ${dir}. Save a failing run with \`splitbrain corpus add\``,
       EXIT.nothingSelected,
@@ -54,9 +54,12 @@ export function readExpectation({ expectFile }: Pick<CorpusFile, 'expectFile'>):
 }
 
 /** Returns the failures that a corpus expects, for `fuzz --known`. */
-export function readKnownFailures(dir: string): readonly KnownFailure[] {
-  return listCorpusFiles(dir).flatMap((entry): KnownFailure[] => {
-    const { expected, signature } = readExpectation(entry);
+export function readKnownFailures(
+  dir: string,
+  { mayBeEmpty = false } = {},
+): readonly KnownFailure[] {
+  return listCorpusFiles(dir, { mayBeEmpty }).flatMap((entry): KnownFailure[] => {
+    const { expected, signature, violations } = readExpectation(entry);
     if (expected !== 'violated') return [];
     const { protocol, bug = [] } = readCompletedDocument(
       readSource(entry.scenarioFile),
@@ -64,6 +67,14 @@ export function readKnownFailures(dir: string): readonly KnownFailure[] {
       PROTOCOLS,
     ) as ScenarioDocument;
     const planted = [bug].flat().join('+');
-    return [{ protocol, bug: planted === '' ? null : planted, signature }];
+    return [
+      {
+        protocol,
+        bug: planted === '' ? null : planted,
+        signature,
+        ...(violations && { violations }),
+        entry: entry.name,
+      },
+    ];
   });
 }

@@ -1,7 +1,9 @@
 import { appendFileSync } from 'node:fs';
 
 import {
+  getIdentity,
   listBuckets,
+  toBucketKey,
   type Bucket,
   type CampaignProgress,
   type CampaignResult,
@@ -46,11 +48,12 @@ export class EventStream {
     this.#write({ event: 'campaign.end', ended, verdict, runs, ...counts, notRun, elapsedMs });
   }
 
-  reportFailure({ scenario, signature, property, seed, sentence }: Bucket): void {
-    const key = `${scenario} ${signature}`;
+  reportFailure(bucket: Bucket): void {
+    const { signature, seed, sentence } = bucket;
+    const key = toBucketKey(bucket);
     if (this.#reportedBuckets.has(key)) return;
     this.#reportedBuckets.add(key);
-    this.#write({ event: 'failure.found', scenario, signature, property, seed, sentence });
+    this.#write({ event: 'failure.found', ...getIdentity(bucket), signature, seed, sentence });
   }
 
   #write(event: Record<string, unknown>): void {

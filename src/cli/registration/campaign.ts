@@ -44,7 +44,7 @@ function addFuzz(program: Command, setExit: SetExit): void {
   program
     .command('fuzz')
     .description(
-      'Run scenarios with many seeds, group the failures by signature, and shrink one failure from each group.',
+      'Run scenarios with many seeds, group the failures, and shrink one failure from each group.',
     )
     .argument(
       '[scenario...]',
@@ -91,6 +91,10 @@ function addFuzz(program: Command, setExit: SetExit): void {
       'exit with code 2 if a fault type never had an effect or an operation never succeeded',
     )
     .option('--known <folder>', 'ignore the failures that the corpus in this folder expects')
+    .option(
+      '--accept',
+      'save the new failures in the folder of --known, and run the campaign again',
+    )
     .option('--metrics', 'report the median, 99th percentile and worst seed of each metric')
     .addOption(aliasOption('--figures', '--metrics'))
     .option('--state <file>', 'state file for --resume (default: in .splitbrain/campaigns/)')

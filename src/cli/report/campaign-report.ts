@@ -5,7 +5,10 @@ import {
   isSuite,
   writeScenario,
   type Omission,
+  isSameFailure,
+  type Bucket,
   type ScenarioDocument,
+  type StoredFailure,
   type Strategy,
   type Tally,
 } from '../../search/index.ts';
@@ -38,9 +41,7 @@ const MAX_EMBEDDED_RUNS = 12;
 const MAX_RERUN_MS = 5_000;
 const FORMAT = 'splitbrain-fuzz/1';
 
-interface ShrunkEntry {
-  readonly scenario: string;
-  readonly signature: string;
+interface ShrunkEntry extends StoredFailure {
   readonly seed: string;
   readonly hash: string;
   readonly sentence: string;
@@ -63,17 +64,7 @@ interface FuzzFile {
   readonly swarm?: boolean;
   readonly strategy?: Strategy;
   readonly subjects: readonly (SubjectSource & { readonly document: ScenarioDocument })[];
-  readonly buckets: readonly {
-    readonly signature: string;
-    readonly scenario: string;
-    readonly seed: string;
-    readonly count: number;
-    readonly sentence: string;
-    readonly property: string;
-    readonly injected?: string;
-    readonly hash: string;
-    readonly reproduce: string;
-  }[];
+  readonly buckets: readonly (Bucket & { readonly reproduce: string })[];
   readonly shrunk?: readonly ShrunkEntry[];
   readonly coverage: {
     readonly operations: Tally['operations'];
@@ -97,8 +88,7 @@ export function buildCampaignReport(file: string): ReportParts {
   const buckets = fuzz.buckets.map((bucket): CampaignData['buckets'][number] => {
     const { signature, scenario, seed, count, reproduce } = bucket;
     const shrunk = fuzz.shrunk?.find(
-      (one) =>
-        one.scenario === scenario && one.signature === signature && one.document !== undefined,
+      (one) => isSameFailure(one, bucket) && one.document !== undefined,
     );
     // An experiment is not changed by shrinking, and has its description in place of faults.
     const { sentence, injected } =

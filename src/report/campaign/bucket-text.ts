@@ -1,7 +1,12 @@
 import { isExperimentCheck, matchExperimentName } from '../../scenario/index.ts';
 import {
   countRuns,
+  formatIdentity,
+  formatPlace,
   generatesScenarios,
+  getIdentity,
+  listBuckets,
+  listNewFailures,
   type Bucket,
   type CampaignResult,
   type RunPlan,
@@ -10,6 +15,7 @@ import { displayName } from '../../util/index.ts';
 import { formatCommand, formatReplayCommand, type RunSelector } from '../replay-command.ts';
 import { projectPath, selectScenario, type PathFormatter } from '../reproduce.ts';
 import {
+  formatCount,
   wrapMessage,
   paint,
   getVerdictSign,
@@ -25,12 +31,19 @@ const WIDTH = 100;
 export function formatBucket(result: CampaignResult, bucket: Bucket, style: Style): string[] {
   const { tally, subjects } = result;
   const head = `${getVerdictSign(style, 'violated')} ${bucket.scenario}: ${formatFailureName(formatSignature(bucket), bucket.sentence)}`;
+  const place = formatPlace(bucket.place ?? {});
   const label = isExperiment(bucket) ? 'Experiment' : 'Injected  ';
   const runs = subjects.length === 1 ? tally.runs : countRuns(tally, bucket.scenario);
   const facts = `${bucket.count} of ${runs} runs   shortest: seed ${bucket.seed}, ${bucket.events} events, trace ${bucket.hash.slice(0, 8)}`;
   return [
     paint(style, 'red', head),
     ...formatFailureText(bucket),
+    ...(place === '' ? [] : wrapAfterLabel('  Place       ', visible(place), WIDTH)),
+    ...(bucket.afterKnown === undefined
+      ? []
+      : [
+          `  The run also has the known failure of ${displayName(bucket.afterKnown)}, which may have caused this.`,
+        ]),
     ...(bucket.injected === undefined
       ? []
       : wrapAfterLabel(`  ${label}  `, visible(bucket.injected), WIDTH)),
@@ -40,6 +53,24 @@ export function formatBucket(result: CampaignResult, bucket: Bucket, style: Styl
       ? [`  Save        ${formatCommand('corpus add', selectBucket(result, bucket))}`]
       : []),
   ];
+}
+
+/** Lists the violations that only occurred after another one, each with a seed that shows it. */
+export function formatAlsoViolated({ tally }: CampaignResult, isVerbose: boolean): string[] {
+  const others = listNewFailures(tally).slice(listBuckets(tally).length);
+  if (others.length === 0) return [];
+  const rows = others.flatMap((bucket) => [
+    `    ${bucket.scenario}: ${visible(nameBucket(bucket))}   ${formatCount(bucket.count, 'run')}, for example seed ${bucket.seed}`,
+    ...(isVerbose ? wrapAfterLabel('      ', visible(bucket.sentence), WIDTH) : []),
+  ]);
+  return ['  Also violated in the failed runs', ...rows, ''];
+}
+
+/** Names the identity of a failure, or its signature if an earlier release stored it. */
+export function nameBucket(bucket: Bucket): string {
+  return bucket.kind === undefined
+    ? displayName(bucket.signature)
+    : formatIdentity(getIdentity(bucket));
 }
 
 /** Starts the signature with the name of what was checked. */
@@ -97,7 +128,10 @@ export function formatShrinkCommand(result: CampaignResult, bucket: Bucket): str
   const { buckets, failed } = result.tally;
   // A run that violates several invariants is in several buckets.
   const isAmbiguous = Object.values(buckets).reduce((sum, { count }) => sum + count, 0) > failed;
-  const signature = isAmbiguous && displayName(bucket.signature);
+  const signature =
+    bucket.afterKnown === undefined
+      ? isAmbiguous && displayName(bucket.signature)
+      : nameBucket(bucket);
   return [`  Shrink      ${formatCommand('shrink', selectBucket(result, bucket), { signature })}`];
 }
 

@@ -7,7 +7,9 @@ import {
   listPlanCoverage,
   listRoutes,
   listSmallRunCoverage,
+  listUnseenFailures,
   summarizeFingerprints,
+  type Bucket,
   type CampaignComparison,
   type CampaignResult,
   type RecordedSubject,
@@ -89,26 +91,18 @@ export function serializeCampaign(
     errors: tally.errorCount,
     verified: tally.verified,
     divergences: tally.divergenceCount,
-    buckets: listBuckets(tally).map((bucket) => ({
-      signature: bucket.signature,
-      seed: bucket.seed,
-      property: bucket.property,
-      count: bucket.count,
-      scenario: bucket.scenario,
-      ...(bucket.checked !== undefined && { checked: bucket.checked }),
-      sentence: bucket.sentence,
-      ...(bucket.states !== undefined && { states: bucket.states }),
-      ...(bucket.assumptions !== undefined && { assumptions: bucket.assumptions }),
-      ...(bucket.injected !== undefined && { injected: bucket.injected }),
-      hash: bucket.hash,
-      events: bucket.events,
-      reproduce: formatBucketCommand(result, bucket, projectPath),
-    })),
+    buckets: listBuckets(tally).map((bucket) => serializeBucket(result, bucket)),
+    ...(tally.alsoViolated !== undefined && {
+      alsoViolated: listBuckets({ buckets: tally.alsoViolated }).map((bucket) =>
+        serializeBucket(result, bucket),
+      ),
+    }),
     ...(plan.known === undefined
       ? {}
       : {
           known: plan.known,
           knownFailures: listBuckets({ buckets: tally.known ?? {} }),
+          knownNotSeen: listUnseenFailures(result),
         }),
     coverage: {
       operations: tally.operations,
@@ -145,5 +139,25 @@ export function serializeCampaign(
     ...(result.inputs === undefined ? {} : { inputs: summarizeFingerprints(result.inputs) }),
     ...(result.hasUnknownInputs === true ? { hasUnknownInputs: true } : {}),
     tally,
+  };
+}
+
+function serializeBucket(result: CampaignResult, bucket: Bucket): Record<string, unknown> {
+  return {
+    signature: bucket.signature,
+    seed: bucket.seed,
+    property: bucket.property,
+    ...(bucket.kind !== undefined && { kind: bucket.kind, place: bucket.place }),
+    ...(bucket.afterKnown !== undefined && { afterKnown: bucket.afterKnown }),
+    count: bucket.count,
+    scenario: bucket.scenario,
+    ...(bucket.checked !== undefined && { checked: bucket.checked }),
+    sentence: bucket.sentence,
+    ...(bucket.states !== undefined && { states: bucket.states }),
+    ...(bucket.assumptions !== undefined && { assumptions: bucket.assumptions }),
+    ...(bucket.injected !== undefined && { injected: bucket.injected }),
+    hash: bucket.hash,
+    events: bucket.events,
+    reproduce: formatBucketCommand(result, bucket, projectPath),
   };
 }

@@ -14,7 +14,12 @@ import {
   type CampaignResult,
   type PlanCoverage,
 } from '../../search/index.ts';
-import { formatBucket, formatShrinkCommand, selectSubject } from './bucket-text.ts';
+import {
+  formatAlsoViolated,
+  formatBucket,
+  formatShrinkCommand,
+  selectSubject,
+} from './bucket-text.ts';
 import { formatCampaignCoverage } from './campaign-coverage.ts';
 import { listCampaignCaveats, listRunNotes, suggestSwarm } from './campaign-notes.ts';
 import { nameWorkUnits } from './campaign-progress.ts';
@@ -22,6 +27,7 @@ import { formatCampaignTables, formatComparison } from './campaign-tables.ts';
 import { describeSelection } from './change-selection.ts';
 import { formatExperimentCoverage } from './experiment-coverage.ts';
 import { formatHandlerCoverage } from './handler-coverage.ts';
+import { formatKnownFailures } from './known-text.ts';
 import { formatMetricTable } from './metric-summary.ts';
 import { formatSmallRunCoverage } from './small-run-coverage.ts';
 import {
@@ -34,7 +40,7 @@ import {
 } from '../text/format.ts';
 import { formatNotes } from '../text/note-lines.ts';
 import { formatCommand } from '../replay-command.ts';
-import { displayName, groupBy } from '../../util/index.ts';
+import { groupBy } from '../../util/index.ts';
 
 const MAX_NAMED_RUNS = 5;
 
@@ -88,7 +94,7 @@ export function formatCampaignSummary(
   const { tally } = result;
   const outcome = evaluateCampaign(result, requireCoverage);
   const hasRuns = result.selection === undefined || result.seedsAsked > 0;
-  const lines: string[] = [];
+  const lines = formatAlsoViolated(result, isVerbose);
   if (hasRuns && isVerbose) lines.push(...formatCampaignTables(result, style), '');
   if (hasRuns) lines.push(...formatCampaignCoverage(result, outcome, isVerbose));
   lines.push(...formatSelection(result), ...formatPlans(result), ...formatExperiments(result));
@@ -197,28 +203,6 @@ function formatExperiments({ tally, subjects, selection }: CampaignResult): stri
     const command = formatCommand('fuzz', selectSubject({ subjects }, coverage.scenario), mode);
     return ['', ...formatExperimentCoverage(coverage, command, subjects.length > 1)];
   });
-}
-
-/**
- * Lists the known failures from the corpus and whether each occurred. A failure that did not occur
- * is not necessarily fixed.
- */
-function formatKnownFailures({ tally, plan: { known = [] } }: CampaignResult): string[] {
-  if (known.length === 0) return [];
-  const seen = listBuckets({ buckets: tally.known ?? {} });
-  const unseen = known.filter(({ signature }) => seen.every((one) => one.signature !== signature));
-  return [
-    '',
-    '  known failures (these do not fail the campaign)',
-    ...seen.map(
-      ({ scenario, signature, count, seed }) =>
-        `    ${scenario}: ${displayName(signature)}   ${count} of ${tally.runs} runs, for example seed ${seed}`,
-    ),
-    ...unseen.map(
-      ({ signature }) =>
-        `    ${displayName(signature)}   not seen: \`splitbrain corpus verify\` checks whether it is fixed`,
-    ),
-  ];
 }
 
 /**

@@ -284,6 +284,8 @@ export function serializeShrinkResult(
     scenario: shrunk.subject.document.name,
     seed: shrunk.seed,
     signature: shrunk.failure.signature,
+    kind: shrunk.failure.kind,
+    place: shrunk.failure.place,
     property: shrunk.failure.property,
     sentence: shrunk.failure.sentence,
     ...splitExplanation(story),

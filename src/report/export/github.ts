@@ -4,7 +4,7 @@ import { describeSkipped } from '../campaign/campaign-notes.ts';
 import { formatOutcomeCounts } from '../campaign/campaign-text.ts';
 import { describeSelection } from '../campaign/change-selection.ts';
 import { listCampaignNotes } from '../text/note-lines.ts';
-import { sharedPath } from '../reproduce.ts';
+import { findOrigin, sharedPath } from '../reproduce.ts';
 import {
   escapeMarkdown,
   escapeWorkflowMessage,
@@ -28,7 +28,8 @@ export function formatGithubAnnotations(
   const shown = buckets.length > MAX_ANNOTATIONS ? MAX_ANNOTATIONS - 1 : buckets.length;
   const lines = buckets.slice(0, shown).map((bucket) => {
     const subject = result.subjects.find(({ document }) => document.name === bucket.scenario);
-    const file = subject === undefined ? null : repositoryPath(subject.file);
+    const file =
+      subject === undefined ? null : repositoryPath(findOrigin(subject.file).file ?? subject.file);
     const fileParameter = file === null ? '' : `file=${escapeWorkflowParameter(file)},`;
     const message = `${bucket.sentence}\n${bucket.count} of ${result.tally.runs} runs\n${formatBucketCommand(result, bucket, sharedPath)}`;
     return `::error ${fileParameter}title=${escapeWorkflowParameter(formatFailureName(bucket.signature, bucket.sentence))}::${escapeWorkflowMessage(message)}`;

@@ -1,13 +1,16 @@
 // This needs no XML library: the file has a few fixed elements and only requires escaping.
 import {
   evaluateCampaign,
-  listBuckets,
+  formatPlace,
+  listNewFailures,
+  listUnseenFailures,
   type CampaignResult,
   type Omission,
   type PropertyOutcome,
   type ScenarioResult,
 } from '../../search/index.ts';
 import { formatBucketCommand, formatSignature } from '../campaign/bucket-text.ts';
+import { nameUnseenFailure } from '../campaign/known-text.ts';
 import { listCampaignNotes } from '../text/note-lines.ts';
 import { sharedPath } from '../reproduce.ts';
 import { displayName } from '../../util/index.ts';
@@ -33,8 +36,13 @@ export function formatJunitXml(result: CampaignResult, requireCoverage: boolean)
     reason: campaignReasons.join('; '),
     details: campaignReasons.join('\n'),
   };
+  const unseen = listUnseenFailures(result).map((failure): TestCase => ({
+    name: `known failure ${nameUnseenFailure(failure)}`,
+    outcome: 'skipped',
+    reason: 'it did not occur',
+  }));
   suites.push(
-    formatSuite('campaign', [campaign, ...omissions.map(toSkippedCase)], 0, {
+    formatSuite('campaign', [campaign, ...omissions.map(toSkippedCase), ...unseen], 0, {
       after: notes.length === 0 ? [] : [`    <system-out>${text(notes.join('\n'))}</system-out>`],
     }),
   );
@@ -54,7 +62,7 @@ function toSkippedCase({ kind, name, scenario, reason }: Omission): TestCase {
 function formatScenario(result: CampaignResult, scenario: ScenarioResult): string {
   const { tally, header, elapsedMs } = result;
   const { name, runs, protocol, properties } = scenario;
-  const buckets = listBuckets(tally).filter((bucket) => bucket.scenario === name);
+  const buckets = listNewFailures(tally).filter((bucket) => bucket.scenario === name);
   const cases = properties.map((property): TestCase => ({
     ...property,
     name:
@@ -64,7 +72,7 @@ function formatScenario(result: CampaignResult, scenario: ScenarioResult): strin
       .filter((bucket) => bucket.property === property.name)
       .map(
         (bucket) =>
-          `${formatSignature(bucket)}: ${bucket.count} runs\n${bucket.sentence}\nshortest: seed ${bucket.seed}, trace ${bucket.hash}\nReproduce   ${formatBucketCommand(result, bucket, sharedPath)}`,
+          `${formatSignature(bucket)}: ${bucket.count} runs\n${[bucket.sentence, formatPlace(bucket.place ?? {})].join('\n').trim()}\nshortest: seed ${bucket.seed}, trace ${bucket.hash}\nReproduce   ${formatBucketCommand(result, bucket, sharedPath)}`,
       )
       .join('\n\n'),
   }));

@@ -36,7 +36,8 @@ import {
 } from './seeds.ts';
 import { hasSmallRuns, listBatches } from './small-run-batches.ts';
 import { StateLock } from './state-lock.ts';
-import { hasFailure, type Bucket, type Tally } from './tally.ts';
+import { type Bucket } from './bucket.ts';
+import { hasFailure, type Tally } from './tally.ts';
 
 export interface CampaignOptions {
   readonly subjects: readonly Subject[];

@@ -1,9 +1,9 @@
 import type { CampaignResult } from './campaign.ts';
-import { coversSignature } from './signature.ts';
-import { listBuckets, type Tally } from './tally.ts';
+import { isSameFailure, listBuckets, type Bucket } from './bucket.ts';
+import { listNewFailures, type Tally } from './tally.ts';
 
 /**
- * Compares the failures of a campaign with those of the previous one, by scenario and signature.
+ * Compares the failures of a campaign with those of the previous one, by identity.
  */
 export interface CampaignComparison {
   readonly appeared: readonly string[];
@@ -16,17 +16,18 @@ export function compareCampaigns(
   previous: Tally,
   { tally, ended }: Pick<CampaignResult, 'tally' | 'ended'>,
 ): CampaignComparison {
-  const before = listFailureNames(previous);
-  const now = listFailureNames(tally);
-  const isOngoing = (name: string): boolean => before.some((old) => coversSignature(old, name));
-  const isGone = (old: string): boolean => !now.some((name) => coversSignature(old, name));
+  const before = listBuckets(previous);
+  const now = listBuckets(tally);
+  const all = [...listNewFailures(tally), ...Object.values(tally.known ?? {})];
+  const isOngoing = (one: Bucket): boolean => before.some((old) => isSameFailure(old, one));
+  const isGone = (old: Bucket): boolean => !all.some((one) => isSameFailure(old, one));
   return {
-    appeared: now.filter((name) => !isOngoing(name)),
-    ongoing: now.filter(isOngoing),
-    gone: ended === 'complete' ? before.filter(isGone) : [],
+    appeared: now.filter((one) => !isOngoing(one)).map(nameFailure),
+    ongoing: now.filter(isOngoing).map(nameFailure),
+    gone: ended === 'complete' ? before.filter(isGone).map(nameFailure) : [],
   };
 }
 
-function listFailureNames(tally: Tally): string[] {
-  return listBuckets(tally).map(({ scenario, signature }) => `${scenario}: ${signature}`);
+function nameFailure({ scenario, signature }: Bucket): string {
+  return `${scenario}: ${signature}`;
 }

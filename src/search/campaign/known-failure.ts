@@ -1,5 +1,8 @@
-import type { Scenario } from '../../scenario/index.ts';
-import { coversSignature } from './signature.ts';
+import type { ScenarioDocument } from '../documents/document.ts';
+import { getIdentity, listBuckets, type Bucket } from './bucket.ts';
+import type { CampaignResult } from './campaign.ts';
+import { isCoveredBy, overlaps, toSavedViolation, type SavedViolation } from './identity.ts';
+import { coversSignature, type Failure } from './signature.ts';
 
 /**
  * A failure that a campaign ignores, because a corpus entry has `"expected": "violated"` for it.
@@ -9,18 +12,92 @@ export interface KnownFailure {
    * The protocol that the failure applies to. A scenario with services has a protocol of its own.
    */
   readonly protocol: string;
-  /** The planted bug that causes it, or null if there is none. */
+  /** The planted bugs that cause it, joined with `+`, or null if there is none. */
   readonly bug: string | null;
   readonly signature: string;
+  /** Without these, it covers its signature in every scenario of the protocol. */
+  readonly violations?: readonly SavedViolation[];
+  /** The name of its corpus entry. */
+  readonly entry?: string;
 }
 
+/** A known failure that no run of a campaign had. */
+export interface UnseenFailure extends Pick<KnownFailure, 'entry' | 'signature'> {
+  readonly violation?: SavedViolation;
+}
+
+/** Returns the known failures of one scenario. A further planted bug leaves them known. */
+export function selectKnown(
+  known: readonly KnownFailure[],
+  { name, protocol, bug = [] }: Pick<ScenarioDocument, 'name' | 'protocol' | 'bug'>,
+): KnownFailure[] {
+  const planted = [bug].flat();
+  return known.filter((one) => {
+    if (one.protocol !== protocol) return false;
+    if (one.violations === undefined) return (one.bug ?? '') === planted.join('+');
+    return (
+      one.violations.some(({ scenario }) => scenario === name) &&
+      (one.bug?.split('+') ?? []).every((id) => planted.includes(id))
+    );
+  });
+}
+
+/**
+ * Whether the saved violations cover this one. One that was saved as secondary counts only as such:
+ * by itself, it needs another bug. Its kind does not matter, because a corrupt state can show in any.
+ */
+export function isAccepted(violation: SavedViolation, saved: readonly SavedViolation[]): boolean {
+  return isCoveredBy(
+    violation,
+    saved.flatMap((one) => {
+      if (one.isSecondary !== true) return one;
+      return violation.isSecondary === true ? { ...one, kind: violation.kind } : [];
+    }),
+  );
+}
+
+/** @param known The known failures of this scenario. */
 export function isKnown(
   known: readonly KnownFailure[],
-  { subject, bug }: Pick<Scenario, 'subject' | 'bug'>,
-  signature: string,
+  scenario: string,
+  failure: Failure,
 ): boolean {
-  return known.some(
-    (one) =>
-      coversSignature(one.signature, signature) && one.protocol === subject.name && one.bug === bug,
+  return (
+    known.some(
+      ({ violations, signature }) =>
+        violations === undefined && coversSignature(signature, failure.signature),
+    ) ||
+    isAccepted(
+      toSavedViolation(scenario, failure),
+      known.flatMap(({ violations = [] }) => violations),
+    )
+  );
+}
+
+/** Lists the known failures of the campaign's scenarios that did not occur. They may not be fixed. */
+export function listUnseenFailures({
+  plan: { known = [] },
+  subjects,
+  tally,
+}: CampaignResult): UnseenFailure[] {
+  // Known data can also differ within a new failure.
+  const seen = [tally.known, tally.buckets, tally.alsoViolated].flatMap((buckets = {}) =>
+    listBuckets({ buckets }),
+  );
+  const applicable = new Set(subjects.flatMap(({ document }) => selectKnown(known, document)));
+  return [...applicable].flatMap(({ violations, signature, entry }) => {
+    const name = { signature, ...(entry !== undefined && { entry }) };
+    if (violations === undefined)
+      return seen.some((bucket) => coversSignature(signature, bucket.signature)) ? [] : name;
+    return violations
+      .filter((violation) => !seen.some((bucket) => shows(bucket, violation)))
+      .map((violation) => ({ ...name, violation }));
+  });
+}
+
+function shows(bucket: Bucket, saved: SavedViolation): boolean {
+  return overlaps(
+    { ...getIdentity(bucket), ...(saved.isSecondary && { kind: saved.kind }) },
+    saved,
   );
 }

@@ -9,7 +9,8 @@ import { countSelectedRuns } from './changed-runs.ts';
 import { listOmittedSeeds } from './omissions.ts';
 import { DEFAULT_PLAN } from './seed-runner.ts';
 import { STRATEGIES, CampaignError, parseShard } from './seeds.ts';
-import { emptyTally, listBuckets, mergeTally, type Bucket, type Tally } from './tally.ts';
+import { isSameFailure, listBuckets, type Bucket, type StoredFailure } from './bucket.ts';
+import { emptyTally, mergeTally, type Tally } from './tally.ts';
 
 const recordedSubject = z.looseObject({
   word: z.string(),
@@ -154,8 +155,8 @@ export function findShrunkEntry(
   shards: readonly ShardFile[],
   bucket: Bucket,
 ): ShrunkEntry | undefined {
-  const isSame = ({ scenario, signature }: Bucket | ShrunkEntry): boolean =>
-    scenario === bucket.scenario && signature === bucket.signature;
+  const isSame = (other: Bucket | ShrunkEntry): boolean =>
+    isSameFailure(other as StoredFailure, bucket);
   const origins = shards.filter(({ result }) =>
     listBuckets(result.tally as unknown as Tally).some(
       (other) => isSame(other) && other.seed === bucket.seed,

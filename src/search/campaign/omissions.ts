@@ -1,6 +1,10 @@
 // Compares what a campaign was asked for with what it ran.
 
-import { listEnabledChecks, listExperimentChecks } from '../../scenario/index.ts';
+import {
+  listEnabledChecks,
+  listExperimentChecks,
+  resolvePropertyName,
+} from '../../scenario/index.ts';
 import { displayName } from '../../util/index.ts';
 import type { Subject } from '../documents/document.ts';
 import type { Omission } from '../documents/omission.ts';
@@ -19,7 +23,7 @@ export function listOmissions(result: CampaignResult): Omission[] {
     ...subjects.flatMap((subject) =>
       countScenario(tally, subject.document.name).runs === 0
         ? omitScenario(result, subject)
-        : listOmittedChecks(result, subject),
+        : [...listOmittedChecks(result, subject), ...listBlockedChecks(result, subject)],
     ),
     ...listUnfinishedPlans(result),
     ...listUnfinishedSearches(result),
@@ -83,6 +87,26 @@ function listOmittedChecks({ tally }: CampaignResult, { document }: Subject): Om
       reason: `${scenario}/${displayName(name)} is on, but this selection of runs has none that checks it`,
       isIntended: true,
     }));
+}
+
+/** Lists the properties that no run decided, although none failed. A declared one is required. */
+function listBlockedChecks({ tally }: CampaignResult, { document }: Subject): Omission[] {
+  if (tally.failed + tally.inconclusive > 0) return [];
+  const { name: scenario, properties = {} } = document;
+  const declared = Object.keys(properties).map(resolvePropertyName);
+  return Object.entries(tally.verdicts).flatMap(([key, counts]) => {
+    const { cutShort = 0, holds = 0, notJudged = 0, violated = 0 } = counts;
+    if (!key.startsWith(`${scenario}/`) || cutShort === 0 || holds + violated > notJudged)
+      return [];
+    const name = key.slice(scenario.length + 1);
+    return {
+      kind: 'check',
+      name,
+      scenario,
+      reason: `${scenario}/${displayName(name)} was not decided in any run, because a known or expected failure cut it short`,
+      isIntended: !declared.includes(name),
+    };
+  });
 }
 
 function listUnfinishedPlans({ tally, selection }: CampaignResult): Omission[] {

@@ -1,7 +1,8 @@
 import { displayName } from '../../util/index.ts';
 import type { CampaignResult } from './campaign.ts';
 import { countScenario, type ScenarioCounts } from './scenario-tally.ts';
-import { listBuckets, type Bucket, type Tally, type VerdictCounts } from './tally.ts';
+import { listBuckets, type Bucket } from './bucket.ts';
+import { listNewFailures, type Tally, type VerdictCounts } from './tally.ts';
 
 /** The outcome of one property over all runs of a scenario. */
 export interface PropertyOutcome {
@@ -53,7 +54,7 @@ function decideProperty(
   { missingViolations, unexercised }: CampaignFindings,
 ): Omit<PropertyOutcome, 'name'> {
   const isOwn = ({ scenario, property }: Bucket): boolean => `${scenario}/${property}` === key;
-  const failure = listBuckets(tally).find(isOwn);
+  const failure = listNewFailures(tally).find(isOwn);
   if (failure !== undefined) return { outcome: 'failed', reason: failure.sentence };
   if (missingViolations.includes(key))
     return { outcome: 'failed', reason: 'expected to fail, but no run violated it' };
@@ -66,12 +67,17 @@ function decideProperty(
 }
 
 function decideByCounts(
-  { holds = 0, notJudged = 0, violated = 0, inconclusive = 0 }: VerdictCounts,
+  { holds = 0, notJudged = 0, violated = 0, inconclusive = 0, cutShort = 0 }: VerdictCounts,
   undecidedRuns: number,
 ): Omit<PropertyOutcome, 'name'> {
-  // Without undecided runs, a property is inconclusive only because a violation ended the run.
-  if (inconclusive > 0 && undecidedRuns > 0)
+  // Earlier releases did not count `cutShort`. Without undecided runs, there is no other cause.
+  if (inconclusive > cutShort && undecidedRuns > 0)
     return { outcome: 'inconclusive', reason: `inconclusive in ${inconclusive} of the runs` };
+  if (inconclusive > 0)
+    return {
+      outcome: 'skipped',
+      reason: `cut short in ${inconclusive} of the runs, and held in ${holds - notJudged}`,
+    };
   return holds - notJudged + violated > 0
     ? { outcome: 'passed' }
     : { outcome: 'skipped', reason: 'not checked in any run' };

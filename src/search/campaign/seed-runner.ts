@@ -39,7 +39,7 @@ import {
   type HandlerTally,
 } from './handler-tally.ts';
 import { SearchRuns } from './search-runs.ts';
-import type { KnownFailure } from './known-failure.ts';
+import { selectKnown, type KnownFailure } from './known-failure.ts';
 import {
   isPlanned,
   measureExperimentPlan,
@@ -69,7 +69,7 @@ export interface RunPlan {
   readonly figures?: true;
   /** Whether to record which error handlers ran. Defaults to true for the fault profile `auto`. */
   readonly errorHandlers?: boolean;
-  /** Failures that do not fail a run. */
+  /** Failures that do not fail a run. Their scenarios need `runToEnd`, or they hide what follows. */
   readonly known?: readonly KnownFailure[];
 }
 
@@ -181,6 +181,11 @@ export class SeedRunner {
       this.#runs.runBaseline(scenario, this.#plan.verifyPercent < 100, findsFiles);
     this.#hasBaseline = true;
     return getPlan(scenario, PLAN_SEED);
+  }
+
+  /** The known failures of this scenario. @internal */
+  get known(): readonly KnownFailure[] {
+    return selectKnown(this.#plan.known ?? [], this.#subject.document);
   }
 
   /** The systematic search of a protocol or an adapter. @internal */

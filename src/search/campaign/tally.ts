@@ -1,5 +1,4 @@
 import {
-  describeInjection,
   getOutcome,
   listMissedFaults,
   listNotesForSum,
@@ -8,6 +7,7 @@ import {
   type RunResult,
 } from '../../scenario/index.ts';
 import { compareText, omit } from '../../util/index.ts';
+import { addBucket, createBucket, listBuckets, toBucketKey, type Bucket } from './bucket.ts';
 import { measureCoverage, mergeCoverage, type CoverageTally } from './coverage-tally.ts';
 import { addExemptions, mergeExemptions, type ExemptionTally } from './exemption-tally.ts';
 import { measureExperiments, mergeExperiments, type ExperimentTally } from './experiment-tally.ts';
@@ -18,30 +18,8 @@ import { addLimits, mergeLimits, type LimitTally } from './limit-tally.ts';
 import { measurePlanProgress, mergePlanProgress, type PlanTally } from './plan-tally.ts';
 import { addScenarioCounts, type ScenarioTally } from './scenario-tally.ts';
 import type { RunReport } from './seed-runner.ts';
-import { compareSeeds } from './seeds.ts';
-import { isIndependent, type Failure } from './signature.ts';
+import { isIndependent } from './signature.ts';
 import { mergeSmallRuns, type SmallRunTally } from './small-run-tally.ts';
-
-/** The failures of one scenario that share a signature. */
-export interface Bucket {
-  readonly scenario: string;
-  readonly signature: string;
-  readonly property: string;
-  /** The name to show in place of `property`, if it stands for another check. */
-  readonly checked?: string;
-  count: number;
-  /** The seed of the failing run with the fewest events. A tie goes to the smallest seed. */
-  seed: string;
-  events: number;
-  hash: string;
-  sentence: string;
-  /** For a liveness failure, one sentence on the state of each server in this run. */
-  states?: readonly string[];
-  /** One sentence on each assumption of the protocol that this run broke. */
-  assumptions?: readonly string[];
-  /** The faults that this run injected, if it is a planned run, or what it did, if it is an experiment. */
-  injected?: string;
-}
 
 interface FaultCount {
   /**
@@ -63,9 +41,9 @@ interface OperationTally {
 
 /**
  * Number of runs by verdict. `notJudged` counts the runs within `holds` in which the property was
- * not checked.
+ * not checked, and `cutShort` those within `inconclusive` that ended before it was decided.
  */
-export type VerdictCounts = Partial<Record<PropertyVerdict | 'notJudged', number>>;
+export type VerdictCounts = Partial<Record<PropertyVerdict | 'notJudged' | 'cutShort', number>>;
 
 /** A run that ended without a verdict, for a reason other than a node's crash. */
 export interface RunError {
@@ -105,6 +83,8 @@ export interface Tally
   /** Verdict counts, keyed by `scenario/property`. */
   verdicts: Record<string, VerdictCounts>;
   buckets: Record<string, Bucket>;
+  /** The other new violations of the failed runs. Missing if there were none. */
+  alsoViolated?: Record<string, Bucket>;
   /** The known failures, which did not fail a run. Missing if there were none. */
   known?: Record<string, Bucket>;
   errors: RunError[];
@@ -204,25 +184,16 @@ export function addReport(
   const properties = listCountedProperties(result);
   addVerdicts(tally.verdicts, scenario, properties);
   // Another seed may exercise what this one did not, so that is decided for the whole campaign.
-  const undecided = properties.find(({ verdict }) => verdict === 'inconclusive');
-  const violations = report.failures.filter(({ violated }) => violated);
-  const isExpected = ({ signature }: Failure): boolean =>
-    isKnown(known, result.scenario, signature);
-  for (const failure of violations.filter(isExpected))
-    addBucket((tally.known ??= {}), createBucket(scenario, report, failure));
-  const unexpected = violations.filter((failure) => !isExpected(failure));
+  const undecided = findUndecided(properties);
+  const hasFailed = addViolations(tally, scenario, report, known);
   addScenarioCounts(tally, scenario, {
     runs: 1,
     excused: Number(result.world.exemptions.reasons.size > 0),
     operations: [...result.operations.values()].reduce((sum, { ok }) => sum + ok, 0),
     faults: result.faults.filter(({ effect }) => effect > 0).length,
   });
-  if (unexpected.length > 0) {
-    tally.failed += 1;
-    for (const failure of unexpected)
-      if (failure === unexpected[0] || isIndependent(result, failure))
-        addBucket(tally.buckets, createBucket(scenario, report, failure));
-  } else if (undecided !== undefined) {
+  if (hasFailed) tally.failed += 1;
+  else if (undecided !== undefined) {
     tally.inconclusive += 1;
     addScenarioCounts(tally, scenario, { runs: 0, undecided: 1 });
     const { name, sentence } = undecided;
@@ -243,6 +214,47 @@ export function addReport(
     tally.divergenceCount += 1;
     addExamples(tally.divergences, [report.divergence], (text) => text);
   }
+}
+
+/** Returns the property that makes a run inconclusive. One that was cut short has another cause. */
+export function findUndecided(properties: readonly PropertyResult[]): PropertyResult | undefined {
+  return properties.find(
+    ({ verdict, cutShort }) => verdict === 'inconclusive' && cutShort !== true,
+  );
+}
+
+/** Returns true if some violation is new. The first of those stands for the run. */
+function addViolations(
+  tally: Tally,
+  scenario: string,
+  report: RunReport,
+  known: readonly KnownFailure[],
+): boolean {
+  let hasFailed = false;
+  let afterKnown: string | undefined;
+  for (const failure of report.failures.filter(({ violated }) => violated)) {
+    const bucket = createBucket(scenario, report, failure);
+    // Without a known failure before it, a secondary violation follows from the new one.
+    const followsNew = failure.isSecondary === true && afterKnown === undefined;
+    if (!followsNew && isKnown(known, scenario, failure)) {
+      addBucket((tally.known ??= {}), bucket);
+      afterKnown ??= failure.property;
+      continue;
+    }
+    const isLeading = !hasFailed || isIndependent(report.result, failure);
+    addBucket(isLeading ? tally.buckets : (tally.alsoViolated ??= {}), {
+      ...bucket,
+      ...(afterKnown !== undefined && { afterKnown }),
+    });
+    hasFailed = true;
+  }
+  return hasFailed;
+}
+
+/** Lists the buckets, and then the violations that only occurred after those. */
+export function listNewFailures({ buckets, alsoViolated = {} }: Tally): Bucket[] {
+  const others = listBuckets({ buckets: alsoViolated });
+  return [...listBuckets({ buckets }), ...others.filter((one) => !(toBucketKey(one) in buckets))];
 }
 
 /** Adds what the clients and the faults of a run exercised. An experiment replaces both. */
@@ -275,26 +287,6 @@ function listCountedProperties({ properties, experiment }: RunResult): readonly 
   });
 }
 
-function createBucket(
-  scenario: string,
-  { seed, hash, result }: RunReport,
-  { signature, property, checked, sentence, states, assumptions }: Failure,
-): Bucket {
-  const injected = result.experiment?.description ?? describeInjection(result);
-  const run = { seed, events: result.events, hash, sentence };
-  return {
-    scenario,
-    signature,
-    property,
-    count: 1,
-    ...run,
-    ...(states !== undefined && { states }),
-    ...(checked !== undefined && { checked }),
-    ...(assumptions !== undefined && { assumptions }),
-    ...(injected !== null && { injected }),
-  };
-}
-
 export function mergeTally(total: Tally, part: Tally): void {
   for (const key of [
     'runs',
@@ -313,8 +305,8 @@ export function mergeTally(total: Tally, part: Tally): void {
   mergeCounts(total.faults, part.faults);
   addCounts(total.marks, part.marks);
   mergeCounts(total.verdicts, part.verdicts);
-  for (const bucket of Object.values(part.buckets)) addBucket(total.buckets, bucket);
-  for (const bucket of Object.values(part.known ?? {})) addBucket((total.known ??= {}), bucket);
+  for (const key of ['buckets', 'alsoViolated', 'known'] as const)
+    for (const bucket of Object.values(part[key] ?? {})) addBucket((total[key] ??= {}), bucket);
   addExamples(total.errors, part.errors, formatRunName);
   addExamples(total.undecided, part.undecided, formatRunName);
   if (part.outOfMemory !== undefined) {
@@ -349,32 +341,6 @@ function addCounts<Name extends string>(sum: Counts<Name>, counts: Counts<Name>)
   for (const name of Object.keys(counts) as Name[]) sum[name] = (sum[name] ?? 0) + counts[name]!;
 }
 
-/** Lists the buckets, most frequent first. */
-export function listBuckets({ buckets }: Pick<Tally, 'buckets'>): Bucket[] {
-  return Object.values(buckets).sort(
-    (a, b) =>
-      b.count - a.count ||
-      compareText(a.signature, b.signature) ||
-      compareText(a.scenario, b.scenario),
-  );
-}
-
-function addBucket(buckets: Record<string, Bucket>, added: Bucket): void {
-  const key = `${added.scenario} ${added.signature}`;
-  const bucket = buckets[key];
-  if (bucket === undefined) {
-    buckets[key] = { ...added };
-    return;
-  }
-  bucket.count += added.count;
-  if (
-    added.events > bucket.events ||
-    (added.events === bucket.events && compareSeeds(added.seed, bucket.seed) >= 0)
-  )
-    return;
-  buckets[key] = { ...added, count: bucket.count };
-}
-
 function addFaults(faults: Tally['faults'], reports: RunResult['faults']): void {
   for (const { kind, targets, effect } of reports) {
     const sum = (faults[kind] ??= { drawn: 0, began: 0, bit: 0, effect: 0 });
@@ -394,10 +360,11 @@ function addVerdicts(
   scenario: string,
   properties: RunResult['properties'],
 ): void {
-  for (const { name, verdict, notJudged } of properties) {
+  for (const { name, verdict, notJudged, cutShort } of properties) {
     const sum = (verdicts[`${scenario}/${name}`] ??= {});
     sum[verdict] = (sum[verdict] ?? 0) + 1;
     if (notJudged !== undefined) sum.notJudged = (sum.notJudged ?? 0) + 1;
+    if (cutShort === true) sum.cutShort = (sum.cutShort ?? 0) + 1;
   }
 }
 

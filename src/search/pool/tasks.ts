@@ -25,6 +25,7 @@ import {
   addReport,
   addUndecided,
   emptyTally,
+  findUndecided,
   hasFailure,
   type Tally,
 } from '../campaign/tally.ts';
@@ -240,12 +241,12 @@ export class TaskPerformer {
         let report = yield* runner.runStepwise(runName);
         if (
           samplesSmallRuns &&
-          report.outcome !== 'failed' &&
-          !this.#needsAttention(report) &&
+          report.failures.every(({ violated }) => violated) &&
+          !needsAttention(name, report, runner) &&
           isFollowedBySample(subject, seed)
         )
           report = (yield* this.#runSample(runner, seed, tally)) ?? report;
-        this.#add(tally, name, report);
+        this.#add(tally, name, report, runner);
       } catch (error) {
         // The other seeds would only repeat this message.
         if (error instanceof SetupError) throw error;
@@ -254,8 +255,8 @@ export class TaskPerformer {
     }
   }
 
-  #add(tally: Tally, name: string, report: RunReport): void {
-    addReport(tally, name, report, this.#context.plan.known);
+  #add(tally: Tally, name: string, report: RunReport, { known }: SeedRunner): void {
+    addReport(tally, name, report, known);
     this.#pairCoverage.addNew(tally, report);
     this.#keepIfFailed(report);
     this.#failsAtStartup ||= report.failsAtStartup === true;
@@ -264,7 +265,7 @@ export class TaskPerformer {
   *#runBatch(runner: SeedRunner, batch: Batch, tally: Tally): Generator<unknown, void> {
     const { name } = batch.parent.base.document;
     const progress = yield* runBatch(runner, batch, (report) => {
-      this.#add(tally, name, report);
+      this.#add(tally, name, report, runner);
       return true;
     });
     mergeSmallRuns(tally, { smallRuns: { [name]: progress } });
@@ -281,25 +282,27 @@ export class TaskPerformer {
   ): Generator<unknown, RunReport | undefined> {
     if (runner.search.smallRuns.scripts.length === 0) return undefined;
     const batch = runner.search.drawSample(seed, false);
+    const { name } = batch.parent.base.document;
     const found: RunReport[] = [];
     const progress = yield* runBatch(runner, batch, (report) => {
-      if (this.#needsAttention(report)) found.push(report);
+      if (needsAttention(name, report, runner)) found.push(report);
       return found.length === 0;
     });
-    mergeSmallRuns(tally, { smallRuns: { [batch.parent.base.document.name]: progress } });
+    mergeSmallRuns(tally, { smallRuns: { [name]: progress } });
     return found[0];
   }
+}
 
-  #needsAttention({ failures, divergence, result }: RunReport): boolean {
-    const { known = [] } = this.#context.plan;
-    return (
-      divergence !== null ||
-      result.properties.some(({ verdict }) => verdict === 'inconclusive') ||
-      failures.some(
-        ({ violated, signature }) => violated && !isKnown(known, result.scenario, signature),
-      )
-    );
-  }
+function needsAttention(
+  scenario: string,
+  { failures, divergence, result }: RunReport,
+  { known }: SeedRunner,
+): boolean {
+  return (
+    divergence !== null ||
+    findUndecided(result.properties) !== undefined ||
+    failures.some((failure) => failure.violated && !isKnown(known, scenario, failure))
+  );
 }
 
 /**

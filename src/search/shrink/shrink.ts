@@ -29,9 +29,11 @@ import {
   withExplicitOperations,
 } from '../documents/explicit.ts';
 import { findKeptRun, type CampaignResult } from '../campaign/campaign.ts';
-import type { Bucket } from '../campaign/tally.ts';
+import type { Bucket } from '../campaign/bucket.ts';
 import { SearchRuns } from '../campaign/search-runs.ts';
 import { CampaignError } from '../campaign/seeds.ts';
+import { isSameFailure } from '../campaign/bucket.ts';
+import { formatIdentity } from '../campaign/identity.ts';
 import { coversSignature, listViolationsByPriority, type Failure } from '../campaign/signature.ts';
 import { displayName } from '../../util/index.ts';
 import { withPlannedFaults } from '../documents/planned-faults.ts';
@@ -51,7 +53,7 @@ export interface ShrinkOptions {
   /** The recorded fault schedule, or null to use the scenario's faults and nemesis. */
   readonly schedule?: readonly Fault[] | null;
   /**
-   * The failure to shrink, by signature or property. Defaults to the first unexpected violation, or
+   * The failure to shrink, by its name, signature or property. Defaults to the first unexpected violation, or
    * else the first expected one.
    */
   readonly signature?: string | null;
@@ -180,11 +182,12 @@ export function shrink(options: ShrinkOptions): ShrinkResult {
   const failure =
     wanted === null
       ? violations[0]
-      : violations.find(({ signature, property }) =>
+      : (violations.find((one) => formatIdentity(one) === wanted) ??
+        violations.find(({ signature, property }) =>
           [signature, property].some((name) =>
             coversSignature(displayName(wanted), displayName(name)),
           ),
-        );
+        ));
   if (failure === undefined)
     throw new CampaignError(
       violations.length === 0
@@ -266,7 +269,9 @@ export function shrink(options: ShrinkOptions): ShrinkResult {
  */
 export function findKeptExperiment(campaign: CampaignResult, bucket: Bucket): ShrunkRun | null {
   const run = findKeptRun(campaign, bucket)?.experimentRun;
-  const failure = run?.failures.find(({ signature }) => signature === bucket.signature);
+  const failure = run?.failures.find((one) =>
+    isSameFailure(bucket, { ...one, scenario: bucket.scenario }),
+  );
   const original = campaign.subjects.find(({ document }) => document.name === bucket.scenario)!;
   const name = parseExperimentName(getRunSubject(original), bucket.seed);
   if (run === undefined || failure?.violated !== true || name === null) return null;

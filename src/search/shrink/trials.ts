@@ -52,12 +52,12 @@ export class BudgetError extends Error {}
  */
 export class Trials {
   readonly seed: string;
-  readonly signature: string;
   readonly runSubject: RunSubject;
   readonly bug: OriginalBug;
   runs = 0;
   /** The latest failing trial. Passes keep only failing documents, so it is the smallest so far. */
   best: Trial;
+  readonly #failure: Failure;
   readonly #subject: Subject;
   readonly #limits: TrialLimits;
   readonly #startMs = performance.now();
@@ -81,7 +81,7 @@ export class Trials {
     this.#subject = subject;
     this.seed = seed;
     this.runSubject = getRunSubject(subject);
-    this.signature = first.failure.signature;
+    this.#failure = first.failure;
     this.best = first;
     this.#limits = limits;
     this.#deadlineMs = this.#startMs + limits.maxMs;
@@ -178,8 +178,14 @@ export class Trials {
     this.runs += 1;
     const result = this.execute(scenario, { seed, untilEvent: this.#maxEvents });
     if (result === null) return null;
-    const failure = listViolations(result).find(({ signature }) => signature === this.signature);
-    return { document, failure: failure ?? null, result };
+    return { document, failure: this.#findFailure(result) ?? null, result };
+  }
+
+  #findFailure(result: RunResult): Failure | undefined {
+    const { signature, place } = this.#failure;
+    return listViolations(result).find(
+      (one) => one.signature === signature && JSON.stringify(one.place) === JSON.stringify(place),
+    );
   }
 
   /**
@@ -236,8 +242,7 @@ export class Trials {
   /** Returns null if the run throws or time runs out. */
   execute(scenario: Scenario, options: RunOptions): RunResult | null {
     try {
-      const isFound = (run: RunResult): boolean =>
-        listViolations(run).some(({ signature }) => signature === this.signature);
+      const isFound = (run: RunResult): boolean => this.#findFailure(run) !== undefined;
       const steps = this.#runs.run(scenario, { ...options, judgeBug: false }, isFound);
       for (;;) {
         const step = steps.next();

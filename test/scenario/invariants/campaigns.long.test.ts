@@ -16,7 +16,7 @@ import { runCampaign } from '../../../src/search/campaign/campaign.ts';
 import { isKnown } from '../../../src/search/campaign/known-failure.ts';
 import { parseSeeds } from '../../../src/search/campaign/seeds.ts';
 import { coversSignature } from '../../../src/search/campaign/signature.ts';
-import { listBuckets } from '../../../src/search/campaign/tally.ts';
+import { listBuckets } from '../../../src/search/campaign/bucket.ts';
 import { evaluateCampaign } from '../../../src/search/campaign/verdict.ts';
 import { createSimTest } from '../../../src/testing/sim-test.ts';
 import { chargedOnce, createShop, orderOnce } from './shop.ts';

@@ -6,7 +6,7 @@ import { afterAll, describe, expect, it } from 'vitest';
 import { readSubject, type Subject } from '../../../src/search/documents/document.ts';
 import { runCampaign, type CampaignOptions } from '../../../src/search/campaign/campaign.ts';
 import { parseSeeds } from '../../../src/search/campaign/seeds.ts';
-import { listBuckets } from '../../../src/search/campaign/tally.ts';
+import { listBuckets } from '../../../src/search/campaign/bucket.ts';
 import { evaluateCampaign } from '../../../src/search/campaign/verdict.ts';
 import type { NodeProgram } from '../../../src/sim/engine/env.ts';
 import { matchMessage } from '../../message.ts';

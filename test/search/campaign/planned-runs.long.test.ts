@@ -21,7 +21,7 @@ import {
   listedSeeds,
   parseSeeds,
 } from '../../../src/search/campaign/seeds.ts';
-import { listBuckets } from '../../../src/search/campaign/tally.ts';
+import { listBuckets } from '../../../src/search/campaign/bucket.ts';
 import type { Subject } from '../../../src/search/documents/document.ts';
 import { shrink } from '../../../src/search/shrink/shrink.ts';
 import { onNextMacrotask } from '../../../src/sim/engine/promise-jobs.ts';

@@ -1,0 +1,49 @@
+import { readSubject, selectKnown, type KnownFailure } from '../../search/index.ts';
+import { CommandError } from '../io/exit-codes.ts';
+import { withChanges } from './changed-scenarios.ts';
+import { readSource, type ScenarioEntry } from './find-scenarios.ts';
+
+const RUN_TO_END = 'runToEnd=true';
+
+interface KnownOptions {
+  readonly known?: string;
+  readonly accept?: boolean;
+  readonly bail?: boolean;
+  readonly resume?: boolean;
+  readonly set?: readonly string[];
+  readonly swarm?: boolean;
+}
+
+/** @throws CommandError if `--accept` cannot see or save every failure. */
+export function checkAcceptOption({ accept, known, bail, resume }: KnownOptions): void {
+  if (accept !== true) return;
+  if (known === undefined)
+    throw new CommandError('--accept needs a folder for the failures: add --known corpus');
+  if (bail === true || resume === true)
+    throw new CommandError(
+      `--accept runs every seed to its end: remove ${bail === true ? '--bail' : '--resume'}`,
+    );
+}
+
+/**
+ * Applies `--set`, and lets each scenario with a known failure run past it. As an override, that
+ * reaches every command and file that reproduces a run.
+ */
+export function prepareScenarios(
+  entries: readonly ScenarioEntry[],
+  known: readonly KnownFailure[],
+  { set = [], swarm, accept = false }: KnownOptions,
+): readonly ScenarioEntry[] {
+  const changed = withChanges(entries, set, swarm);
+  if (known.length === 0 && !accept) return changed;
+  return changed.flatMap((entry, index) => {
+    const { document } = readSubject(readSource(entry.file), entry.file);
+    if (document.runToEnd === true || !(accept || selectKnown(known, document).length > 0))
+      return entry;
+    if (document.runToEnd === false)
+      throw new CommandError(
+        `${entries[index]!.file}: with runToEnd set to false, a known failure would hide new ones. Remove that setting or --known`,
+      );
+    return withChanges([entries[index]!], [...set, RUN_TO_END], swarm);
+  });
+}

@@ -1,0 +1,119 @@
+import { describeInjection, type FailurePlace } from '../../scenario/index.ts';
+import { compareText } from '../../util/index.ts';
+import { toIdentityKey, type FailureIdentity } from './identity.ts';
+import type { RunReport } from './seed-runner.ts';
+import { compareSeeds } from './seeds.ts';
+import { coversSignature, type Failure } from './signature.ts';
+
+/** The failures that share an identity. */
+export interface Bucket {
+  readonly scenario: string;
+  /** The signature in the shortest run. */
+  readonly signature: string;
+  readonly property: string;
+  /** Results of earlier releases have no `kind` or `place`. */
+  readonly kind?: string;
+  readonly place?: FailurePlace;
+  /** See {@link Failure.isSecondary}. It describes the shortest run. */
+  readonly isSecondary?: true;
+  /** The property that the shortest run violated first, if that was a known failure. */
+  readonly afterKnown?: string;
+  /** The name to show in place of `property`, if it stands for another check. */
+  readonly checked?: string;
+  count: number;
+  /** The seed of the failing run with the fewest events. A tie goes to the smallest seed. */
+  seed: string;
+  events: number;
+  hash: string;
+  sentence: string;
+  /** For a liveness failure, one sentence on the state of each server in this run. */
+  states?: readonly string[];
+  /** One sentence on each assumption of the protocol that this run broke. */
+  assumptions?: readonly string[];
+  /** The faults that this run injected, if it is a planned run, or what it did, if it is an experiment. */
+  injected?: string;
+}
+
+/** A failure as any release has stored it. */
+export type StoredFailure = Pick<Bucket, 'scenario' | 'signature' | 'property' | 'kind' | 'place'>;
+
+export function getIdentity({
+  scenario,
+  property,
+  signature,
+  kind = signature,
+  place = {},
+}: StoredFailure): FailureIdentity {
+  return { scenario, property, kind, place };
+}
+
+export function toBucketKey(failure: StoredFailure): string {
+  return toIdentityKey(getIdentity(failure));
+}
+
+/** Compares by signature if an earlier release stored either of them. */
+export function isSameFailure(stored: StoredFailure, other: StoredFailure): boolean {
+  return stored.kind === undefined || other.kind === undefined
+    ? stored.scenario === other.scenario && coversSignature(stored.signature, other.signature)
+    : toBucketKey(stored) === toBucketKey(other);
+}
+
+export function createBucket(
+  scenario: string,
+  { seed, hash, result }: RunReport,
+  {
+    signature,
+    property,
+    kind,
+    place,
+    isSecondary,
+    checked,
+    sentence,
+    states,
+    assumptions,
+  }: Failure,
+): Bucket {
+  const injected = result.experiment?.description ?? describeInjection(result);
+  const run = { seed, events: result.events, hash, sentence };
+  return {
+    scenario,
+    signature,
+    property,
+    kind,
+    place,
+    ...(isSecondary && { isSecondary }),
+    count: 1,
+    ...run,
+    ...(states !== undefined && { states }),
+    ...(checked !== undefined && { checked }),
+    ...(assumptions !== undefined && { assumptions }),
+    ...(injected !== null && { injected }),
+  };
+}
+
+/** Lists the buckets, most frequent first. */
+export function listBuckets({ buckets }: { readonly buckets: Record<string, Bucket> }): Bucket[] {
+  return Object.values(buckets).sort(
+    (a, b) =>
+      b.count - a.count ||
+      compareText(a.signature, b.signature) ||
+      compareText(a.scenario, b.scenario) ||
+      compareText(toBucketKey(a), toBucketKey(b)),
+  );
+}
+
+export function addBucket(buckets: Record<string, Bucket>, added: Bucket): void {
+  const key = toBucketKey(added);
+  const bucket = buckets[key];
+  if (bucket === undefined) {
+    buckets[key] = { ...added };
+    return;
+  }
+  bucket.count += added.count;
+  if (
+    added.events > bucket.events ||
+    (added.events === bucket.events && compareSeeds(added.seed, bucket.seed) >= 0)
+  )
+    return;
+  buckets[key] = { ...added, count: bucket.count };
+}
