@@ -127,7 +127,11 @@ export async function fuzz(names: readonly string[], options: FuzzOptions): Prom
   const { accept = false } = options;
   const stored =
     options.known === undefined ? [] : readKnownFailures(options.known, { mayBeEmpty: accept });
-  const entries = prepareScenarios(selectScenarios(withDefaultScenarios(names)), stored, options);
+  const entries = await prepareScenarios(
+    selectScenarios(withDefaultScenarios(names)),
+    stored,
+    options,
+  );
   const subjects = entries.map(({ file }) => readSubject(readSource(file), file));
   for (const subject of subjects) warnOfUnusedKeys(subject, options);
   const changes = findChanges(options, subjects);

@@ -2,6 +2,7 @@ import { readSubject, selectKnown, type KnownFailure } from '../../search/index.
 import { CommandError } from '../io/exit-codes.ts';
 import { withChanges } from './changed-scenarios.ts';
 import { readSource, type ScenarioEntry } from './find-scenarios.ts';
+import { loadChangedScenarios } from './load-changed.ts';
 
 const RUN_TO_END = 'runToEnd=true';
 
@@ -29,20 +30,22 @@ export function checkAcceptOption({ accept, known, bail, resume }: KnownOptions)
  * Applies `--set`, and lets each scenario with a known failure run past it. As an override, that
  * reaches every command and file that reproduces a run.
  */
-export function prepareScenarios(
+export async function prepareScenarios(
   entries: readonly ScenarioEntry[],
   known: readonly KnownFailure[],
   { set = [], swarm, accept = false }: KnownOptions,
-): readonly ScenarioEntry[] {
+): Promise<readonly ScenarioEntry[]> {
   const changed = withChanges(entries, set, swarm);
   if (known.length === 0 && !accept) return changed;
+  const files = entries.map(({ file }) => file);
+  await loadChangedScenarios(files, { set: [...set, RUN_TO_END] });
   return changed.flatMap((entry, index) => {
     const { document } = readSubject(readSource(entry.file), entry.file);
     if (document.runToEnd === true || !(accept || selectKnown(known, document).length > 0))
       return entry;
     if (document.runToEnd === false)
       throw new CommandError(
-        `${entries[index]!.file}: with runToEnd set to false, a known failure would hide new ones. Remove that setting or --known`,
+        `${files[index]!}: with runToEnd set to false, a known failure would hide new ones. Remove that setting or --known`,
       );
     return withChanges([entries[index]!], [...set, RUN_TO_END], swarm);
   });

@@ -51,20 +51,19 @@ export function formatCampaignCoverage(
   const detailed = scenarios
     .filter((one) => isVerbose || !suites.includes(one))
     .map(({ name }) => name);
+  const intended = omissions.filter(({ isIntended }) => isIntended === true);
   // Checks, plans and the end of the campaign have lines of their own.
-  const skipped = omissions.filter(
-    ({ kind, isIntended }) =>
-      isIntended === true &&
-      kind !== 'check' &&
-      kind !== 'plan' &&
-      (kind !== 'seed' || result.ended === 'complete'),
+  const skipped = intended.filter(
+    ({ kind }) =>
+      kind !== 'check' && kind !== 'plan' && (kind !== 'seed' || result.ended === 'complete'),
   );
   const lines: readonly LabelledTexts[] = [
     ...(detailed.length === 0 ? [] : listDetails(result, detailed)),
     [
       'not run',
-      [...describeOmittedChecks(result, omissions), ...skipped.map(({ reason }) => reason)],
+      [...describeOmittedChecks(result, intended), ...skipped.map(({ reason }) => reason)],
     ],
+    ['cut short', describeCutShort(result)],
     ['not exercised', describeFailingRoutes(result)],
     ['not shown', describeOptionalGoals(result)],
     ['out of reach', describeGoalsOutOfReach(result, suites)],
@@ -84,13 +83,29 @@ export function formatCampaignCoverage(
 
 type LabelledTexts = readonly [label: string, texts: readonly string[]];
 
-/** Lists the totals of the campaign, and the properties of `scenarios` that some runs left out. */
-function listDetails(result: CampaignResult, scenarios: readonly string[]): LabelledTexts[] {
-  const { tally } = result;
-  const rows = Object.entries(tally.verdicts).map(([key, counts]): Row => {
+function listRows({ tally }: CampaignResult): Row[] {
+  return Object.entries(tally.verdicts).map(([key, counts]): Row => {
     const slash = key.indexOf('/');
     return { scenario: key.slice(0, slash), property: key.slice(slash + 1), counts };
   });
+}
+
+/** A campaign that passes names the properties that no run decided. */
+function describeCutShort(result: CampaignResult): string[] {
+  const rows = listRows(result).filter(({ counts }) => counts.cutShort !== undefined);
+  if (rows.length === 0) return [];
+  const runs = Math.max(...rows.map(({ counts }) => counts.cutShort!));
+  const never = rows.filter(({ counts }) => countChecked(counts) === 0);
+  return [
+    `${formatCount(rows.length, 'property', 'properties')} not decided in up to ${formatCount(runs, 'run')}, which ended early`,
+    ...(result.tally.failed > 0 ? [] : describeRows(result, never, 'not decided in any run')),
+  ];
+}
+
+/** Lists the totals of the campaign, and the properties of `scenarios` that some runs left out. */
+function listDetails(result: CampaignResult, scenarios: readonly string[]): LabelledTexts[] {
+  const { tally } = result;
+  const rows = listRows(result);
   // An exemption has a line of its own, with the reason.
   const unexplained = rows.filter(
     ({ scenario, property }) =>
@@ -132,11 +147,11 @@ function countChecked({ holds = 0, notJudged = 0, violated = 0 }: VerdictCounts)
  * violation ended the run.
  */
 function isPartlyChecked(counts: VerdictCounts, hasInconclusiveRuns: boolean): boolean {
-  const { notJudged = 0, vacuous = 0, inconclusive = 0 } = counts;
+  const { notJudged = 0, vacuous = 0, inconclusive = 0, cutShort = 0 } = counts;
   return (
     (notJudged > 0 && !isNeverChecked(counts)) ||
     (vacuous > 0 && countChecked(counts) > 0) ||
-    (inconclusive > 0 && hasInconclusiveRuns)
+    (inconclusive > cutShort && hasInconclusiveRuns)
   );
 }
 

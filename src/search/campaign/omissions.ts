@@ -89,24 +89,22 @@ function listOmittedChecks({ tally }: CampaignResult, { document }: Subject): Om
     }));
 }
 
-/** Lists the properties that no run decided, although none failed. A declared one is required. */
+/** Lists the declared properties that no run decided, although none failed. */
 function listBlockedChecks({ tally }: CampaignResult, { document }: Subject): Omission[] {
   if (tally.failed + tally.inconclusive > 0) return [];
   const { name: scenario, properties = {} } = document;
-  const declared = Object.keys(properties).map(resolvePropertyName);
-  return Object.entries(tally.verdicts).flatMap(([key, counts]) => {
-    const { cutShort = 0, holds = 0, notJudged = 0, violated = 0 } = counts;
-    if (!key.startsWith(`${scenario}/`) || cutShort === 0 || holds + violated > notJudged)
-      return [];
-    const name = key.slice(scenario.length + 1);
-    return {
+  return Object.keys(properties)
+    .map(resolvePropertyName)
+    .filter((name) => {
+      const { cutShort, holds, violated } = tally.verdicts[`${scenario}/${name}`] ?? {};
+      return cutShort !== undefined && holds === undefined && violated === undefined;
+    })
+    .map((name) => ({
       kind: 'check',
       name,
       scenario,
       reason: `${scenario}/${displayName(name)} was not decided in any run, because a known or expected failure cut it short`,
-      isIntended: !declared.includes(name),
-    };
-  });
+    }));
 }
 
 function listUnfinishedPlans({ tally, selection }: CampaignResult): Omission[] {
