@@ -13,7 +13,7 @@ export const CACHE = join(import.meta.dirname, '.cache');
 const GOALS = './search/campaign/goal-tally.ts';
 
 /** `files` replaces the text of some source files. Returns the bundle's path, hash and suites. */
-export async function buildSimulator(checkout, files = new Map()) {
+export async function buildSimulator(checkout, files = new Map(), exports = '') {
   const toPath = (name) => join(checkout, `scenarios/core/${name}.yaml`);
   const names = [...SUITES, ...LEVEL_SUITES.filter((name) => existsSync(toPath(name)))];
   const suites = Object.fromEntries(
@@ -34,6 +34,7 @@ export async function buildSimulator(checkout, files = new Map()) {
      export { getOutcome, runScenario, World } from './scenario/index.ts';
      export { EXTENSION_POINTS } from './scenario/extend/extension-points.ts';
      export { defineProtocol, getProtocolOptions } from './protocols/index.ts';
+     ${exports}
      export const SUITE_TEXTS = ${JSON.stringify(suites)};`,
   );
   const build = await rolldown({

@@ -92,6 +92,8 @@ export {
   type CampaignEvaluation,
 } from './campaign/verdict.ts';
 export { parseExpectation, type Expectation, type Expected } from './corpus/entry.ts';
+export type { SettingChange } from './corpus/settings.ts';
+export type { CorpusVerdict, VerifyOptions } from './corpus/verify.ts';
 export { recordExpectation } from './corpus/record.ts';
 export { toSnapshot, type Snapshot } from './documents/snapshot.ts';
 export { listSettingDifferences, type SettingDifference } from './documents/differences.ts';

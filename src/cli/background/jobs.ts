@@ -1,11 +1,13 @@
 import {
   withDocument,
+  type CorpusVerdict,
   type Expectation,
   type RunPlan,
   type ScenarioDocument,
   type ShrinkFindings,
   type ShrinkOptions,
   type Subject,
+  type VerifyOptions,
 } from '../../search/index.ts';
 import { omit } from '../../util/index.ts';
 import type { Explanation, RowLocations, SavedRun } from '../../report/index.ts';
@@ -43,16 +45,13 @@ export interface ExplainInput {
   readonly found: ShrinkFindings;
 }
 
-export interface VerifyInput {
+export interface VerifyInput extends VerifyOptions {
   readonly subject: SubjectData;
   readonly pinned: Expectation;
 }
 
 /** The result of verifying a corpus entry, in serializable form. */
-export interface VerifiedEntry {
-  readonly status: string;
-  readonly asExpected: boolean;
-  readonly sentence: string;
+export interface VerifiedEntry extends Omit<CorpusVerdict, 'result'> {
   readonly hash: string;
 }
 
@@ -105,10 +104,10 @@ export const JOBS = {
     const shrunk = { ...found, subject: fromSubjectData(subject) };
     return onNextMacrotask(() => replayStory(shrunkToFailedRun(shrunk)));
   },
-  verify: async ({ subject, pinned }: VerifyInput): Promise<VerifiedEntry> => {
-    const { verifyEntry } = await import('../../search/corpus/entry.ts');
+  verify: async ({ subject, pinned, ...options }: VerifyInput): Promise<VerifiedEntry> => {
+    const { verifyEntry } = await import('../../search/corpus/verify.ts');
     const { result, ...verdict } = await onNextMacrotask(() =>
-      verifyEntry(fromSubjectData(subject), pinned),
+      verifyEntry(fromSubjectData(subject), pinned, options),
     );
     return { ...verdict, hash: result.hash };
   },

@@ -11,13 +11,15 @@ import {
 } from '../../search/index.ts';
 import type { RunOutcome } from '../../scenario/index.ts';
 import { Background } from '../background/background.ts';
-import { toSubjectData, type VerifiedEntry } from '../background/jobs.ts';
+import { toSubjectData } from '../background/jobs.ts';
 import {
   listCorpusFiles,
   listIncompleteEntries,
   readExpectation,
   type CorpusFile,
 } from '../inputs/corpus-files.ts';
+import { createEntryReport, formatEntryReport, type EntryReport } from '../runs/entry-report.ts';
+import { openEntrySource, type EntrySource } from '../runs/entry-source.ts';
 import { saveEntry } from '../runs/save-entry.ts';
 import { CommandError, EXIT, exitFor, formatSummary } from '../io/exit-codes.ts';
 import { loadScenario, readText, readSource } from '../inputs/find-scenarios.ts';
@@ -119,13 +121,9 @@ const INCONCLUSIVE: readonly string[] = ['stale', 'not simulated', 'not checked'
  */
 export async function verifyCorpus(options: CorpusOptions): Promise<number> {
   const isText = options.json !== true;
-  const { rows, files, unread, unreadCode, signalCode } = await verifyAll(
-    options,
-    ({ name, ...row }) => {
-      if (isText)
-        printLines([`${row.asExpected ? 'ok  ' : 'NOT '} ${name}: ${row.status}. ${row.sentence}`]);
-    },
-  );
+  const { rows, files, unread, unreadCode, signalCode } = await verifyAll(options, (row, file) => {
+    if (isText) printLines(formatEntryReport(row, file));
+  });
   const omit = (kind: Omission['kind'], name: string, cause: string): Omission => ({
     kind,
     name,
@@ -160,7 +158,7 @@ export async function verifyCorpus(options: CorpusOptions): Promise<number> {
   return unread.length > 0 ? unreadCode : exitFor([outcome]);
 }
 
-function getEntryOutcome({ asExpected, status }: Row): RunOutcome {
+function getEntryOutcome({ asExpected, status }: EntryReport): RunOutcome {
   if (asExpected) return 'passed';
   return INCONCLUSIVE.includes(status) ? 'inconclusive' : 'failed';
 }
@@ -199,14 +197,12 @@ function readEntries<T>(
   return { entries, unread, unreadCode: Math.max(EXIT.ok, ...codes) };
 }
 
-type Row = { readonly name: string } & VerifiedEntry;
-
 /** Runs the entries in a worker, so that a long run does not delay signal handling. */
 async function verifyAll(
   { dir, json }: CorpusOptions,
-  onRow: (row: Row) => void,
+  onRow: (row: EntryReport, file: CorpusFile) => void,
 ): Promise<{
-  readonly rows: readonly Row[];
+  readonly rows: readonly EntryReport[];
   /** The readable entries, in the same order as `rows`. */
   readonly files: readonly CorpusFile[];
   readonly unread: readonly CorpusFile[];
@@ -219,24 +215,48 @@ async function verifyAll(
     pinned: readExpectation(file),
     subject: toSubjectData(readSubject(readSource(file.scenarioFile), file.scenarioFile)),
   }));
+  // The worker loads only the modules that are known when it starts.
+  const sources = new Map<CorpusFile, EntrySource>();
+  for (const { file, pinned, subject } of entries)
+    sources.set(file, await openEntrySource(file, pinned, subject.document.protocol));
   const signals = catchSignals();
   const progress = new ProgressPrinter('auto', json === true);
   const background = new Background(signals.signal);
-  const rows: Row[] = [];
-  for (const {
-    file: { name },
-    ...input
-  } of entries) {
-    progress.show(`corpus: ${rows.length} of ${entries.length} entries done, running ${name}`);
-    const end = await background.run('verify', input, { timeMs: null });
+  const rows = new Map<CorpusFile, EntryReport>();
+  const queue = [...entries];
+  for (const [turn, entry] of queue.entries()) {
+    const { file, ...input } = entry;
+    const others = entries.filter((other) => other !== entry);
+    const open = others
+      .filter(
+        (other) =>
+          other.pinned.expected === 'violated' || rows.get(other.file)?.status === 'still failing',
+      )
+      .map(({ pinned }) => pinned);
+    const source = sources.get(file)!;
+    progress.show(`corpus: ${rows.size} of ${entries.length} entries done, running ${file.name}`);
+    const end = await background.run(
+      'verify',
+      { ...input, open, sourceSettings: source.settings },
+      { timeMs: null },
+    );
     progress.clear();
     if (end.ended !== 'done') break;
-    const row = { name, ...end.value };
-    rows.push(row);
-    onRow(row);
+    // The other failure may be the bug of a later entry, which counts only if that still fails.
+    const mayBeExplained = entries
+      .slice(turn + 1)
+      .some(({ pinned }) => pinned.expected === 'holds');
+    if (end.value.status === 'changed' && mayBeExplained) {
+      queue.push(entry);
+      continue;
+    }
+    const row = createEntryReport(file, source, end.value);
+    rows.set(file, row);
+    onRow(row, file);
   }
   await background.close();
   signals.release();
   const signalCode = signals.signal.aborted ? signals.exitCode() : null;
-  return { rows, files: entries.map(({ file }) => file), unread, unreadCode, signalCode };
+  const files = [...new Set([...rows.keys(), ...entries.map(({ file }) => file)])];
+  return { rows: [...rows.values()], files, unread, unreadCode, signalCode };
 }

@@ -169,7 +169,7 @@ function resolveClientCount(change: Change, document: ScenarioDocument | null): 
 /**
  * Keys that change which program a services file defines. The other keys only affect how it runs.
  */
-const PROGRAM_KEYS: readonly string[] = [
+export const PROGRAM_KEYS: readonly string[] = [
   'name',
   'compose',
   'services',

@@ -340,13 +340,11 @@ function addCorpus(program: Command, setExit: SetExit): void {
   );
   addSubcommand(
     'verify',
-    'Run the entries and report each as still failing, fixed or stale.',
+    'Run each entry, its original run and nearby runs: still failing, fixed or stale.',
     async (options) => (await import('../commands/corpus.ts')).verifyCorpus(options),
   ).alias('run');
-  addSubcommand(
-    'prune',
-    'Remove entries whose faults no longer hit as recorded.',
-    async (options) => (await import('../commands/corpus.ts')).pruneCorpus(options),
+  addSubcommand('prune', 'Remove entries whose runs no longer test anything.', async (options) =>
+    (await import('../commands/corpus.ts')).pruneCorpus(options),
   );
   for (const command of corpus.commands) command.exitOverride();
 }

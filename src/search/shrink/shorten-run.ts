@@ -71,7 +71,10 @@ const startLater: Change = (document, stream, endUs) => {
   );
 };
 
-function moveTimes(document: ScenarioDocument, moveUs: (us: number) => number): ScenarioDocument {
+export function moveTimes(
+  document: ScenarioDocument,
+  moveUs: (us: number) => number,
+): ScenarioDocument {
   const move = (time: string): string => writeDuration(moveUs(parseDurationUs(time)));
   const moveStart = <Item extends MomentEntry>(item: Item): Item =>
     item.at === undefined ? item : { ...item, at: move(item.at) };
@@ -82,6 +85,7 @@ function moveTimes(document: ScenarioDocument, moveUs: (us: number) => number): 
     return {
       ...moveStart(fault),
       ...(fault.for !== undefined && { for: moveEnd(fault.for) }),
+      ...(typeof fault.until === 'string' && { until: move(fault.until) }),
       ...(fault.arrives !== undefined && { arrives: fault.arrives.map(move) }),
     };
   };
@@ -104,7 +108,7 @@ const dropItem: Change = (document, stream) => {
 };
 
 /** Lets the faults of two servers change places. */
-const swapServers: Change = (document, stream) => {
+export const swapServers: Change = (document, stream) => {
   const [a, b] = stream.shuffle(expandNames(document.topology.servers, 'n'));
   if (b === undefined || document.faults === undefined) return document;
   const swap = (_: string, value: unknown): unknown => (value === a ? b : value === b ? a : value);

@@ -1,7 +1,8 @@
 import { describe, expect, it } from 'vitest';
 
-import { CORPUS_FORMAT, parseExpectation, verifyEntry } from '../../../src/search/corpus/entry.ts';
+import { CORPUS_FORMAT, parseExpectation } from '../../../src/search/corpus/entry.ts';
 import { recordExpectation } from '../../../src/search/corpus/record.ts';
+import { verifyEntry } from '../../../src/search/corpus/verify.ts';
 import { matchMessage } from '../../message.ts';
 import { toySubject } from '../toy-subject.ts';
 

@@ -1,0 +1,138 @@
+// The output of `corpus verify` for one entry.
+
+import { join } from 'node:path';
+
+import { formatReplayCommand, projectPath } from '../../report/index.ts';
+import { formatIdentity, type SettingChange } from '../../search/index.ts';
+import type { VerifiedEntry } from '../background/jobs.ts';
+import type { CorpusFile } from '../inputs/corpus-files.ts';
+import { CommandError } from '../io/exit-codes.ts';
+import { printStderr } from '../io/output.ts';
+import type { EntrySource } from './entry-source.ts';
+import { writeScenarioFile } from './scenario-files.ts';
+import { RESOLVED_FOLDER } from './service-files.ts';
+
+export interface EntryReport extends Omit<VerifiedEntry, 'failing'> {
+  readonly name: string;
+  readonly source: string | undefined;
+  readonly notes: readonly string[];
+  /** The run that has the reported violation. */
+  readonly failedIn: keyof VerifiedEntry['tried'] | undefined;
+  readonly reproduce: string | undefined;
+}
+
+export function createEntryReport(
+  file: CorpusFile,
+  opened: EntrySource,
+  verified: VerifiedEntry,
+): EntryReport {
+  const { failing, ...verdict } = verified;
+  const { source, notes } = opened;
+  return {
+    name: file.name,
+    ...verdict,
+    source: source?.file ?? source?.bundled,
+    notes,
+    failedIn: failing?.kind,
+    reproduce: prepareReplay(file, opened, verified),
+  };
+}
+
+/** Returns the command that replays the failing run. Unless it is the entry's file, this writes it. */
+function prepareReplay(
+  { name, scenarioFile }: CorpusFile,
+  { source, settings }: EntrySource,
+  { failing, applied }: VerifiedEntry,
+): string | undefined {
+  if (failing === undefined) return undefined;
+  const { kind, document, hash } = failing;
+  if (kind === 'saved' && applied.length === 0)
+    return formatReplayCommand(
+      { target: projectPath(scenarioFile), seed: document.seed, set: ['runToEnd=true'] },
+      hash,
+    );
+  const file = join(RESOLVED_FOLDER, `${name}-${hash.slice(0, 8)}.yaml`);
+  try {
+    writeScenarioFile(
+      file,
+      { ...document, origin: source && { source: { ...source, settings } } },
+      {},
+    );
+  } catch (error) {
+    // The verdict stands in a read-only checkout.
+    if (!(error instanceof CommandError)) throw error;
+    printStderr(`warning: ${error.message}`);
+    return undefined;
+  }
+  return formatReplayCommand({ target: projectPath(file) }, hash);
+}
+
+const RUN_NAMES: Record<keyof VerifiedEntry['tried'], readonly [one: string, several?: string]> = {
+  saved: ['the saved run'],
+  original: ['the original run'],
+  timing: ['a nearby timing', 'nearby timings'],
+  seed: ['another seed', 'other seeds'],
+  planned: ['a related planned run', 'related planned runs'],
+};
+
+export function formatEntryReport(
+  report: EntryReport,
+  { scenarioFile, expectFile }: CorpusFile,
+): string[] {
+  const {
+    name,
+    status,
+    asExpected,
+    sentence,
+    source = '',
+    applied,
+    notApplied,
+    remaining,
+    gone,
+    failedIn,
+  } = report;
+  const tried = Object.entries(RUN_NAMES).flatMap(([kind, [one, several = one]]) => {
+    const count = report.tried[kind as keyof typeof RUN_NAMES];
+    return count === 0 ? [] : count === 1 ? one : `${count} ${several}`;
+  });
+  const isUsual = asExpected && failedIn === 'saved';
+  const isPartial = status === 'still failing' && gone.length > 0;
+  const advice =
+    status === 'fixed'
+      ? ''
+      : `. If that is the fix, edit ${scenarioFile} and "original" in ${expectFile}`;
+  const details: (readonly [label: string, text: string | false | undefined])[] = [
+    ['Tried', !isUsual && tried.join(', ')],
+    ['Fails in', !isUsual && tried.length > 1 && failedIn && RUN_NAMES[failedIn][0]],
+    ['Applied', applied.length > 0 && `${formatChanges(applied)} from ${source}`],
+    [
+      'Not applied',
+      notApplied.length > 0 && `${formatChanges(notApplied)} from ${source}${advice}`,
+    ],
+    ['Remaining', isPartial && remaining.map(formatIdentity).join('; ')],
+    [
+      'Gone',
+      isPartial &&
+        `${gone.map(formatIdentity).join('; ')}. If you fixed that, remove it from "violations" in ${expectFile}`,
+    ],
+    ...report.notes.map((note) => ['Note', note] as const),
+    ['Reproduce', !isUsual && report.reproduce],
+  ];
+  return [
+    `${asExpected ? 'ok  ' : 'NOT '} ${name}: ${status}. ${sentence}`,
+    ...details.flatMap(([label, text]) => (text ? `     ${label.padEnd(13)}${text}` : [])),
+  ];
+}
+
+const MAX_VALUES_LENGTH = 80;
+
+function formatChanges(changes: readonly SettingChange[]): string {
+  const format = (value: unknown = 'unset'): string =>
+    typeof value === 'string' ? value : JSON.stringify(value);
+  return changes
+    .map(({ key, before, after }) => {
+      const values = `${format(before)} -> ${format(after)}`;
+      return `${key} (${values.length > MAX_VALUES_LENGTH ? 'changed' : values})`;
+    })
+    .join(', ');
+}

@@ -1,0 +1,71 @@
+// Reads the source of a corpus entry as it is now.
+
+import { dirname, resolve } from 'node:path';
+import { parse } from 'yaml';
+
+import { projectPath } from '../../report/index.ts';
+import { getProtocolFile, relocateServices, type RunSource } from '../../scenario/index.ts';
+import { listSettingDifferences, type Expectation, type Snapshot } from '../../search/index.ts';
+import { ModuleError } from '../../testing/index.ts';
+import { readTextFile, ScenarioError } from '../../util/index.ts';
+import { definesServices, PROGRAM_KEYS } from '../inputs/changed-scenarios.ts';
+import type { CorpusFile } from '../inputs/corpus-files.ts';
+import { loadUserCode } from '../inputs/load-user-code.ts';
+import { CommandError } from '../io/exit-codes.ts';
+import { locateSource, readSettings } from './run-source.ts';
+
+export interface EntrySource {
+  readonly source?: RunSource;
+  readonly settings?: Snapshot | undefined;
+  /** What the verification cannot take from the source. */
+  readonly notes: readonly string[];
+}
+
+export async function openEntrySource(
+  { scenarioFile }: CorpusFile,
+  recorded: Expectation,
+  protocol: string,
+): Promise<EntrySource> {
+  if (recorded.source === undefined)
+    return {
+      notes: [
+        'This older entry has no source or original run, and matches by signature. Add the failure again to record them',
+      ],
+    };
+  const source = locateSource(recorded.source, scenarioFile);
+  const { file } = source;
+  try {
+    if (file !== undefined) await loadUserCode([file], []);
+    return { source, settings: readSettings(source), notes: compareServices(file, protocol) };
+  } catch (error) {
+    if (!(
+      error instanceof CommandError ||
+      error instanceof ScenarioError ||
+      error instanceof ModuleError
+    ))
+      throw error;
+    const reason = error.message.split('\n')[0]!;
+    return {
+      source,
+      notes: [
+        `Its source is missing or invalid, so only the settings in ${scenarioFile} apply: ${reason}`,
+      ],
+    };
+  }
+}
+
+/** An entry runs the services of its source, unless `--set` changed them and so made a copy. */
+function compareServices(file: string | undefined, protocol: string): string[] {
+  const copy = getProtocolFile(protocol);
+  if (file === undefined || copy === null || copy === resolve(file)) return [];
+  if (![file, copy].every(definesServices)) return [];
+  const keys = listSettingDifferences(
+    [file, copy].map((path) =>
+      relocateServices(parse(readTextFile(path)) as Snapshot, dirname(path), '.'),
+    ),
+  ).flatMap(({ path }) => (PROGRAM_KEYS.includes(path[0]!) ? path.join('.') : []));
+  if (keys.length === 0) return [];
+  return [
+    `The entry runs a copy of ${file} that differs in ${keys.join(', ')}. If the fix is there, edit ${projectPath(copy)}`,
+  ];
+}

@@ -1,0 +1,99 @@
+import { formatPlace, isCoveredBy, overlaps, type SavedViolation } from '../campaign/identity.ts';
+import { coversSignature, withoutLine, type Failure } from '../campaign/signature.ts';
+import type { Expectation } from './entry.ts';
+
+/** Tells the violations of an entry from those of other entries, and from new ones. */
+export class SavedBug {
+  /** The violations without their consequences, one for each piece of differing data. */
+  readonly parts: readonly SavedViolation[];
+  readonly properties: readonly string[];
+  readonly #entry: Expectation;
+  readonly #open: readonly Expectation[];
+
+  /** @param open The other entries whose bugs are not fixed. */
+  constructor(entry: Expectation, open: readonly Expectation[]) {
+    this.#entry = entry;
+    this.#open = open;
+    const { violations = [], property } = entry;
+    this.parts = violations
+      .filter(({ isSecondary }, index) => index === 0 || isSecondary !== true)
+      .flatMap((one) => {
+        const { data = [] } = one.place;
+        return data.length < 2
+          ? one
+          : data.map((name) => ({ ...one, place: { ...one.place, data: [name] } }));
+      });
+    this.properties =
+      this.parts.length === 0 ? [property] : [...new Set(this.parts.map((one) => one.property))];
+  }
+
+  isShownBy(failure: Failure, isBesideOtherBug: boolean): boolean {
+    const { violations } = this.#entry;
+    if (violations === undefined) return hasSignature(this.#entry, failure);
+    // Two bugs can have the same consequence.
+    if (isBesideOtherBug && failure.isSecondary === true && this.#isExplained(failure))
+      return false;
+    if (this.parts.some((part) => this.matches(part, failure))) return true;
+    return !isBesideOtherBug && violations.some((one) => this.matches(one, failure));
+  }
+
+  /** Without a place, the timing decides the kind: a lost write can also look like a stale read. */
+  matches(saved: SavedViolation, failure: Failure): boolean {
+    if (overlaps(saved, { ...failure, scenario: saved.scenario })) return true;
+    return isVariant(saved, failure) && !this.isAccepted(failure);
+  }
+
+  /** Whether other entries stand for it. */
+  isAccepted(failure: Failure): boolean {
+    return this.#isCovered(failure, []);
+  }
+
+  /** Whether the saved run has gained it since it was saved. An older entry cannot tell. */
+  isNew(failure: Failure): boolean {
+    const { violations, otherViolations = [] } = this.#entry;
+    if (violations === undefined || failure.isSecondary === true) return false;
+    const recorded = [...violations, ...otherViolations];
+    return !this.#isCovered(failure, recorded) && !recorded.some((one) => isVariant(one, failure));
+  }
+
+  /** Whether it has the property of a saved violation, on the same route or connection. */
+  isClose({ property, place }: Failure): boolean {
+    return this.parts.some(
+      (part) =>
+        part.property === property &&
+        (['route', 'service', 'peer'] as const).every((key) => part.place[key] === place[key]),
+    );
+  }
+
+  /** Whether another entry has the same property, which is then violated in another way. */
+  isVariantOfAccepted(failure: Failure): boolean {
+    return this.#listAccepted().some((one) => isVariant(one, failure));
+  }
+
+  #isExplained(failure: Failure): boolean {
+    return this.#listAccepted().some((one) => one.isSecondary === true && isVariant(one, failure));
+  }
+
+  #listAccepted(): SavedViolation[] {
+    const scenario = this.parts[0]?.scenario;
+    return this.#open
+      .flatMap(({ violations = [] }) => violations)
+      .filter((one) => scenario === undefined || one.scenario === scenario);
+  }
+
+  #isCovered(failure: Failure, own: readonly SavedViolation[]): boolean {
+    const saved = [...own, ...this.#listAccepted()].map((one) => ({ ...one, scenario: '' }));
+    return (
+      isCoveredBy({ ...failure, scenario: '' }, saved) ||
+      this.#open.some((entry) => entry.violations === undefined && hasSignature(entry, failure))
+    );
+  }
+}
+
+function isVariant(saved: SavedViolation, { property, place }: Failure): boolean {
+  return saved.property === property && formatPlace(saved.place) + formatPlace(place) === '';
+}
+
+function hasSignature({ signature }: Expectation, failure: Failure): boolean {
+  return coversSignature(withoutLine(signature), failure.signature);
+}
