@@ -165,7 +165,7 @@ export type {
 export { findInvariantRun } from './services/invariants/run-state.ts';
 export { isSometimes, isUserInvariant } from './services/invariants/verdicts.ts';
 export { isFaultFreeOutage } from './services/resilience/fault-free-check.ts';
-export { REQUESTS_ATOMIC } from './model/experiment.ts';
+export { formatAcceptance, REQUESTS_ATOMIC } from './model/experiment.ts';
 export { listExperiments } from './services/experiments/plan-experiments.ts';
 export { registerServer } from './services/lifecycle/server-states.ts';
 export { SetupError, SetupHookError } from './run/setup-error.ts';
@@ -344,4 +344,3 @@ export {
   type RunOrigin,
   type RunSource,
 } from './spec/origin-schema.ts';
-export { formatAcceptance } from './model/experiment.ts';

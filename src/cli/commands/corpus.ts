@@ -3,7 +3,9 @@ import { join } from 'node:path';
 
 import {
   isSuite,
+  isAccepted,
   readSubject,
+  withoutFixed,
   type Expectation,
   type Expected,
   type Omission,
@@ -20,7 +22,7 @@ import {
 } from '../inputs/corpus-files.ts';
 import { createEntryReport, formatEntryReport, type EntryReport } from '../runs/entry-report.ts';
 import { openEntrySource, type EntrySource } from '../runs/entry-source.ts';
-import { saveEntry } from '../runs/save-entry.ts';
+import { saveEntry, writeExpectation } from '../runs/save-entry.ts';
 import { CommandError, EXIT, exitFor, formatSummary } from '../io/exit-codes.ts';
 import { loadScenario, readText, readSource } from '../inputs/find-scenarios.ts';
 import { print, printLines, printStderr } from '../io/output.ts';
@@ -34,6 +36,7 @@ import { displayName } from '../../util/index.ts';
 export interface CorpusOptions {
   readonly dir: string;
   readonly json?: boolean;
+  readonly update?: boolean;
 }
 
 export interface CorpusAddOptions extends CorpusOptions {
@@ -80,11 +83,17 @@ function addEntry(
     options.set === undefined &&
     failure.seed === document.seed &&
     !isSuite(loadScenario(arg));
+  const { scenario } = failure.origin.source;
+  const accepted = listCorpusFiles(options.dir, { mayBeEmpty: true })
+    .filter((file) => file.name !== options.name)
+    .map(readExpectation)
+    .flatMap((entry) => (entry.expected === 'violated' ? (entry.violations ?? []) : []));
   const { file: scenarioFile, expectation } = saveEntry(failure, {
     dir: options.dir,
     name,
     replaces,
     expected,
+    isKnown: (violation) => isAccepted({ ...violation, scenario }, accepted),
     text: keepsText ? readText(arg) : null,
   });
   if (options.json !== true)
@@ -199,7 +208,7 @@ function readEntries<T>(
 
 /** Runs the entries in a worker, so that a long run does not delay signal handling. */
 async function verifyAll(
-  { dir, json }: CorpusOptions,
+  { dir, json, update }: CorpusOptions,
   onRow: (row: EntryReport, file: CorpusFile) => void,
 ): Promise<{
   readonly rows: readonly EntryReport[];
@@ -250,7 +259,12 @@ async function verifyAll(
       queue.push(entry);
       continue;
     }
-    const row = createEntryReport(file, source, end.value);
+    const updated = update === true ? withoutFixed(input.pinned, end.value) : null;
+    if (updated !== null) writeExpectation(file.expectFile, updated);
+    const row: EntryReport = {
+      ...createEntryReport(file, source, end.value),
+      ...(updated && { expected: updated.expected, asExpected: true, isUpdated: true }),
+    };
     rows.set(file, row);
     onRow(row, file);
   }

@@ -342,7 +342,9 @@ function addCorpus(program: Command, setExit: SetExit): void {
     'verify',
     'Run each entry, its original run and nearby runs: still failing, fixed or stale.',
     async (options) => (await import('../commands/corpus.ts')).verifyCorpus(options),
-  ).alias('run');
+  )
+    .alias('run')
+    .option('--update', 'stop accepting the known failures that are fixed');
   addSubcommand('prune', 'Remove entries whose runs no longer test anything.', async (options) =>
     (await import('../commands/corpus.ts')).pruneCorpus(options),
   );

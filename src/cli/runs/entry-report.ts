@@ -15,6 +15,8 @@ import { RESOLVED_FOLDER } from './service-files.ts';
 export interface EntryReport extends Omit<VerifiedEntry, 'failing'> {
   readonly name: string;
   readonly source: string | undefined;
+  /** Set if `--update` has rewritten the entry. */
+  readonly isUpdated?: true;
   readonly notes: readonly string[];
   /** The run that has the reported violation. */
   readonly failedIn: keyof VerifiedEntry['tried'] | undefined;
@@ -110,11 +112,9 @@ export function formatEntryReport(
       notApplied.length > 0 && `${formatChanges(notApplied)} from ${source}${advice}`,
     ],
     ['Remaining', isPartial && remaining.map(formatIdentity).join('; ')],
-    [
-      'Gone',
-      isPartial &&
-        `${gone.map(formatIdentity).join('; ')}. If you fixed that, remove it from "violations" in ${expectFile}`,
-    ],
+    ['Gone', isPartial && gone.map(formatIdentity).join('; ')],
+    ['Updated', report.isUpdated && `${expectFile} no longer accepts what is fixed`],
+    ['Next', report.isUpdated !== true && report.expected === 'violated' && suggestUpdate(report)],
     ...report.notes.map((note) => ['Note', note] as const),
     ['Reproduce', !isUsual && report.reproduce],
   ];
@@ -122,6 +122,14 @@ export function formatEntryReport(
     `${asExpected ? 'ok  ' : 'NOT '} ${name}: ${status}. ${sentence}`,
     ...details.flatMap(([label, text]) => (text ? `     ${label.padEnd(13)}${text}` : [])),
   ];
+}
+
+function suggestUpdate({ status, gone, remaining }: EntryReport): string | undefined {
+  if (status === 'fixed')
+    return 'If you fixed the bug, `corpus verify --update` sets "expected": "holds" in its .expect.json. Otherwise, find out why it was missed';
+  return status === 'still failing' && gone.length > 0 && remaining.length > 0
+    ? '`--known` still accepts what is gone. If you fixed it, run `corpus verify --update`'
+    : undefined;
 }
 
 const MAX_VALUES_LENGTH = 80;

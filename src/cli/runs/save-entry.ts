@@ -91,8 +91,12 @@ export function saveEntry(failure: OpenedFailure, options: EntryOptions): SavedE
   const name = options.replaces === true ? options.name : findFreeName(options, expectation);
   const scenarioFile = join(dir, `${name}.yaml`);
   writeCorpusScenario(scenarioFile, { ...document, name }, planned === null ? text : null);
-  writeOutputFile(join(dir, `${name}.expect.json`), `${JSON.stringify(expectation, null, 2)}\n`);
+  writeExpectation(join(dir, `${name}.expect.json`), expectation);
   return { name, file: scenarioFile, violations: expectation.violations!, expectation };
+}
+
+export function writeExpectation(file: string, expectation: Expectation): void {
+  writeOutputFile(file, `${JSON.stringify(expectation, null, 2)}\n`);
 }
 
 /** Two bugs can have the same violations, so only the same run replaces an entry. */

@@ -32,9 +32,9 @@ export interface EntryRun extends Candidate {
 }
 
 /** The budget counts events, so that a verdict does not depend on the machine. */
-const MAX_EVENTS = 700_000;
+const MAX_EVENTS = 400_000;
 /** Starting a run costs about as much as this many events. */
-const EVENTS_PER_RUN = 600;
+const EVENTS_PER_RUN = 800;
 /** These runs start Node.js processes, which costs far more than their events. */
 const MAX_ADAPTER_RUNS = 24;
 const MAX_SERVICE_RUNS = 12;
@@ -105,9 +105,7 @@ export class EntryRuns {
     };
     if (isServices) {
       const candidates = listPlannedRuns(this.#saved, (document) => this.#compile(document));
-      // An experiment hardly depends on its seed, so the related ones get most of the runs.
-      const spent = this.#saved.experiment === undefined ? 0 : -MAX_EVENTS * 0.7;
-      families.push({ candidates, hasSavedFaults: false, spent });
+      families.push({ candidates, hasSavedFaults: false, spent: 0 });
     }
     vary(this.#saved);
     const document = this.#original;
@@ -138,6 +136,7 @@ export class EntryRuns {
   *#runNearby(families: Family[], maxRuns: number | undefined): Generator<EntryRun, void> {
     for (let total = 0; total < MAX_EVENTS;) {
       const family = families.reduce((a, b) => (b.spent < a.spent ? b : a));
+      if (family.spent === Infinity) return;
       let run: EntryRun | undefined;
       try {
         const next = family.candidates.next();

@@ -24,7 +24,7 @@ export interface Candidate {
 const SPARE_US = 1_000_000;
 
 /**
- * Yields other timings and seeds of a run, without end. Faults and operations keep their order, so
+ * Yields other timings and seeds of a run. Faults and operations keep their order, so
  * no two faults overlap that did not before.
  * @param mayStretch Whether faults and delays may grow. A longer timeout is a fix only up to its length.
  */
@@ -36,7 +36,9 @@ export function* listVariants(
   const stream = new RandomStream(document.seed!, 'corpus/nearby');
   const isRandom = document.nemesis !== undefined || document.experiment !== undefined;
   if (!isRandom) yield { kind: 'timing', document: withSpareTime(document, mayStretch) };
-  for (let number = 1; ; number += 1) {
+  // An experiment fixes the order of its calls, so it hardly depends on the seed.
+  const count = document.experiment === undefined ? Infinity : 2;
+  for (let number = 1; number <= count; number += 1) {
     const isReseeded = isRandom ? number % 4 !== 2 : number % 2 === 1;
     let varied = isReseeded ? { ...document, seed: String(stream.below(1_000_000)) } : document;
     if (!isReseeded || (!isRandom && stream.chance(500_000))) {

@@ -33,7 +33,8 @@ export function recordExpectation(
   const result = run(subject, saved);
   const isDeclared = listUnexpected(result).length === 0;
   const list = isDeclared ? listViolations : listUnexpected;
-  const failure = list(result).find((one) => !isKnown(one)) ?? list(result)[0];
+  const isOwn = list(result).every(isKnown) ? () => true : (one: Failure) => !isKnown(one);
+  const failure = list(result).find(isOwn);
   if (failure === undefined)
     throw new CampaignError(
       `${saved.name} seed ${seed} has no violation. A corpus stores failing runs, so add the run before you fix the bug`,
@@ -44,9 +45,8 @@ export function recordExpectation(
     earlier !== undefined && list(earlier).some(({ property }) => property === failure.property);
   const seen = [result, ...(isRelated ? [earlier] : [])].flatMap(list);
   const scenario = source?.scenario ?? saved.name;
-  const violations = listDistinct(scenario, [failure, ...seen.filter((one) => !isKnown(one))], []);
-  const isComplete = saved.runToEnd === true || saved.experiment !== undefined;
-  const complete = isComplete ? result : run(subject, { ...saved, runToEnd: true });
+  const violations = listDistinct(scenario, seen.filter(isOwn), []);
+  const complete = saved.runToEnd === true ? result : run(subject, { ...saved, runToEnd: true });
   const otherViolations = listDistinct(scenario, listUnexpected(complete), violations);
   return {
     format: CORPUS_FORMAT,

@@ -1,4 +1,5 @@
-import { formatPlace, isCoveredBy, overlaps, type SavedViolation } from '../campaign/identity.ts';
+import { formatPlace, overlaps, type SavedViolation } from '../campaign/identity.ts';
+import { isAccepted } from '../campaign/known-failure.ts';
 import { coversSignature, withoutLine, type Failure } from '../campaign/signature.ts';
 import type { Expectation } from './entry.ts';
 
@@ -31,16 +32,17 @@ export class SavedBug {
     const { violations } = this.#entry;
     if (violations === undefined) return hasSignature(this.#entry, failure);
     // Two bugs can have the same consequence.
-    if (isBesideOtherBug && failure.isSecondary === true && this.#isExplained(failure))
-      return false;
-    if (this.parts.some((part) => this.matches(part, failure))) return true;
+    const isExplained =
+      isBesideOtherBug && failure.isSecondary === true && this.#followsOtherBug(failure);
+    const parts = this.parts.filter(({ isSecondary }) => !isExplained || isSecondary);
+    if (parts.some((part) => this.matches(part, failure))) return true;
     return !isBesideOtherBug && violations.some((one) => this.matches(one, failure));
   }
 
   /** Without a place, the timing decides the kind: a lost write can also look like a stale read. */
   matches(saved: SavedViolation, failure: Failure): boolean {
     if (overlaps(saved, { ...failure, scenario: saved.scenario })) return true;
-    return isVariant(saved, failure) && !this.isAccepted(failure);
+    return isVariant(saved, failure) && (saved.isSecondary === true || !this.isAccepted(failure));
   }
 
   /** Whether other entries stand for it. */
@@ -67,11 +69,13 @@ export class SavedBug {
 
   /** Whether another entry has the same property, which is then violated in another way. */
   isVariantOfAccepted(failure: Failure): boolean {
-    return this.#listAccepted().some((one) => isVariant(one, failure));
+    return this.#listAccepted().some((one) => one.isSecondary !== true && isVariant(one, failure));
   }
 
-  #isExplained(failure: Failure): boolean {
-    return this.#listAccepted().some((one) => one.isSecondary === true && isVariant(one, failure));
+  #followsOtherBug(failure: Failure): boolean {
+    return this.#open
+      .flatMap(({ violations = [], otherViolations = [] }) => [...violations, ...otherViolations])
+      .some((one) => one.isSecondary === true && isVariant(one, failure));
   }
 
   #listAccepted(): SavedViolation[] {
@@ -84,7 +88,7 @@ export class SavedBug {
   #isCovered(failure: Failure, own: readonly SavedViolation[]): boolean {
     const saved = [...own, ...this.#listAccepted()].map((one) => ({ ...one, scenario: '' }));
     return (
-      isCoveredBy({ ...failure, scenario: '' }, saved) ||
+      isAccepted({ ...failure, scenario: '' }, saved) ||
       this.#open.some((entry) => entry.violations === undefined && hasSignature(entry, failure))
     );
   }

@@ -22,6 +22,7 @@ export interface CorpusVerdict {
     'still failing' | 'fixed' | 'stale' | 'changed' | 'not simulated' | 'not checked';
   /** True if the entry still fails and `violated` is expected, or it is fixed and `holds` is. */
   readonly asExpected: boolean;
+  readonly expected: Expectation['expected'];
   readonly sentence: string;
   /** The saved run. */
   readonly result: RunResult;
@@ -104,6 +105,7 @@ class Verification {
     return {
       status,
       asExpected,
+      expected: this.#recorded.expected,
       sentence,
       result: this.#stored[0]!.result,
       tried: this.#tried,
@@ -182,9 +184,11 @@ class Verification {
       };
     if (same !== undefined) {
       // `--known` would hide their return. Further violations without a place come and go with the timing.
-      const isPartlyFixed = this.#listGone().some(
-        (part) => part === this.#bug.parts[0] || formatPlace(part.place) !== '',
-      );
+      const isPartlyFixed =
+        this.#unseen.size < this.#bug.parts.length &&
+        this.#listGone().some(
+          (part) => part === this.#bug.parts[0] || formatPlace(part.place) !== '',
+        );
       const asExpected = isOpen && !isPartlyFixed;
       return {
         status: 'still failing',
@@ -235,9 +239,6 @@ class Verification {
       'No run shows the bug',
       accepted && `${formatIdentity(accepted.failure)} still occurs, and has its own entry`,
       unrelated && `A nearby run has another failure, ${formatIdentity(unrelated.failure)}`,
-      asExpected
-        ? undefined
-        : `If you fixed the bug, set "expected": "holds" in the entry's .expect.json. If it is a planted bug, find out why it was missed`,
     ];
     const sentence = sentences.filter((one) => one !== undefined).join('. ');
     return { status: 'fixed', asExpected, sentence, finding: unrelated };

@@ -1,4 +1,9 @@
-import { isFailure, resolvePropertyName, type RunResult } from '../../scenario/index.ts';
+import {
+  isFailure,
+  resolvePropertyName,
+  writeDuration,
+  type RunResult,
+} from '../../scenario/index.ts';
 import type { ScenarioDocument } from '../documents/document.ts';
 import { withLongerDuration } from './passes.ts';
 import type { Trial, Trials } from './trials.ts';
@@ -15,7 +20,8 @@ const MAX_ADDED_EVENTS = 40;
 /** A run that ends at its violation would be "not exercised" after a fix, so it gets an ending. */
 function makePassable(trial: Trial, trials: Trials): Trial {
   const { bug } = trials;
-  if (bug.hasCorrectCode && bug.passesWithCorrectCode(trial.document)) return trial;
+  if (bug.hasCorrectCode && bug.passesWithCorrectCode(trial.document))
+    return addSpareTime(trial, trials);
   const maxEvents = trial.result.events + (bug.hasCorrectCode ? MAX_ADDED_EVENTS : 0);
   for (const candidate of listEndings(trial, trials)) {
     const longer = trials.run(candidate);
@@ -23,6 +29,24 @@ function makePassable(trial: Trial, trials: Trials): Trial {
     if (!bug.hasCorrectCode || bug.passesWithCorrectCode(candidate)) return longer;
   }
   return trial;
+}
+
+/** With this much time left, the run still reaches its violation after a small delay in the code. */
+const SPARE_US = 100_000;
+
+function addSpareTime(trial: Trial, trials: Trials): Trial {
+  const { document, result } = trial;
+  const durationUs = (Math.ceil(result.virtualUs / SPARE_US) + 1) * SPARE_US;
+  if (
+    !result.world.isStoppedByViolation ||
+    document.liveness !== 'none' ||
+    durationUs <= result.scenario.durationUs
+  )
+    return trial;
+  const longer = trials.run({ ...document, duration: writeDuration(durationUs) });
+  return longer?.result.hash === result.hash && trials.bug.passesWithCorrectCode(longer.document)
+    ? longer
+    : trial;
 }
 
 /**

@@ -20,6 +20,7 @@ import {
   readSubject,
   runCampaign,
 } from '../../../src/search/index.ts';
+import { omit } from '../../../src/util/index.ts';
 import { Workshop } from '../../e2e/cli.ts';
 
 const SOUND = `name: sound
@@ -228,7 +229,11 @@ describe('a corpus', () => {
   beforeAll(async () => {
     await cli('corpus add showcase --name entry');
     const recorded = JSON.parse(read('corpus/entry.expect.json'));
-    expectation = JSON.stringify({ ...recorded, property: 'liveness', faults: [] });
+    expectation = JSON.stringify({
+      ...omit(recorded, 'violations', 'settings', 'source', 'original'),
+      property: 'liveness',
+      faults: [],
+    });
   });
 
   it.each([

@@ -2,6 +2,7 @@ import { describe, expect, it } from 'vitest';
 
 import { CORPUS_FORMAT, parseExpectation } from '../../../src/search/corpus/entry.ts';
 import { recordExpectation } from '../../../src/search/corpus/record.ts';
+import { withoutFixed } from '../../../src/search/corpus/update.ts';
 import { verifyEntry } from '../../../src/search/corpus/verify.ts';
 import { matchMessage } from '../../message.ts';
 import { toySubject } from '../toy-subject.ts';
@@ -51,6 +52,29 @@ describe('a corpus entry', () => {
       status: 'changed',
       asExpected: false,
     });
+  });
+
+  it('is fixed although the bug of another entry remains', () => {
+    const subject = createSubject('bug: counts');
+    const open = [recordExpectation(subject, '3', 'violated', '0.1.0')];
+    expect(verifyEntry(subject, pinned, { open }).status).toBe('fixed');
+  });
+
+  it('names a violation that is gone, and stops accepting it', () => {
+    const [stale] = pinned.violations!;
+    const crash = { ...stale!, property: 'no-exceptions', place: { function: 'load' } };
+    const both = { ...pinned, violations: [stale!, crash] };
+    const verdict = verifyEntry(createSubject('bug: stale'), both);
+    expect(verdict).toMatchObject({ asExpected: false, remaining: [stale], gone: [crash] });
+    expect(withoutFixed(both, verdict)).toMatchObject({
+      expected: 'violated',
+      violations: [stale],
+    });
+  });
+
+  it('is not fixed by declaring its violation', () => {
+    const subject = createSubject('properties: { linearizable: violated }');
+    expect(verifyEntry(subject, pinned).status).toBe('not checked');
   });
 
   it('cannot be created from a passing run', () => {
