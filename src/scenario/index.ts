@@ -344,3 +344,4 @@ export {
   type RunOrigin,
   type RunSource,
 } from './spec/origin-schema.ts';
+export { registerVariables, switchVariables, type HostVariables } from './run/host-variables.ts';

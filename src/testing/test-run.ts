@@ -257,8 +257,8 @@ class ResumableTestBody implements TestRun {
   }
 
   end(run: EndedRun): readonly InvariantViolation[] {
-    // In these cases `sim.run()` would throw, so the rest of the body does not run.
-    if (run.failures.length > 0 || run.unsupported.length > 0) return [];
+    // In this case `sim.run()` would throw, so the rest of the body does not run.
+    if (run.unsupported.length > 0) return [];
     this.#resume({ ...run, nodes: this.#nodes, always: this.world.listRules(), broken: null });
     runPromiseJobs();
     this.#checkEnd?.(this.#hasReturned);

@@ -19,7 +19,7 @@ export interface TestRun {
   /** Set if a campaign, instead of the test, checks the `sim.sometimes()` conditions. */
   readonly goals?: ReadonlyMap<string, boolean>;
   /**
-   * Returns the body's failed assertions after a run without violations. It is empty if they
+   * Returns the body's failed assertions after a run. It is empty if they
    * passed, or if the body reports them itself.
    */
   end(run: EndedRun): readonly InvariantViolation[];
@@ -39,6 +39,7 @@ export function createTestServices(
   const { hasCalendar, httpMocks, replicaGroups = [] } = options;
   const names = listNodeNames(nodes);
   const runs = new WeakMap<RuleMonitor, TestRun>();
+  const unfinished = new WeakSet<RuleMonitor>();
   return {
     ...createServicesSubject({
       name,
@@ -53,6 +54,8 @@ export function createTestServices(
       hasCalendar,
       httpMocks,
     }),
+    ownProperties: [...rules, ...(promises ?? [])],
+    isCutShort: (watch, invariant) => invariant === EXPECTATIONS && unfinished.has(watch),
     invariants: [
       ...rules.map((rule) => ({ name: rule, statement: rule, source: name })),
       // The service checks run at the end of the run, and are reported like any other rule.
@@ -98,7 +101,11 @@ export function createTestServices(
     },
     judgeEnd: (watch, ended) => {
       const violations = watch.services?.checkEndOfTest(ended) ?? [];
-      return violations.length > 0 ? violations : runs.get(watch)!.end(ended);
+      // In a runner, `sim.run()` throws after a failure, so the rest of the body does not run.
+      if (ended.runsToEnd === true || violations.length + ended.failures.length === 0)
+        return [...violations, ...runs.get(watch)!.end({ ...ended, failures: [] })];
+      unfinished.add(watch);
+      return violations;
     },
   };
 }

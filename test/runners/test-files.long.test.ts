@@ -113,3 +113,56 @@ it('names every feature that needs the runner, but still opens a run that the ru
   const [inspect] = listCommands(shell('vitest run').stderr, 'Inspect');
   expect(shell(inspect!).code).toBe(0);
 });
+
+it.each([
+  ['vitest', 'a.test.mjs', 'vitest run'],
+  ['jest', 'a.test.js', 'jest'],
+  ['node-test', 'a.test.mjs', 'node --test'],
+])('gives a test the variables of %s, and no other scenario', (entry, file, command) => {
+  const load = file.endsWith('.mjs')
+    ? `import env from './env.cjs'; import { simTest } from 'splitbrain/${entry}';`
+    : `const env = require('./env.cjs'); const { simTest } = require('splitbrain/${entry}');`;
+  const shell = cloneProject(workshop, {
+    'package.json': '{ "jest": { "transform": {} } }',
+    'env.cjs': `const read = () => Object.entries(process.env).filter(([key]) => !/^(_|TZ|SHLVL|SPLITBRAIN.*)$/.test(key)).sort().join();
+      module.exports = { read, atLoad: read() };
+      const fs = require('fs');
+      if (!fs.existsSync('real')) fs.writeFileSync('real', read());
+      module.exports.real = fs.readFileSync('real', 'utf8');`,
+    [file]: `${load} ${CHECK} check('same', () => (env.atLoad === env.real && env.read() === env.real ? 3 : 0));`,
+    'b.sim.mjs': `import env from './env.cjs'; import { simulation } from 'splitbrain';
+      export default simulation({ name: 'plain', nodes: { n: class { onStart() {} } }, faults: [],
+        always: { clean: () => !/NODE_ENV|NODE_TEST/.test(env.atLoad + env.read()) } });`,
+  });
+  for (const line of [command, `${FUZZ} -j ${entry === 'vitest' ? 1 : 0} ${file} b.sim.mjs`]) {
+    const { code, stdout, stderr } = shell(line);
+    expect(code, stdout + stderr).toBe(0);
+  }
+});
+
+it('refuses the variables that only the runner can set', () => {
+  const { code, stderr } = cloneProject(workshop, {
+    'package.json': '{ "scripts": { "test": "LIMIT=2 UNUSED=1 vitest --mode ci" } }',
+    'vitest.config.mjs':
+      "process.env.SIZE = '1'; export default { test: { environment: 'jsdom' } };",
+    '.env.test': 'VITE_MAX=1',
+    'limit.mjs':
+      'export default import.meta.env?.MODE ?? process.env.LIMIT ?? process.env.VITE_MAX;',
+    'a.test.mjs': `import './limit.mjs'; ${VITEST} ${CHECK} ${PASSES}`,
+  })(`${FUZZ} a.test.mjs`);
+  for (const cause of ['LIMIT', '--mode', 'SIZE', 'jsdom', 'VITE_MAX', 'import.meta.env'])
+    expect(stderr).toContain(cause);
+  expect(stderr).not.toContain('UNUSED');
+  expect(code).toBe(64);
+});
+
+it('passes the assertions of a body after a crash only if it has run them', () => {
+  const shell = cloneProject(workshop, {
+    'a.test.mjs': `${VITEST} class Broken { onStart() { throw new Error('crash'); } }
+      simTest('t', { nodes: { n: Broken } }, async (sim) => { await sim.run('1s'); expect(1).toBe(2); });`,
+  });
+  const run = (flags: string): string =>
+    shell(`splitbrain run a.test.mjs --no-files --json ${flags}`).stdout;
+  expect(run('')).toMatch(/"expectations",[^}]*"inconclusive"/);
+  expect(run('--set runToEnd=true')).toMatch(/"expectations",[^}]*"violated"/);
+});

@@ -165,6 +165,9 @@ export function requireChecked(result: CheckResult, declared: boolean): CheckRes
 }
 
 function checkInvariant(world: World, name: string): CheckResult {
+  const { subject } = world.scenario;
+  if (subject.kind !== 'protocol' && subject.isCutShort?.(world.monitor, name) === true)
+    return cutShort('another property failed first.');
   const violations = world.violations.filter(({ invariant }) => invariant === name);
   if (violations.length === 0)
     return (

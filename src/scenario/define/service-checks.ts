@@ -19,17 +19,17 @@ import {
 import { checkClientExits, checkServiceCoverage } from '../services/checks/service-coverage.ts';
 import { startExperiment } from '../services/experiments/run-experiment.ts';
 import { finishServices, isFinishing } from '../services/invariants/phase.ts';
-import { hasInvariants } from '../services/invariants/run-state.ts';
+import { findInvariantRun, hasInvariants } from '../services/invariants/run-state.ts';
 import { checkUserInvariants } from '../services/invariants/verdicts.ts';
 import { FaultFreeCheck } from '../services/resilience/fault-free-check.ts';
 import { observeForChecks } from '../services/resilience/observations.ts';
-import { ResilienceChecks } from '../services/resilience/verdicts.ts';
+import { listAwaitedChecks, ResilienceChecks } from '../services/resilience/verdicts.ts';
 import { findPlannedRun } from '../services/systematic/find-run.ts';
 
 export const SERVICE_CHECKS: ServiceChecks = {
   startExperiment,
   chooseFaults,
-  observe: observeForChecks,
+  observe,
   countAttempts,
   awaitPorts,
   finish: finishServices,
@@ -41,6 +41,15 @@ export const SERVICE_CHECKS: ServiceChecks = {
   listNotes: listServiceNotes,
   followUp: followUpServices,
 };
+
+function observe(world: World): void {
+  observeForChecks(world);
+  // The invariants of a clients file are known only once a client has loaded it.
+  world.listAwaited = () => [
+    ...(findInvariantRun(world.simulation)?.checks.map(({ name }) => name) ?? []),
+    ...listAwaitedChecks(world),
+  ];
+}
 
 /** A planned run and `auto` both need the baseline, which is a run itself. */
 function chooseFaults(scenario: Scenario, options: RunOptions): RunOptions {

@@ -93,6 +93,8 @@ export interface ServicesSubject<Monitor = unknown> extends SubjectInterface<Mon
   readonly kind: 'services' | 'nodes';
   /** The rules, invariants and consistency levels that the user wrote. @internal */
   readonly ownProperties?: readonly string[];
+  /** Whether another failure kept `judgeEnd` from checking this invariant. @internal */
+  isCutShort?(monitor: Monitor, invariant: string): boolean;
 }
 
 /** Among services, a client is an ordinary node, and a server may also record operations. */

@@ -40,6 +40,8 @@ export function shouldStop(world: World): boolean {
   const own = subject.kind === 'protocol' ? [] : (subject.ownProperties ?? []);
   return (
     world.required.idle &&
-    [...Object.keys(declared), ...own, ...world.awaited].every((name) => violated.includes(name))
+    [...Object.keys(declared), ...own, ...world.listAwaited()].every((name) =>
+      violated.includes(name),
+    )
   );
 }

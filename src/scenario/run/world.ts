@@ -47,6 +47,7 @@ import { getStartDateMs } from '../spec/dates.ts';
 import { formatMark } from '../monitors/key-events.ts';
 import { findLastEvent, shouldStop } from './stop-rule.ts';
 import type { Evidence } from './evidence.ts';
+import { switchToSubject } from './host-variables.ts';
 
 export interface WorldOptions {
   readonly seed: string;
@@ -97,7 +98,7 @@ export class World {
   readonly history: HistoryBuilder;
   readonly violations: LocatedViolation[] = [];
   /** Properties of the user's own, besides those of the scenario, that a stop waits for. @internal */
-  readonly awaited: string[] = [];
+  listAwaited: () => readonly string[] = () => [];
   readonly exemptions: Exemptions = new Exemptions(this);
   /** @deprecated Use `exemptions`. */
   readonly excuses: Exemptions = this.exemptions;
@@ -147,6 +148,7 @@ export class World {
   constructor(scenario: Scenario, options: WorldOptions) {
     this.scenario = scenario;
     const { subject } = scenario;
+    switchToSubject(subject.name);
     this.required = new RequirementMonitor(scenario.required, subject.markTexts ?? {}, () => ({
       event: this.simulation.trace.events,
       timeUs: this.simulation.elapsedUs,
@@ -386,6 +388,7 @@ export class World {
       virtualUs: elapsedUs,
       history: this.buildHistory(),
       ...(settledAfter !== null && { settledAfter }),
+      ...(this.scenario.runsToEnd === true && { runsToEnd: true }),
       failures,
       faults: faults.reports(),
       trace,

@@ -10,6 +10,7 @@ import {
   type EnvEntry,
 } from '../../util/index.ts';
 import { AmbientGuard } from '../../sim/index.ts';
+import { switchVariables } from '../../scenario/index.ts';
 
 /** A change of phase. {@link startWorker} handles it, so other listeners must ignore it. */
 export interface PhaseMessage {
@@ -25,10 +26,13 @@ type WorkerMessage = Partial<PhaseMessage> & { readonly variables?: readonly Env
  */
 export function startWorker(url: URL, data: object = {}): WorkerLike {
   const workerData = { ...data, modules: listUserModules() };
+  // The worker inherits the environment, and must not start with that of a test file.
+  const current = switchVariables({});
   const worker: WorkerLike =
     workerData.modules.length === 0
       ? new Worker(url, { workerData })
       : new IsolatedWorker(url, workerData);
+  switchVariables(current);
   worker.on('message', ({ variables = [], phase }: WorkerMessage) => {
     addVariables(variables);
     if (phase !== undefined) reportPhase(phase);

@@ -1,18 +1,26 @@
 // Loads a file's `simTest`s as simulations. A campaign interleaves the runs of several tests, so
 // if there are hooks, each test gets its own instance of the project's modules for them to set up.
 
+import { existsSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { setImmediate } from 'node:timers/promises';
 import { isDeepStrictEqual } from 'node:util';
 
-import { SetupError, type SimulationModule } from '../../scenario/index.ts';
+import {
+  SetupError,
+  switchVariables,
+  type HostVariables,
+  type SimulationModule,
+} from '../../scenario/index.ts';
 import type { Omission } from '../../search/index.ts';
 import { toError } from '../../util/index.ts';
 import type { AnyTest, DeclaredTest } from '../declared-test.ts';
 import type { SimWorld } from '../sim-world.ts';
 import { createTestSubject, planTestBody } from '../test-run.ts';
 import { importFile, ModuleError, toLoadError, type Exported } from './import-file.ts';
-import { listUnsupportedSettings } from './runner-config.ts';
+import { findRunner, listUnsupportedSettings } from './runner-config.ts';
+import type { Runner } from './runner-declarations.ts';
+import { listRunnerVariables } from './runner-variables.ts';
 import { stubTestRunners } from './runner-globals.ts';
 import { getLoadedRunners } from './runner-stand-ins.ts';
 import { TestCollection } from '../test-collection.ts';
@@ -25,16 +33,22 @@ export interface TestFile {
   readonly omissions: readonly Omission[];
   /** The features because of which the tests may behave differently than in their runner. */
   readonly unsupported: readonly string[];
+  /** The runner's environment variables, with the values that the file and its hooks left. */
+  readonly variables: HostVariables;
 }
 
 /** A scenario has one plan for all seeds. The plans of this many seeds are compared. */
 const COMPARED_SEEDS = 20;
 
+let instanceCount = 0;
+/** Files share the project's modules only while they have the same environment variables. */
+let shared: { readonly runner: Runner | null; readonly instance: number } | undefined;
+
 /** @throws ModuleError */
 export async function loadTestFile(path: string): Promise<TestFile> {
   const hostGlobals = new Set(Object.keys(globalThis));
   try {
-    const { exported, collection } = await collect(path, 0);
+    const { exported, collection } = await collectInRunner(path, findRunner(resolve(path)));
     const hasTests = collection.simTests.length > 0;
     if (hasTests) checkSettings(path);
     const tests = await prepareTests(path, collection, hostGlobals);
@@ -49,15 +63,34 @@ export async function loadTestFile(path: string): Promise<TestFile> {
     }
     const used = takeUnsupported();
     const unsupported = hasTests ? used : [];
-    return { exported, simulations, omissions: collection.listOmitted(), unsupported };
+    return {
+      exported,
+      simulations,
+      omissions: collection.listOmitted(),
+      unsupported,
+      variables: switchVariables({}),
+    };
   } catch (error) {
     // A missing feature is the likely cause of the error.
     const failure = toLoadError(path, error);
-    if (getLoadedRunners().size > 0) checkSettings(path);
+    if (getLoadedRunners().size > 0 && existsSync(path)) checkSettings(path);
+    switchVariables({});
     const unsupported = takeUnsupported();
     if (unsupported.length > 0) failure.message += `\n${path}: ${describeUnsupported(unsupported)}`;
     throw failure;
   }
+}
+
+async function collectInRunner(path: string, runner: Runner | null): ReturnType<typeof collect> {
+  switchVariables(listRunnerVariables(runner));
+  if (shared?.runner !== runner)
+    shared = { runner, instance: shared === undefined ? 0 : ++instanceCount };
+  const collected = await collect(path, shared.instance);
+  // The file may get `simTest` through a package or an alias, which only loading it reveals.
+  const loaded = [...getLoadedRunners().keys()].at(-1);
+  const isMissed =
+    runner === null && loaded !== undefined && collected.collection.simTests.length > 0;
+  return isMissed ? collectInRunner(path, loaded) : collected;
 }
 
 async function collect(
@@ -79,8 +112,6 @@ function checkSettings(path: string): void {
     for (const setting of listUnsupportedSettings(runner, resolve(path)))
       recordUnsupported(setting);
 }
-
-let instanceCount = 0;
 
 async function prepareTests(
   path: string,

@@ -15,6 +15,8 @@ import {
 import {
   addProtocol,
   compileServicesFile,
+  registerVariables,
+  switchVariables,
   waitForServices,
   type ScenarioSource,
   type SimulationModule,
@@ -39,7 +41,7 @@ export async function loadUserModule(
   const file = resolve(path);
   const known = getUserModule(file);
   if (known !== undefined) return known;
-  const { exported, simulations: tests, omissions, unsupported } = await loadFile(path);
+  const { exported, simulations: tests, omissions, unsupported, variables } = await loadFile(path);
   if (unsupported.length > 0) {
     const error = new ModuleError(path, describeUnsupported(unsupported));
     if (warn === undefined) throw error;
@@ -88,14 +90,16 @@ export async function loadUserModule(
         'or `export default defineProtocol({ name, nodes, workload })`',
     );
   registerUserModule(module);
+  for (const name of module.protocols) registerVariables(name, variables);
   await waitForServices();
   return module;
 }
 
 async function loadFile(path: string): Promise<TestFile> {
+  switchVariables({});
   if (!/\.ya?ml$/i.test(path)) return loadTestFile(path);
   const exported = { default: compileServicesFile(readTextFile(resolve(path)), path) };
-  return { exported, simulations: [], omissions: [], unsupported: [] };
+  return { exported, simulations: [], omissions: [], unsupported: [], variables: {} };
 }
 
 /**

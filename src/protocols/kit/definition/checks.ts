@@ -182,6 +182,8 @@ export interface EndedRun {
   readonly settledAfter?: number;
   /** Exceptions thrown by node code. */
   readonly failures: readonly NodeFailure[];
+  /** Whether every property is wanted, even after a failure. @internal */
+  readonly runsToEnd?: true;
   readonly faults: readonly FaultReport[];
   readonly trace: Trace;
   /** Features that the run used and that are not simulated. Any entry makes it inconclusive. */

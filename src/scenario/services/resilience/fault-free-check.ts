@@ -14,6 +14,7 @@ import { getBaseSeed, PLAN_SEED } from '../../model/run-name.ts';
 import {
   combineViolations,
   createProperty,
+  cutShort,
   skip,
   type CheckResult,
 } from '../../checks/check-result.ts';
@@ -122,7 +123,9 @@ export class FaultFreeCheck {
       if (result.scenario.runsToEnd === true ? isExplained : problems.length > 0) break;
     }
     const declared = result.scenario.declared[WORKS_WITHOUT_FAULTS];
-    const decided = this.#isCutShort ? skip('the run ended early') : combineViolations(violations);
+    const isUnfinished = violations.length === 0 && result.world.isStoppedByViolation;
+    const found = isUnfinished ? cutShort() : combineViolations(violations);
+    const decided = this.#isCutShort ? skip('the run ended early') : found;
     const checked = requireChecked(decided, declared !== undefined);
     const property = createProperty(
       WORKS_WITHOUT_FAULTS,

@@ -277,6 +277,13 @@ function findObstacle(result: RunResult, untilEvent: number): CheckOutcome | nul
     : { skipped: 'the run ended early' };
 }
 
+/** Lists the checks for which a run continues after its violations so far. */
+export function listAwaitedChecks({ scenario, violations }: World): readonly string[] {
+  return violations.some(({ invariant }) => OUTAGES.includes(invariant))
+    ? []
+    : (scenario.checks ?? []);
+}
+
 function isOutage(property: PropertyResult): boolean {
   return OUTAGES.includes(property.name) && property.verdict === 'violated' && isFailure(property);
 }
