@@ -1,11 +1,7 @@
 // Names the statement of a stack frame by its text, because any edit may move its line.
 // @standard V8's stack traces, and the punctuation of ECMAScript
 
-import { basename } from 'node:path';
-import { fileURLToPath } from 'node:url';
-
 import { AmbientGuard } from '../../sim/index.ts';
-import { readTextFile } from '../../util/index.ts';
 
 const FRAME = /^\s*at (?:async )?(?:(.*?) \()?((?:file:|\/|[A-Za-z]:\\).*):(\d+):(\d+)\)?$/;
 const STRING_OR_COMMENT = /(["'`])(?:\\.|(?!\1)[^\\\n])*\1|\/\/.*|\/\*.*?\*\//g;
@@ -18,8 +14,11 @@ export function nameStatement(frame: string): string {
   const name = findFunctionName(frame);
   const [, , script, line, column] = FRAME.exec(frame) ?? [];
   if (script === undefined) return name ?? 'anonymous';
+  // The report page includes this file, so it cannot import the modules of Node.js.
+  const { fileURLToPath } = process.getBuiltinModule('node:url');
   const path = script.startsWith('file:') ? fileURLToPath(script) : script;
-  const owner = name === undefined ? basename(path) : `${name} (${basename(path)})`;
+  const file = path.split(/[/\\]/).at(-1)!;
+  const owner = name === undefined ? file : `${name} (${file})`;
   const [lines, index] = [readLines(path), Number(line) - 1];
   if (index >= lines.length) return owner;
   const part = lines[index]!.slice(0, Number(column) - 1).split(';').length - 1;
@@ -42,7 +41,9 @@ export function findFunctionName(frame: string): string | undefined {
 /** Returns the lines without their comments, or none if the file cannot be read. */
 function readLines(path: string): string[] {
   try {
-    return AmbientGuard.runUnguarded(() => readTextFile(path))
+    return AmbientGuard.runUnguarded(() =>
+      process.getBuiltinModule('node:fs').readFileSync(path, 'utf8'),
+    )
       .replaceAll(STRING_OR_COMMENT, (text) =>
         text.startsWith('/') ? ' '.repeat(text.length) : text,
       )
