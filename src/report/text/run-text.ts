@@ -146,7 +146,7 @@ export function formatRunParts(
     return { body: [...lines, ...table], reproduceLines: [] };
   }
   const shown = others.filter(
-    ({ name }, index) => verbose || index < MAX_OTHERS || name in result.scenario.declared,
+    ({ name }, index) => verbose || index < MAX_OTHERS || result.scenario.declared[name] === 'holds',
   );
   const tail = shown.flatMap((other) => ['', ...formatPropertyBriefly(result, other, style)]);
   if (others.length > shown.length)
