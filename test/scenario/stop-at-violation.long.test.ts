@@ -26,7 +26,7 @@ describe('stopAtViolation', () => {
     expect(stopped.events).toBeLessThan(whole.events);
     // The history is linearizable without the last response.
     const before = runScenario(stale, { seed: '1', untilEvent: stopped.events - 1 });
-    expect(property(before, 'linearizable').verdict).toBe('holds');
+    expect(property(before, 'linearizable').cutShort).toBe(true);
   });
 
   it('gives the same verdicts as a check after the run, and does not change passing runs', () => {

@@ -1,3 +1,4 @@
+import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 
 import { HistoryBuilder } from '../../src/history/index.ts';
@@ -17,7 +18,14 @@ import {
   type PropertyResult,
 } from '../../src/scenario/index.ts';
 import { PROTOCOLS } from '../../src/scenario/model/registry.ts';
-import { createSmallWorld, explore, parseBounds, readSubject } from '../../src/search/index.ts';
+import {
+  createSmallWorld,
+  DEFAULT_PLAN,
+  explore,
+  parseBounds,
+  readSubject,
+  SeedRunner,
+} from '../../src/search/index.ts';
 import type { NodeEnv } from '../../src/sim/index.ts';
 
 const config = { ttl: '1s', hold: '100ms', check: 'none' };
@@ -50,6 +58,7 @@ describe('a paused lock holder', () => {
   test.each([
     ['cut short', {}],
     ['violated', { properties }],
+    ['cut short', { properties, runToEnd: false }],
     ['violated', { runToEnd: true }],
     ['violated', { require: { events: [{ mark: 'acquired' }] } }],
     ['holds', { properties, config: fenced }],
@@ -114,8 +123,17 @@ describe("the user's rules", () => {
     const late = (sim: { nowUs: number }) => always.late(sim) || expect.fail('corrupt state');
     const result = simulate({ ...options, always: { ...always, late }, runToEnd: true });
     expect(getVerdicts(evaluate(result))).toMatchObject({ early: 'violated', late: 'cut short' });
-    expect(result.notes.map(({ kind }) => kind)).toContain('check-failed');
+    expect(evaluate(result).properties[1]!.sentence).toContain('AssertionError');
   });
+});
+
+test('a message storm after a violation ends the run', () => {
+  const suite = readSubject(readFileSync('scenarios/core/raft.yaml', 'utf8'), 'raft.yaml');
+  const document = { ...suite.document, bug: 'heartbeat-truncates', runToEnd: true };
+  const runner = new SeedRunner({ ...suite, document }, { ...DEFAULT_PLAN, strategy: 'random' });
+  const result = runScenario(runner.getScenario('1'), { seed: '1' });
+  expect(result.events).toBeLessThan(100_000);
+  expect(getVerdicts(result)).toMatchObject({ liveness: 'cut short' });
 });
 
 test('an anomaly does not hide one of another kind on another key', () => {

@@ -43,11 +43,14 @@ export function serializeRun(
       ...(property.operations.length === 0 ? {} : { operations: property.operations }),
       ...(property.event === null ? {} : { event: property.event }),
       ...(property.further !== undefined && {
-        further: property.further.map(({ anomaly, sentence, operations }) => ({
-          anomaly,
-          sentence,
-          operations,
-        })),
+        further: property.further
+          .map(drawEvidence)
+          .map(({ anomaly, sentence, because, operations }) => ({
+            anomaly,
+            sentence,
+            because,
+            operations,
+          })),
       }),
       procedure: property.procedure,
     })),

@@ -130,7 +130,7 @@ export function formatRunParts(
   if (outcome === 'passed')
     lines.push(...context, ...(verbose ? [] : formatDeclaredProperties(result, style)));
   const reported = selectReportedProperties(properties, outcome);
-  const [main, ...others] = [...reported, ...reported.flatMap(({ further = [] }) => further)];
+  const [main, ...others] = reported;
   // The full tables come last, because a reader first wants to know what went wrong.
   const table = verbose
     ? [
@@ -146,11 +146,14 @@ export function formatRunParts(
     return { body: [...lines, ...table], reproduceLines: [] };
   }
   const shown = others.filter(
-    ({ name }, index) => verbose || index < MAX_OTHERS || result.scenario.declared[name] === 'holds',
+    ({ name }, index) =>
+      verbose || index < MAX_OTHERS || result.scenario.declared[name] === 'holds',
   );
   const tail = shown.flatMap((other) => ['', ...formatPropertyBriefly(result, other, style)]);
   if (others.length > shown.length)
     tail.push(`  (and ${others.length - shown.length} more: -v lists them)`);
+  for (const further of reported.flatMap((property) => property.further ?? []))
+    tail.push(...formatProperty(result, further, style, verbose ? Infinity : MAX_LINES));
   if (outcome !== 'passed') {
     const declared = outcome === 'failed' ? formatDeclaredProperties(result, style, '  ') : [];
     if (declared.length > 0) tail.push('', ...declared);
@@ -283,7 +286,7 @@ function formatCutShort({ properties, world, scenario }: RunResult, style: Style
   if (open.length === 0) return [];
   const count = formatCount(open.length, 'property was', 'properties were');
   const names = listNames(open);
-  const isAvoidable = world.isStoppedByViolation && scenario.runsToEnd !== true;
+  const isAvoidable = world.isStoppedByViolation && world.obstacle === null;
   // Only `simTest()` has no event limit, and it has no command line.
   const setting = scenario.maxEvents === Infinity ? 'runToEnd: true' : '--set runToEnd=true';
   const text = isAvoidable

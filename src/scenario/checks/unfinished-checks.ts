@@ -23,7 +23,7 @@ export function markUnfinished(
   const isStopped = world.isStoppedByViolation || truncated;
   if (!isStopped && findings.every(([, result]) => result?.verdict !== 'violated')) return findings;
   const hasFailed = hasUnexpectedViolation(world, findings);
-  const stopped = truncated ? cutShort(EVENT_LIMIT) : cutShort();
+  const stopped = reportStop(world, truncated);
   const unreached = listUnreached(world, liveness);
   const withdraw = (name: string, result: CheckResult): CheckResult => {
     const { verdict, notJudged, procedure, excused } = result;
@@ -49,6 +49,12 @@ export function markUnfinished(
       return [name, { verdict: 'inconclusive', sentence: result.sentence!, procedure: 'none' }];
     return [name, result];
   });
+}
+
+function reportStop({ obstacle }: World, truncated: boolean): CheckResult {
+  if (obstacle !== null)
+    return cutShort(`the run could not continue after the violation: ${obstacle}.`);
+  return truncated ? cutShort(EVENT_LIMIT) : cutShort();
 }
 
 /** Lists the properties that need a step of the liveness phase after the one whose bound expired. */

@@ -259,7 +259,7 @@ class Compilation {
       tags: file.tags ?? [],
       ...(file.suiteLevel !== undefined && { suiteLevel: file.suiteLevel }),
       baseline: file.baseline,
-      ...(file.runToEnd === true && { runsToEnd: true }),
+      ...(file.runToEnd !== undefined && { runsToEnd: file.runToEnd }),
       ...(file.edited === true && { isEdited: true }),
       file: null,
       defaultSeed: file.seed ?? '1',

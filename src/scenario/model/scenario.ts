@@ -124,7 +124,7 @@ export interface Scenario {
   }[];
   /** True if the claim and the expected results were written for another run. */
   readonly isEdited?: boolean;
-  /** Whether the run continues after every violation. */
+  /** True continues after every violation, and false stops at the first unexpected one. */
   readonly runsToEnd?: boolean;
   /** True if a link can drop messages without an injected fault. */
   readonly mayLose?: boolean;

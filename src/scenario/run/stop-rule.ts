@@ -8,19 +8,20 @@ const MIN_SAMPLE_US = 100_000;
 
 /**
  * Corrupt state can make messages multiply. Returns the event at which a run that has just had a
- * violation gives up on its declared properties: far more than its rate so far would need.
+ * violation gives up on its other properties: far more than its rate so far would need.
  */
 export function findLastEvent(world: World): number {
   const { scenario, simulation } = world;
   if (!mayStop(world) || scenario.subject.kind !== 'protocol') return Infinity;
   const { events } = simulation.trace;
-  const projected = (events * scenario.durationUs) / Math.max(simulation.elapsedUs, MIN_SAMPLE_US);
+  const projected =
+    (events * (scenario.durationUs + scenario.idleUs)) /
+    Math.max(simulation.elapsedUs, MIN_SAMPLE_US);
   return events + Math.max(MIN_FURTHER_EVENTS, MAX_RATE_INCREASE * projected);
 }
 
 function mayStop(world: World): boolean {
-  const { isEdited, runsToEnd } = world.scenario;
-  return runsToEnd !== true && isEdited !== true && hasBrokenInvariant(world);
+  return world.scenario.isEdited !== true && hasBrokenInvariant(world);
 }
 
 /** Whether an invariant is violated that the scenario does not expect to be. */
@@ -33,8 +34,9 @@ export function hasBrokenInvariant({ violations, scenario }: World): boolean {
  * Before the end of a run, only its violation decides a property.
  */
 export function shouldStop(world: World): boolean {
-  const { declared, subject } = world.scenario;
+  const { declared, subject, runsToEnd } = world.scenario;
   if (!mayStop(world)) return false;
+  if (runsToEnd !== undefined) return !runsToEnd;
   const violated = world.violations.map(({ invariant }) => invariant);
   if (world.simulation.failures.length > 0) violated.push(NO_EXCEPTIONS);
   const own = subject.kind === 'protocol' ? [] : (subject.ownProperties ?? []);

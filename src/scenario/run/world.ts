@@ -134,6 +134,8 @@ export class World {
   readonly roles: NodeRoles;
   /** The client that emitted the latest mark. @internal */
   markingClient: NodeId | undefined;
+  /** Why the run could not continue after a violation. @internal */
+  obstacle: string | null = null;
   readonly #hub: TriggerHub;
   readonly #clients: Clients;
   readonly #onStart: (() => void)[] = [];
@@ -290,6 +292,12 @@ export class World {
   stopAtViolation(): void {
     this.#isStoppedByViolation = true;
     this.simulation.stop();
+  }
+
+  /** Stops a run that should have continued after a violation. @internal */
+  giveUp(reason: string): void {
+    this.obstacle ??= reason;
+    this.stopAtViolation();
   }
 
   /** True if a violation stopped the run before its end, so missing events are not failures. */
@@ -540,7 +548,7 @@ export class World {
         hub.onDiskChange(node, change, file);
       },
       onEvent: (event) => {
-        if (event >= this.#lastEvent) this.stopAtViolation();
+        if (event >= this.#lastEvent) this.giveUp('its events kept multiplying');
         hub.onEvent(event);
         supervisor?.onEvent();
         if (hasEventHook) subject.onEvent!(monitor);

@@ -112,11 +112,7 @@ export class ActiveRun {
       error instanceof EndlessEventError
     )
       throw error;
-    world.stopAtViolation();
-    world.simulation.limits.note({
-      kind: 'check-failed',
-      message: `The run could not continue after the violation, because a check threw ${String(error)}`,
-    });
+    world.giveUp(`a check threw ${String(error)}`);
   }
 
   finish(): RunResult {

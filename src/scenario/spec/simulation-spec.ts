@@ -35,7 +35,10 @@ export interface SimulationSpec {
    * @defaultValue 1,000,000. `simulate()` and `simTest()` have no limit.
    */
   readonly maxEvents?: number | undefined;
-  /** Continues after a violation, so that every property gets a verdict. @defaultValue `false` */
+  /**
+   * `true` continues after every violation, and `false` stops at the first unexpected one. By
+   * default, a `simulation()` stops once its own rules and invariants are decided too.
+   */
   readonly runToEnd?: boolean | undefined;
   /**
    * Network latency and loss. By default messages take 1 to 10 ms, and none is lost.

@@ -342,7 +342,9 @@ export const specShape = {
     .optional(),
   runToEnd: z
     .boolean()
-    .describe('continues after a violation, so that every property gets a verdict; default false')
+    .describe(
+      'true continues after every violation; false stops at the first unexpected one; by default, a run stops once the declared properties are decided too',
+    )
     .optional(),
   maxEvents: count.describe('stops the run after this many events; default 1000000').optional(),
   faults: z
