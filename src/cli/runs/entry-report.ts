@@ -12,6 +12,8 @@ import type { EntrySource } from './entry-source.ts';
 import { writeScenarioFile } from './scenario-files.ts';
 import { RESOLVED_FOLDER } from './service-files.ts';
 
+const RUN_TO_END = 'runToEnd=true';
+
 export interface EntryReport extends Omit<VerifiedEntry, 'failing'> {
   readonly name: string;
   readonly source: string | undefined;
@@ -30,11 +32,18 @@ export function createEntryReport(
 ): EntryReport {
   const { failing, ...verdict } = verified;
   const { source, notes } = opened;
+  const set = source?.set?.filter((override) => override !== RUN_TO_END) ?? [];
+  const isOverridden = set.length > 0 && verdict.status === 'still failing' && !verdict.asExpected;
   return {
     name: file.name,
     ...verdict,
     source: source?.file ?? source?.bundled,
-    notes,
+    notes: [
+      ...notes,
+      ...(isOverridden
+        ? [`It was saved with --set ${set.join(', ')}. To change that, edit ${file.scenarioFile}`]
+        : []),
+    ],
     failedIn: failing?.kind,
     reproduce: prepareReplay(file, opened, verified),
   };
@@ -50,7 +59,7 @@ function prepareReplay(
   const { kind, document, hash } = failing;
   if (kind === 'saved' && applied.length === 0)
     return formatReplayCommand(
-      { target: projectPath(scenarioFile), seed: document.seed, set: ['runToEnd=true'] },
+      { target: projectPath(scenarioFile), seed: document.seed, set: [RUN_TO_END] },
       hash,
     );
   const file = join(RESOLVED_FOLDER, `${name}-${hash.slice(0, 8)}.yaml`);

@@ -88,7 +88,7 @@ export class EntryRuns {
   }
 
   /** The saved run comes first. */
-  *[Symbol.iterator](): Generator<EntryRun, void> {
+  *runAll(maxEvents: number = MAX_EVENTS): Generator<EntryRun, void> {
     const saved = this.#run({ kind: 'saved', document: this.#saved }, true);
     yield saved;
     const { kind, adapter, definition } = saved.result.scenario.subject;
@@ -120,7 +120,11 @@ export class EntryRuns {
       if (document.nemesis !== undefined && !isServices)
         vary(withEffectiveFaults(document, original.result));
     }
-    yield* this.#runNearby(families, isServices ? MAX_SERVICE_RUNS : adapter && MAX_ADAPTER_RUNS);
+    yield* this.#runNearby(
+      families,
+      maxEvents,
+      isServices ? MAX_SERVICE_RUNS : adapter && MAX_ADAPTER_RUNS,
+    );
   }
 
   /** Runs the built-in protocol in place of one with changed rules. Returns null for any other. */
@@ -133,8 +137,12 @@ export class EntryRuns {
       : this.#run({ kind: 'seed', document: correct }, false).result;
   }
 
-  *#runNearby(families: Family[], maxRuns: number | undefined): Generator<EntryRun, void> {
-    for (let total = 0; total < MAX_EVENTS;) {
+  *#runNearby(
+    families: Family[],
+    maxEvents: number,
+    maxRuns: number | undefined,
+  ): Generator<EntryRun, void> {
+    for (let total = 0; total < maxEvents;) {
       const family = families.reduce((a, b) => (b.spent < a.spent ? b : a));
       if (family.spent === Infinity) return;
       let run: EntryRun | undefined;

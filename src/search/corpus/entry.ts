@@ -42,6 +42,8 @@ const expectation = z.strictObject({
   isDeclared: z.boolean().optional(),
   /** The number of the protocol's assumptions that the saved run broke. */
   brokenAssumptions: z.int().optional(),
+  /** The routes of services that the clients called. */
+  routes: z.array(z.string()).optional(),
   /** The system that the entry's scenario defined, which shows later edits of that file. */
   settings: storedDocumentSchema.optional(),
   /** Its `file` is relative to the entry. */

@@ -54,7 +54,12 @@ export function findStaleReason(
   if (recorded.operations > 0 && result.history.length === 0)
     return 'clients no longer send any request';
   const coverage = result.properties.find(({ name }) => name === COVERAGE);
-  if (recorded.original !== undefined && coverage?.verdict === 'vacuous')
+  // Routes are compared over all runs, because a fault may fail the only request of one.
+  if (
+    recorded.original !== undefined &&
+    recorded.routes === undefined &&
+    coverage?.verdict === 'vacuous'
+  )
     return coverage.sentence.replace(/\.$/, '');
   if (!hasSavedFaults)
     return !recorded.faults.some(({ bit }) => bit) || result.faults.some(({ effect }) => effect > 0)

@@ -1,4 +1,4 @@
-import { runScenario, type RunOrigin, type RunResult } from '../../scenario/index.ts';
+import { countRoutes, runScenario, type RunOrigin, type RunResult } from '../../scenario/index.ts';
 import { isCoveredBy, toSavedViolation, type SavedViolation } from '../campaign/identity.ts';
 import { CampaignError } from '../campaign/seeds.ts';
 import { listFailures, listViolations, type Failure } from '../campaign/signature.ts';
@@ -48,6 +48,7 @@ export function recordExpectation(
   const violations = listDistinct(scenario, seen.filter(isOwn), []);
   const complete = saved.runToEnd === true ? result : run(subject, { ...saved, runToEnd: true });
   const otherViolations = listDistinct(scenario, listUnexpected(complete), violations);
+  const routes = listCalledRoutes(result);
   return {
     format: CORPUS_FORMAT,
     splitbrain: version,
@@ -64,6 +65,7 @@ export function recordExpectation(
       .filter(({ state }) => state !== 'waiting')
       .map(({ id, targets, effect }) => ({ id, targets: [...targets], bit: effect > 0 })),
     operations: result.history.length,
+    ...(routes.length > 0 && { routes }),
     ...(source && {
       settings: pickSystemSettings(saved),
       source,
@@ -74,6 +76,12 @@ export function recordExpectation(
 
 export function listUnexpected(result: RunResult): Failure[] {
   return listFailures(result).filter(({ violated }) => violated);
+}
+
+/** An experiment names its own routes. */
+export function listCalledRoutes({ scenario, experiment, world }: RunResult): string[] {
+  if (scenario.subject.kind !== 'services' || experiment !== undefined) return [];
+  return [...new Set(countRoutes(world).map(({ route }) => route))];
 }
 
 function run(subject: Subject, document: ScenarioDocument): RunResult {

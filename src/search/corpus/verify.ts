@@ -6,7 +6,7 @@ import type { Snapshot } from '../documents/snapshot.ts';
 import type { Expectation } from './entry.ts';
 import { EntryRuns, type EntryRun } from './entry-runs.ts';
 import { findStaleReason, findUncheckedReason, findUndecidedReason } from './exercised.ts';
-import { listUnexpected } from './record.ts';
+import { listCalledRoutes, listUnexpected } from './record.ts';
 import { SavedBug } from './saved-bug.ts';
 import type { SettingChange } from './settings.ts';
 
@@ -15,6 +15,8 @@ export interface VerifyOptions {
   readonly sourceSettings?: Snapshot | undefined;
   /** The other entries whose bugs are not fixed. */
   readonly open?: readonly Expectation[];
+  /** The budget for nearby runs. */
+  readonly maxEvents?: number;
 }
 
 export interface CorpusVerdict {
@@ -51,7 +53,7 @@ export function verifyEntry(
   recorded: Expectation,
   options: VerifyOptions = {},
 ): CorpusVerdict {
-  return new Verification(subject, recorded, options).run();
+  return new Verification(subject, recorded, options).run(options.maxEvents);
 }
 
 interface Finding {
@@ -73,6 +75,7 @@ class Verification {
   readonly #stored: EntryRun[] = [];
   readonly #unseen: Set<SavedViolation>;
   readonly #undecided: Set<string>;
+  readonly #uncalled: Set<string>;
   /** The first violation of each sort. */
   readonly #found: Partial<
     Record<'same' | 'added' | 'different' | 'unrelated' | 'accepted', Finding>
@@ -88,11 +91,12 @@ class Verification {
     this.#bug = new SavedBug(recorded, open);
     this.#runs = new EntryRuns(subject, recorded, sourceSettings);
     this.#unseen = new Set(this.#bug.parts);
+    this.#uncalled = new Set(recorded.routes);
     this.#undecided = new Set(this.#bug.properties);
   }
 
-  run(): CorpusVerdict {
-    for (const run of this.#runs) {
+  run(maxEvents: number | undefined): CorpusVerdict {
+    for (const run of this.#runs.runAll(maxEvents)) {
       this.#tried[run.kind] += 1;
       if (isStored(run)) this.#stored.push(run);
       this.#sortViolations(run);
@@ -162,6 +166,7 @@ class Verification {
   }
 
   #countVerdicts(run: EntryRun): void {
+    for (const route of listCalledRoutes(run.result)) this.#uncalled.delete(route);
     if (findStaleReason(this.#recorded, run) !== null) return;
     this.#isExercised = true;
     for (const property of this.#undecided)
@@ -224,6 +229,11 @@ class Verification {
       return {
         status: 'stale',
         sentence: `${findStaleReason(recorded, saved)!}, so it proves nothing that nothing is violated. Find the bug again with fuzz, or remove the entry`,
+      };
+    if (this.#uncalled.size > 0)
+      return {
+        status: 'not checked',
+        sentence: `The clients no longer call ${[...this.#uncalled].join(', ')}. If the bug does not need that, remove it from "routes" in the entry's .expect.json`,
       };
     const [property] = this.#undecided;
     if (property === undefined) return null;

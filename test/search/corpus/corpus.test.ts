@@ -10,6 +10,8 @@ import { toySubject } from '../toy-subject.ts';
 const FAULT = 'faults: [{ id: f1, at: 20ms, for: 30ms, kind: isolate, target: n2 }]';
 const createSubject = (...lines: readonly string[]) => toySubject([FAULT, ...lines]);
 const pinned = recordExpectation(createSubject('bug: stale'), '3', 'violated', '0.1.0');
+const verify: typeof verifyEntry = (subject, entry, options) =>
+  verifyEntry(subject, entry, { ...options, maxEvents: 2_000 });
 
 describe('a corpus entry', () => {
   it('survives a JSON round trip', () => {
@@ -23,32 +25,32 @@ describe('a corpus entry', () => {
   });
 
   it('still fails if the code is unchanged', () => {
-    expect(verifyEntry(createSubject('bug: stale'), pinned)).toMatchObject({
+    expect(verify(createSubject('bug: stale'), pinned)).toMatchObject({
       status: 'still failing',
       asExpected: true,
     });
     const expectedToPass = { ...pinned, expected: 'holds' as const };
-    expect(verifyEntry(createSubject('bug: stale'), expectedToPass).asExpected).toBe(false);
+    expect(verify(createSubject('bug: stale'), expectedToPass).asExpected).toBe(false);
   });
 
   it('is fixed when the same faults hit the same nodes and nothing is violated', () => {
     const expectedToPass = { ...pinned, expected: 'holds' as const };
-    expect(verifyEntry(createSubject(), expectedToPass)).toMatchObject({
+    expect(verify(createSubject(), expectedToPass)).toMatchObject({
       status: 'fixed',
       asExpected: true,
     });
-    expect(verifyEntry(createSubject(), pinned).asExpected).toBe(false);
+    expect(verify(createSubject(), pinned).asExpected).toBe(false);
   });
 
   it('is stale if its faults no longer hit the same nodes', () => {
     const other = toySubject([FAULT.replace('target: n2', 'target: n3')]);
-    expect(verifyEntry(other, pinned)).toMatchObject({ status: 'stale', asExpected: false });
-    expect(verifyEntry(other, pinned).sentence).toEqual(matchMessage('f1', 'n3', 'n2'));
-    expect(verifyEntry(toySubject(), pinned).sentence).toEqual(matchMessage('f1'));
+    expect(verify(other, pinned)).toMatchObject({ status: 'stale', asExpected: false });
+    expect(verify(other, pinned).sentence).toEqual(matchMessage('f1', 'n3', 'n2'));
+    expect(verify(toySubject(), pinned).sentence).toEqual(matchMessage('f1'));
   });
 
   it('is reported as changed if another property fails', () => {
-    expect(verifyEntry(createSubject('bug: counts'), pinned)).toMatchObject({
+    expect(verify(createSubject('bug: counts'), pinned)).toMatchObject({
       status: 'changed',
       asExpected: false,
     });
@@ -57,14 +59,14 @@ describe('a corpus entry', () => {
   it('is fixed although the bug of another entry remains', () => {
     const subject = createSubject('bug: counts');
     const open = [recordExpectation(subject, '3', 'violated', '0.1.0')];
-    expect(verifyEntry(subject, pinned, { open }).status).toBe('fixed');
+    expect(verify(subject, pinned, { open }).status).toBe('fixed');
   });
 
   it('names a violation that is gone, and stops accepting it', () => {
     const [stale] = pinned.violations!;
     const crash = { ...stale!, property: 'no-exceptions', place: { function: 'load' } };
     const both = { ...pinned, violations: [stale!, crash] };
-    const verdict = verifyEntry(createSubject('bug: stale'), both);
+    const verdict = verify(createSubject('bug: stale'), both);
     expect(verdict).toMatchObject({ asExpected: false, remaining: [stale], gone: [crash] });
     expect(withoutFixed(both, verdict)).toMatchObject({
       expected: 'violated',
@@ -74,7 +76,7 @@ describe('a corpus entry', () => {
 
   it('is not fixed by declaring its violation', () => {
     const subject = createSubject('properties: { linearizable: violated }');
-    expect(verifyEntry(subject, pinned).status).toBe('not checked');
+    expect(verify(subject, pinned).status).toBe('not checked');
   });
 
   it('cannot be created from a passing run', () => {
@@ -90,7 +92,7 @@ describe('a corpus entry', () => {
       matchMessage('"splitbrain-corpus/0"', 'splitbrain-corpus/1'),
     ],
     [JSON.stringify({ ...pinned, seed: 17 }), matchMessage('x.expect.json:')],
-  ])('is rejected if its file is invalid or has another version: %s', (text, message) => {
+  ])('is rejected if its file is invalid or has another version: %#', (text, message) => {
     expect(() => parseExpectation(text, 'x.expect.json')).toThrow(message);
   });
 });
