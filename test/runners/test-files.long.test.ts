@@ -124,7 +124,7 @@ it.each([
     : `const env = require('./env.cjs'); const { simTest } = require('splitbrain/${entry}');`;
   const shell = cloneProject(workshop, {
     'package.json': '{ "jest": { "transform": {} } }',
-    'env.cjs': `const read = () => Object.entries(process.env).filter(([key]) => !/^(_|TZ|SHLVL|SPLITBRAIN.*)$/.test(key)).sort().join();
+    'env.cjs': `const read = () => Object.entries(process.env).filter(([key]) => !/^(_|TZ|SHLVL|VITEST_WORKER_ID|SPLITBRAIN.*)$/.test(key)).sort().join();
       module.exports = { read, atLoad: read() };
       const fs = require('fs');
       if (!fs.existsSync('real')) fs.writeFileSync('real', read());

@@ -28,7 +28,9 @@ export function describeLines(frames: readonly string[]): string {
 
 /** Like {@link describeLines}, for the place of a failure, which must survive an edit. */
 export function nameStatements(frames: readonly string[]): string {
-  return [...new Set(frames)].slice(0, MAX_STATEMENTS).map(nameStatement).join(' from ');
+  // A built-in function has no position, and its caller may be the simulator.
+  const located = frames.filter((frame) => /:\d+\)?$/.test(frame));
+  return [...new Set(located)].slice(0, MAX_STATEMENTS).map(nameStatement).join(' from ');
 }
 
 /** Matches the end of a signature that identifies an assertion. @own Signatures */

@@ -143,8 +143,11 @@ test('a check that the run does not reach is not a pass', async () => {
   const definition = { ...createShop(), client: orderOnce, invariants: { chargedOnce } };
   const cut = await runServices({ ...definition, maxEvents: 20 });
   expect(cut.properties[0]).toMatchObject({ name: 'chargedOnce', verdict: 'inconclusive' });
-  const stopped = await runServices({ ...definition, always: { never: () => false } });
-  expect(stopped.properties[0]!.notJudged).toContain('violation');
+  const continued = await runServices({ ...definition, always: { never: () => false } });
+  expect(continued.properties[0]).toMatchObject({
+    procedure: 'invariant at the end',
+    verdict: 'holds',
+  });
 });
 
 test('`responses` has what the clients sent and received', async () => {
