@@ -43,7 +43,7 @@ export async function prepareScenarios(
     const { document } = readSubject(readSource(entry.file), entry.file);
     if (document.runToEnd === true || !(accept || selectKnown(known, document).length > 0))
       return entry;
-    if (document.runToEnd === false)
+    if (set.includes('runToEnd=false'))
       throw new CommandError(
         `${files[index]!}: with runToEnd set to false, a known failure would hide new ones. Remove that setting or --known`,
       );

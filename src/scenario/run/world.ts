@@ -548,7 +548,7 @@ export class World {
         hub.onDiskChange(node, change, file);
       },
       onEvent: (event) => {
-        if (event >= this.#lastEvent) this.giveUp('its events kept multiplying');
+        if (event >= this.#lastEvent) this.giveUp('it needed too many events');
         hub.onEvent(event);
         supervisor?.onEvent();
         if (hasEventHook) subject.onEvent!(monitor);
