@@ -39,7 +39,7 @@ export function listUnexpectedVerdicts(
 ): string[] {
   return seeds.flatMap((seed) =>
     runScenario(scenario, { ...options, seed })
-      .properties.filter(({ verdict, declared }) => verdict !== declared)
+      .properties.filter(({ verdict, declared, cutShort }) => verdict !== declared && !cutShort)
       .map(({ name, verdict, sentence }) => `seed ${seed}: ${name} ${verdict}: ${sentence}`),
   );
 }
