@@ -17,10 +17,10 @@ const NO_CONSEQUENCES = [
  */
 export function formatConsequences(result: RunResult, width: number): string[] {
   const { declared, bug, subject } = result.scenario;
-  // What a planted bug or the user's code violates should be fixed, unless it is a demonstration.
+  // A violation by a planted bug or the user's code needs a fix, unless it is a demonstration.
   const mayBeByDesign = subject.isBuiltIn && bug === null;
   if (!Object.values(declared).some((one) => one === 'violated' || mayBeByDesign)) return [];
-  // What comes with the failure of a declared property, or after it, is a part of that failure.
+  // Violations at or after that of a declared property are a part of its failure.
   const failedAt = result.properties
     .filter(({ name, verdict }) => verdict === 'violated' && declared[name] === 'holds')
     .map(({ event }) => event ?? Infinity);

@@ -16,7 +16,7 @@ export interface ServerHashes {
 /** The input of an exploration: a scenario, a seed, the client operations and the bounds. */
 export interface Exploration {
   readonly scenario: Scenario;
-  /** What the original scenario declares. */
+  /** The declarations of the original scenario. */
   readonly declared: Scenario['declared'];
   /** The declared properties that a step can violate. The search continues until each is decided. */
   readonly awaited: readonly string[];
