@@ -17,7 +17,7 @@ import { locateSource, readSettings } from './run-source.ts';
 export interface EntrySource {
   readonly source?: RunSource;
   readonly settings?: Snapshot | undefined;
-  /** What the verification cannot take from the source. */
+  /** The limits of what the verification takes from the source. */
   readonly notes: readonly string[];
 }
 

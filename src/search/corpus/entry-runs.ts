@@ -14,14 +14,16 @@ import {
 } from '../documents/document.ts';
 import { withEffectiveFaults } from '../documents/explicit.ts';
 import { fromSnapshot, toSnapshot, type Snapshot } from '../documents/snapshot.ts';
+import { isSuite } from '../documents/suite.ts';
 import type { Expectation } from './entry.ts';
-import { listPlannedRuns, listVariants, type Candidate } from './nearby-runs.ts';
+import { listCampaignRuns, listPlannedRuns, listVariants, type Candidate } from './nearby-runs.ts';
 import { listUnexpected } from './record.ts';
 import {
   applyChanges,
   changesSystem,
   listChanges,
   pickSystemSettings,
+  restoreSource,
   type SettingChange,
 } from './settings.ts';
 
@@ -39,7 +41,7 @@ const EVENTS_PER_RUN = 800;
 const MAX_ADAPTER_RUNS = 24;
 const MAX_SERVICE_RUNS = 12;
 /** Even the longest runs get this many neighbours. */
-const MIN_RUNS = 12;
+const MIN_RUNS = 24;
 
 /** Nearby runs of one origin. The family that has used the least of the budget runs next. */
 interface Family {
@@ -59,6 +61,8 @@ export class EntryRuns {
   readonly #subject: Subject;
   readonly #saved: ScenarioDocument;
   readonly #original: ScenarioDocument | undefined;
+  /** The source, if it is a suite. */
+  readonly #suite: ScenarioDocument | undefined;
   readonly #runs = new SearchRuns();
 
   constructor(subject: Subject, { seed, settings, source, original }: Expectation, now?: Snapshot) {
@@ -82,6 +86,8 @@ export class EntryRuns {
     this.notApplied = changes.filter(({ key }) => differences.some((one) => one.key === key));
     this.#original = found && applyChanges(found, this.applied);
     this.originalProblem = this.#original && this.#findProblem(this.#original);
+    if (found && source?.settings && isSuite(source.settings))
+      this.#suite = applyChanges(restoreSource(source, found), [...edits, ...this.applied]);
     this.isReconfigured = [...edits, ...this.applied].some(
       ({ key }) => key !== 'bug' && key !== 'protocol',
     );
@@ -119,6 +125,10 @@ export class EntryRuns {
       if (!isSame) vary(document);
       if (document.nemesis !== undefined && !isServices)
         vary(withEffectiveFaults(document, original.result));
+    }
+    if (this.#suite !== undefined && this.#findProblem(this.#suite) === undefined) {
+      const candidates = listCampaignRuns(withDocument(this.#subject, this.#suite));
+      families.push({ candidates, hasSavedFaults: false, spent: 0 });
     }
     yield* this.#runNearby(
       families,

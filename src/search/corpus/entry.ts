@@ -34,9 +34,9 @@ const expectation = z.strictObject({
   ),
   /** The number of client operations in the recorded run. */
   operations: z.int(),
-  /** What the saved and the original run showed. Older entries lack this and the keys below. */
+  /** The violations of the saved and the original run. Older entries lack this and the keys below. */
   violations: z.array(savedViolation).min(1).optional(),
-  /** What the saved run also shows if it runs to its end. `--known` does not accept these. */
+  /** Further violations of the saved run, up to its end. `--known` does not accept these. */
   otherViolations: z.array(savedViolation).optional(),
   /** Set if the scenario declared the violations. */
   isDeclared: z.boolean().optional(),

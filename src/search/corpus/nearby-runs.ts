@@ -13,8 +13,9 @@ import {
 } from '../../scenario/index.ts';
 import { RandomStream } from '../../sim/index.ts';
 import { omit } from '../../util/index.ts';
-import type { ScenarioDocument } from '../documents/document.ts';
+import type { ScenarioDocument, Subject } from '../documents/document.ts';
 import { moveTimes, swapServers } from '../shrink/shorten-run.ts';
+import { applySwarm } from '../strategies/swarm.ts';
 
 export interface Candidate {
   readonly kind: 'saved' | 'original' | 'timing' | 'seed' | 'planned';
@@ -51,6 +52,14 @@ export function* listVariants(
     if (hasEqualServers && !isReseeded && stream.chance(300_000))
       varied = swapServers(varied, stream, 0);
     yield { kind: isReseeded ? 'seed' : 'timing', document: varied };
+  }
+}
+
+/** Yields the runs of a campaign. After a change of timing, a bug may need other links or loads. */
+export function* listCampaignRuns(subject: Subject): Generator<Candidate, void> {
+  for (let number = 1; ; number += 1) {
+    const seed = String(number);
+    yield { kind: 'seed', document: { ...applySwarm(subject, seed, false), seed } };
   }
 }
 

@@ -4,7 +4,7 @@ import { canonicalJson } from '../../history/index.ts';
 import type { RunSource } from '../../scenario/index.ts';
 import { isMapping, maskData, omit } from '../../util/index.ts';
 import type { ScenarioDocument } from '../documents/document.ts';
-import type { Snapshot } from '../documents/snapshot.ts';
+import { fromSnapshot, type Snapshot } from '../documents/snapshot.ts';
 import { isSuite } from '../documents/suite.ts';
 
 export interface SettingChange {
@@ -57,13 +57,34 @@ export function applyChanges<Document extends Snapshot>(
 /** Whether a change in the source would change the system that the original command runs. */
 export function changesSystem(
   { key }: SettingChange,
-  { set = [], swarm = false }: RunSource,
+  source: RunSource,
   now: Partial<ScenarioDocument>,
 ): boolean {
-  const overridden = set.map((override) => override.split('=')[0]!);
+  const overridden = listOverriddenKeys(source);
   const isDrawn =
-    key === 'topology.servers' && (swarm || isSuite(now)) && !isWithin(key, now.pinned ?? []);
+    key === 'topology.servers' &&
+    (source.swarm === true || isSuite(now)) &&
+    !isWithin(key, now.pinned ?? []);
   return isWithin(key, SYSTEM_KEYS) && !isWithin(key, overridden) && !isDrawn;
+}
+
+/** Returns the source as it was, with the values that `--set` gave to the original run. */
+export function restoreSource(source: RunSource, original: ScenarioDocument): ScenarioDocument {
+  const written = fromSnapshot(source.settings!, original);
+  const keys = listOverriddenKeys(source);
+  const overrides = listChanges(written, original).filter(({ key }) =>
+    keys.some(
+      (one) =>
+        isWithin(key, [one]) ||
+        isWithin(one, [key]) ||
+        (key === 'nemesis' && isWithin(one, ['faults'])),
+    ),
+  );
+  return { ...applyChanges(written, overrides), pinned: [...(written.pinned ?? []), ...keys] };
+}
+
+function listOverriddenKeys({ set = [] }: RunSource): string[] {
+  return set.map((override) => override.split('=')[0]!);
 }
 
 function isWithin(key: string, keys: readonly string[]): boolean {

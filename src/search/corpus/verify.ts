@@ -103,6 +103,13 @@ class Verification {
       this.#countVerdicts(run);
       if (this.#found.same !== undefined && this.#unseen.size === 0) break;
       if (isStored(run) && run.result.unsupported.length > 0) break;
+      // No further run could make such an entry pass.
+      if (
+        !isStored(run) &&
+        this.#recorded.expected === 'holds' &&
+        this.#findUnchecked() !== undefined
+      )
+        break;
     }
     const { status, asExpected = false, sentence, finding } = this.#decide();
     const run = finding?.run;
@@ -219,11 +226,7 @@ class Verification {
         status: 'not simulated',
         sentence: unsupported.map(({ message }) => message).join(' '),
       };
-    const { originalProblem } = this.#runs;
-    const [
-      unchecked = originalProblem &&
-        `The original run is no longer valid. Correct "original" in the entry's .expect.json: ${originalProblem}`,
-    ] = this.#stored.flatMap((run) => findUncheckedReason(recorded, run) ?? []);
+    const unchecked = this.#findUnchecked();
     if (unchecked !== undefined) return { status: 'not checked', sentence: unchecked };
     if (!this.#isExercised)
       return {
@@ -240,6 +243,13 @@ class Verification {
     const reason =
       findUndecidedReason(property, recorded, saved.result) ?? findStaleReason(recorded, saved)!;
     return { status: 'not checked', sentence: reason };
+  }
+
+  #findUnchecked(): string | undefined {
+    const { originalProblem } = this.#runs;
+    if (originalProblem !== undefined)
+      return `The original run is no longer valid. Correct "original" in the entry's .expect.json: ${originalProblem}`;
+    return this.#stored.flatMap((run) => findUncheckedReason(this.#recorded, run) ?? [])[0];
   }
 
   #describeFix(): Decision {

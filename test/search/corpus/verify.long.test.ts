@@ -75,7 +75,8 @@ it('keeps the origin through shrunk files, and finds a bug that the saved run mi
     original: { duration: '3s' },
     violations: [{ scenario: 'votes' }],
   });
-  edit('corpus/bug.yaml', 'target: n3', 'target: n2');
+  // This run ends just before its violation.
+  shop.write('corpus/bug.yaml', `${VOTES.replace('2s', '1002ms')}liveness: none`);
   const { reproduce, ...verdict } = await verify();
   expect(verdict).toMatchObject({ status: 'still failing', failedIn: 'original' });
   expect((await cli(reproduce.replace('npx splitbrain ', ''))).code).toBe(1);
