@@ -5,6 +5,7 @@ import {
   formatPlace,
   generatesScenarios,
   getIdentity,
+  isAccepted,
   listBuckets,
   listNewFailures,
   type Bucket,
@@ -39,11 +40,7 @@ export function formatBucket(result: CampaignResult, bucket: Bucket, style: Styl
     paint(style, 'red', head),
     ...formatFailureText(bucket),
     ...(place === '' ? [] : wrapAfterLabel('  Place       ', visible(place), WIDTH)),
-    ...(bucket.afterKnown === undefined
-      ? []
-      : [
-          `  The run also has the known failure of ${displayName(bucket.afterKnown)}, which may have caused this.`,
-        ]),
+    ...relateToKnown(result, bucket),
     ...(bucket.injected === undefined
       ? []
       : wrapAfterLabel(`  ${label}  `, visible(bucket.injected), WIDTH)),
@@ -53,6 +50,19 @@ export function formatBucket(result: CampaignResult, bucket: Bucket, style: Styl
       ? [`  Save        ${formatCommand('corpus add', selectBucket(result, bucket))}`]
       : []),
   ];
+}
+
+function relateToKnown({ plan: { known = [] } }: CampaignResult, bucket: Bucket): string[] {
+  if (bucket.afterKnown !== undefined)
+    return [
+      `  The run also has the known failure of ${displayName(bucket.afterKnown)}, which may have caused this.`,
+    ];
+  const saved = known.flatMap(({ violations = [] }) => violations);
+  return isAccepted({ ...getIdentity(bucket), isSecondary: true }, saved)
+    ? [
+        '  This is known only after another violation. Here it came first, so it may have a cause of its own.',
+      ]
+    : [];
 }
 
 /** Lists the violations that only occurred after another one, each with a seed that shows it. */
