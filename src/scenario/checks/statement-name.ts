@@ -23,12 +23,12 @@ export function nameStatement(frame: string): string {
   if (index >= lines.length) return owner;
   const part = lines[index]!.slice(0, Number(column) - 1).split(';').length - 1;
   const text = readStatement(lines, index, part);
-  const twins = lines
+  const duplicates = lines
     .slice(0, index)
     .filter(
       (one, at) => one.trim() === lines[index]!.trim() && readStatement(lines, at, part) === text,
     );
-  return `${owner} \`${text}\`${twins.length === 0 ? '' : ` #${twins.length + 1}`}`;
+  return `${owner} \`${text}\`${duplicates.length === 0 ? '' : ` #${duplicates.length + 1}`}`;
 }
 
 /** Omits the receiver, which depends on the caller and on the release of Node.js. */

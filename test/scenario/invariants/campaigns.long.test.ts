@@ -73,9 +73,7 @@ describe('a campaign', () => {
     expect(buckets).toHaveLength(2);
     // A corpus of an earlier release has the signature without the line.
     const known = [{ protocol: 'shop', bug: null, signature: buckets[0]!.split(' at line')[0]! }];
-    expect(isKnown(known, { subject: { name: 'shop' } as never, bug: null }, buckets[1]!)).toBe(
-      true,
-    );
+    expect(isKnown(known, 'shop', { signature: buckets[1]! } as never)).toBe(true);
   });
 
   const requireTrue = (value: boolean): void => assert.ok(value);
