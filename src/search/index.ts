@@ -30,14 +30,8 @@ export { listGoals } from './campaign/goal-tally.ts';
 export { listExemptions } from './campaign/exemption-tally.ts';
 export { formatDivergence } from './campaign/divergence.ts';
 export { listHandlers, type HandlerRuns, type HandlerTally } from './campaign/handler-tally.ts';
-export {
-  isAccepted,
-  isKnown,
-  listUnseenFailures,
-  selectKnown,
-  type KnownFailure,
-  type UnseenFailure,
-} from './campaign/known-failure.ts';
+export { isAccepted, isKnown, selectKnown, type KnownFailure } from './campaign/known-failure.ts';
+export { listUnseenFailures, type UnseenFailure } from './campaign/unseen-failures.ts';
 export type { LimitTally } from './campaign/limit-tally.ts';
 export { isFolder, makeFolder } from './campaign/make-folder.ts';
 export {

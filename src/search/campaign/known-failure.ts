@@ -1,7 +1,5 @@
 import type { ScenarioDocument } from '../documents/document.ts';
-import { getIdentity, listBuckets, type Bucket } from './bucket.ts';
-import type { CampaignResult } from './campaign.ts';
-import { isCoveredBy, overlaps, toSavedViolation, type SavedViolation } from './identity.ts';
+import { isCoveredBy, toSavedViolation, type SavedViolation } from './identity.ts';
 import { coversSignature, type Failure } from './signature.ts';
 
 /**
@@ -19,11 +17,6 @@ export interface KnownFailure {
   readonly violations?: readonly SavedViolation[];
   /** The name of its corpus entry. */
   readonly entry?: string;
-}
-
-/** A known failure that no run of a campaign had. */
-export interface UnseenFailure extends Pick<KnownFailure, 'entry' | 'signature'> {
-  readonly violation?: SavedViolation;
 }
 
 /** Returns the known failures of one scenario. A further planted bug leaves them known. */
@@ -71,33 +64,5 @@ export function isKnown(
       toSavedViolation(scenario, failure),
       known.flatMap(({ violations = [] }) => violations),
     )
-  );
-}
-
-/** Lists the known failures of the campaign's scenarios that did not occur. They may not be fixed. */
-export function listUnseenFailures({
-  plan: { known = [] },
-  subjects,
-  tally,
-}: CampaignResult): UnseenFailure[] {
-  // Known data can also differ within a new failure.
-  const seen = [tally.known, tally.buckets, tally.alsoViolated].flatMap((buckets = {}) =>
-    listBuckets({ buckets }),
-  );
-  const applicable = new Set(subjects.flatMap(({ document }) => selectKnown(known, document)));
-  return [...applicable].flatMap(({ violations, signature, entry }) => {
-    const name = { signature, ...(entry !== undefined && { entry }) };
-    if (violations === undefined)
-      return seen.some((bucket) => coversSignature(signature, bucket.signature)) ? [] : name;
-    return violations
-      .filter((violation) => !seen.some((bucket) => shows(bucket, violation)))
-      .map((violation) => ({ ...name, violation }));
-  });
-}
-
-function shows(bucket: Bucket, saved: SavedViolation): boolean {
-  return overlaps(
-    { ...getIdentity(bucket), ...(saved.isSecondary && { kind: saved.kind }) },
-    saved,
   );
 }
