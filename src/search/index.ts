@@ -184,4 +184,4 @@ export {
   listSmallRunCoverage,
   type SmallRunCoverage,
 } from './campaign/small-run-tally.ts';
-export { formatIdentity, formatPlace, type FailureIdentity } from './campaign/identity.ts';
+export { formatIdentity, formatPlace } from './campaign/identity.ts';

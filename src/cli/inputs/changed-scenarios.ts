@@ -120,6 +120,9 @@ export function writeChanged(file: string, written: readonly string[], swarm = f
       `--set ${ofAdapter.text}: \`adapter\` defines the code under test, so change it in ${file}. For the size of the cluster, use --set topology.servers=5`,
     );
   if (!hasServicesKey) fitLevelSuite(document, changes, file);
+  // A standard suite stops at its first violation, but must decide what the user declares.
+  if (isBundled(file) && changes.some(({ path }) => path[0] === 'properties'))
+    delete document.runToEnd;
   const keys = changes.map((change) =>
     applyChange(document, { ...change, path: prepareChange(document, change.path, change.value) }),
   );

@@ -67,6 +67,13 @@ it.each([
   expect((await fuzz(`lock.yaml ${flags}`)).code).toBe(64);
 });
 
+it('a standard suite decides a property that --set declares', async () => {
+  const { stdout } = await fuzz(
+    'raft --set bug=ack-before-sync --set properties.log-matching=holds',
+  );
+  expect(JSON.parse(stdout).properties['raft/log-matching']).toEqual({ holds: 2 });
+});
+
 const STALE = { scenario: 's', property: 'linearizable', kind: 'stale read', place: {} };
 
 it('a secondary violation is known in any kind, but not by itself', () => {
