@@ -24,7 +24,7 @@ export type PropertyVerdict = 'holds' | 'violated' | 'inconclusive' | 'vacuous';
 /** The `kind` of a reason that is a stack frame, and is printed without wrapping. */
 export const STACK_FRAME = 'stack frame';
 
-/** Where a violation occurred, in names that survive another seed and an unrelated edit. */
+/** The place of a violation, in names that survive another seed and an unrelated edit. */
 export interface FailurePlace {
   /** The requests involved, such as `POST /deposits`. */
   readonly route?: string;
@@ -56,7 +56,7 @@ export interface PropertyResult {
   readonly cutShort?: true;
   /** The violation as structured data. */
   readonly anomaly?: Anomaly;
-  /** What tells this violation from others of its property. Defaults to the anomaly's kind alone. */
+  /** Tells this violation from others of its property. Defaults to the anomaly's kind alone. */
   readonly identity?: { readonly kind: string; readonly place: FailurePlace };
   /** The run's other violations of this property, one for each identity. */
   readonly further?: readonly PropertyResult[];

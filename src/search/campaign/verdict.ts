@@ -1,5 +1,6 @@
 import { ANY_NAME } from '../../protocols/index.ts';
 import {
+  BUG_ACTS,
   FULLY_SIMULATED,
   isCheckName,
   isExperimentCheck,
@@ -269,6 +270,9 @@ function listUnexercised({ tally, selection }: CampaignResult): [name: string, r
   for (const [name, { vacuous = 0, holds, violated }] of Object.entries(tally.verdicts))
     if (vacuous > 0 && holds === undefined && violated === undefined && !isPlanned(name))
       runs.set(name, vacuous);
+  // A run with a violation has no control run, because the violation shows that the bug acts.
+  for (const { scenario } of Object.values(tally.known ?? {}))
+    runs.delete(`${scenario}/${BUG_ACTS}`);
   return [...runs];
 }
 

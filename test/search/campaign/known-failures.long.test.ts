@@ -74,6 +74,13 @@ it('a standard suite decides a property that --set declares', async () => {
   expect(JSON.parse(stdout).properties['raft/log-matching']).toEqual({ holds: 2 });
 });
 
+it('a planted bug that fails whenever it acts can be accepted', async () => {
+  const { stdout } = await fuzz(
+    'raft --set bug=figure-8 --seeds 100009..100011 --known corpus --accept',
+  );
+  expect(JSON.parse(stdout)).toMatchObject({ verdict: 'passed', accepted: [{}] });
+});
+
 const STALE = { scenario: 's', property: 'linearizable', kind: 'stale read', place: {} };
 
 it('a secondary violation is known in any kind, but not by itself', () => {
