@@ -24,6 +24,14 @@ export function checkCoverage(
   hasRequirements: boolean,
 ): CheckResult | null {
   const isFailed = violation === 'unexpected';
+  // The violation may be a known one, and must not let a campaign pass in which nothing works.
+  if (isFailed && world.scenario.runsToEnd === true)
+    return checkCoverage(
+      world,
+      history,
+      isEmptyScenario(world) ? 'expected' : null,
+      hasRequirements,
+    );
   const services =
     (isFailed ? null : findServiceChecks(world.scenario)?.checkCoverage(world)) ?? null;
   if (services !== null && services.verdict !== 'holds') return services;
