@@ -54,7 +54,11 @@ export {
   createRecoveryContext,
   estimateRoundTripUs,
 } from './compile/recovery-bound.ts';
-export { compileServicesFile, relocateServices } from './define/service-file.ts';
+export {
+  compileServicesFile,
+  findOriginalProtocol,
+  relocateServices,
+} from './define/service-file.ts';
 export { countKeys } from './compile/workload.ts';
 export {
   isStore,

@@ -87,6 +87,51 @@ it.each(Object.keys(SYSTEMS))(
   },
 );
 
+it('services that --set changed stay known, and are verified with their current file', () => {
+  const write = (log) =>
+    shop.write(
+      'mine.yaml',
+      `{ name: mine, duration: 1s, faults: [], clients: { entry: ./client.mjs },
+         services: { api: { entry: ./server.mjs, restart: always, env: { LOG: '${log}' } } } }`,
+    );
+  shop.write(
+    'client.mjs',
+    "export const client = async ({ http, wait }) => { await wait(100); await http.get('api', '/'); };",
+  );
+  shop.write(
+    'server.mjs',
+    `import { createServer } from 'node:http';
+     createServer((_, response) => {
+       response.end();
+       setTimeout(() => JSON.parse(process.env.LOG), 200);
+     }).listen(3000);`,
+  );
+  write('[');
+  const command = ['fuzz', 'mine.yaml', ...CAMPAIGN, ...KNOWN, '--set', 'clients.count=2'];
+  expect(shop.spawned([...command, '--accept'])).toMatchObject({ code: 0 });
+  expect(shop.spawned(command)).toMatchObject({ code: 0 });
+  write('[]');
+  expect(verify('--update')).toEqual([0, 'fixed']);
+  const { entries } = JSON.parse(
+    shop.spawned(['corpus', 'verify', '--json', '--effort', '2']).stdout,
+  );
+  expect(entries[0].tried.timing + entries[0].tried.seed).toBe(24);
+  write('{');
+  expect(verify()).toEqual([1, 'still failing']);
+});
+
+it('an accepted crash does not pass a campaign in which no request succeeds', () => {
+  const files = SYSTEMS.service.write(false, false);
+  shop.write('server.mjs', files['server.mjs']);
+  shop.write(
+    'system.mjs',
+    files['system.mjs'].replace('wait(200)', "wait(200).then(() => JSON.parse(''))"),
+  );
+  expect(shop.spawned(['fuzz', 'system.mjs', ...CAMPAIGN, ...KNOWN, '--accept'])).toMatchObject({
+    code: 2,
+  });
+});
+
 it('the debugging guide walks the loop with the exit codes that it states', async () => {
   const page = readFileSync(join(ROOT, 'docs/guides/debugging.md'), 'utf8');
   const [, scenario] = /```yaml\n([^]*?)```/.exec(page);

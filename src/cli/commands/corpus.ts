@@ -36,6 +36,7 @@ import { displayName } from '../../util/index.ts';
 export interface CorpusOptions {
   readonly dir: string;
   readonly json?: boolean;
+  readonly effort?: number;
   readonly update?: boolean;
 }
 
@@ -208,7 +209,7 @@ function readEntries<T>(
 
 /** Runs the entries in a worker, so that a long run does not delay signal handling. */
 async function verifyAll(
-  { dir, json, update }: CorpusOptions,
+  { dir, json, update, effort }: CorpusOptions,
   onRow: (row: EntryReport, file: CorpusFile) => void,
 ): Promise<{
   readonly rows: readonly EntryReport[];
@@ -246,7 +247,7 @@ async function verifyAll(
     progress.show(`corpus: ${rows.size} of ${entries.length} entries done, running ${file.name}`);
     const end = await background.run(
       'verify',
-      { ...input, open, sourceSettings: source.settings },
+      { ...input, open, effort, sourceSettings: source.settings },
       { timeMs: null },
     );
     progress.clear();

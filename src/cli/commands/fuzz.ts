@@ -187,7 +187,11 @@ export async function fuzz(names: readonly string[], options: FuzzOptions): Prom
     });
   const accepted: SavedEntry[] = [];
   const campaign = accept
-    ? acceptFailures(options.known!, search, (entry) => accepted.push(entry))
+    ? acceptFailures(options.known!, search, (entry) => {
+        if (accepted.length === 0)
+          progress.announce(['saving the failures, then running the campaign again']);
+        accepted.push(entry);
+      })
     : search(stored);
   const result = await campaign.catch(async (error: unknown) => {
     progress.clear();

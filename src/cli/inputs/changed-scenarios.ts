@@ -26,6 +26,8 @@ import { listProtocolOverrides } from './protocol-option.ts';
 import { writeScenarioFile } from '../runs/scenario-files.ts';
 import { RESOLVED_FOLDER, listServiceFiles } from '../runs/service-files.ts';
 
+export const RUN_TO_END = 'runToEnd=true';
+
 /** An override of one scenario key, such as `config.ttl=5s` or `faults.cut.for=2s`. */
 interface Change {
   readonly path: readonly string[];

@@ -1,10 +1,8 @@
 import { readSubject, selectKnown, type KnownFailure } from '../../search/index.ts';
 import { CommandError } from '../io/exit-codes.ts';
-import { withChanges } from './changed-scenarios.ts';
+import { RUN_TO_END, withChanges } from './changed-scenarios.ts';
 import { readSource, type ScenarioEntry } from './find-scenarios.ts';
 import { loadChangedScenarios } from './load-changed.ts';
-
-const RUN_TO_END = 'runToEnd=true';
 
 interface KnownOptions {
   readonly known?: string;

@@ -344,6 +344,7 @@ function addCorpus(program: Command, setExit: SetExit): void {
     async (options) => (await import('../commands/corpus.ts')).verifyCorpus(options),
   )
     .alias('run')
+    .option('--effort <n>', 'try n times as many nearby runs', parsePositiveNumber)
     .option('--update', 'stop accepting the known failures that are fixed');
   addSubcommand('prune', 'Remove entries whose runs no longer test anything.', async (options) =>
     (await import('../commands/corpus.ts')).pruneCorpus(options),

@@ -58,10 +58,15 @@ function saveIfNew(
   });
 }
 
+const SECONDARY = '   (in any kind, after a known violation)';
+
 export function formatAccepted(entries: readonly SavedEntry[]): string[] {
   const lines = entries.flatMap(({ file, violations }) => [
     `accepted ${file}`,
-    ...violations.map((violation) => `  ${visible(formatIdentity(violation))}`),
+    ...violations.map(
+      (violation) =>
+        `  ${visible(formatIdentity(violation))}${violation.isSecondary ? SECONDARY : ''}`,
+    ),
   ]);
   return [...(entries.length === 0 ? ['no failure was accepted'] : lines), ''];
 }

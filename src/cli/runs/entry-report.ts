@@ -5,14 +5,13 @@ import { join } from 'node:path';
 import { formatReplayCommand, projectPath } from '../../report/index.ts';
 import { formatIdentity, type SettingChange } from '../../search/index.ts';
 import type { VerifiedEntry } from '../background/jobs.ts';
+import { RUN_TO_END } from '../inputs/changed-scenarios.ts';
 import type { CorpusFile } from '../inputs/corpus-files.ts';
 import { CommandError } from '../io/exit-codes.ts';
 import { printStderr } from '../io/output.ts';
 import type { EntrySource } from './entry-source.ts';
 import { writeScenarioFile } from './scenario-files.ts';
 import { RESOLVED_FOLDER } from './service-files.ts';
-
-const RUN_TO_END = 'runToEnd=true';
 
 export interface EntryReport extends Omit<VerifiedEntry, 'failing'> {
   readonly name: string;
@@ -113,7 +112,7 @@ export function formatEntryReport(
       ? ''
       : `. If that is the fix, edit ${scenarioFile} and "original" in ${expectFile}`;
   const details: (readonly [label: string, text: string | false | undefined])[] = [
-    ['Tried', !isUsual && tried.join(', ')],
+    ['Tried', !isUsual && tried.join(', ') + (status === 'fixed' ? ' (--effort tries more)' : '')],
     ['Fails in', !isUsual && tried.length > 1 && failedIn && RUN_NAMES[failedIn][0]],
     ['Applied', applied.length > 0 && `${formatChanges(applied)} from ${source}`],
     [

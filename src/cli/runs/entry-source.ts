@@ -3,13 +3,18 @@
 import { dirname, resolve } from 'node:path';
 import { parse } from 'yaml';
 
-import { projectPath } from '../../report/index.ts';
 import { getProtocolFile, relocateServices, type RunSource } from '../../scenario/index.ts';
 import { listSettingDifferences, type Expectation, type Snapshot } from '../../search/index.ts';
 import { ModuleError } from '../../testing/index.ts';
 import { readTextFile, ScenarioError } from '../../util/index.ts';
-import { definesServices, PROGRAM_KEYS } from '../inputs/changed-scenarios.ts';
+import {
+  definesServices,
+  PROGRAM_KEYS,
+  RUN_TO_END,
+  writeChanged,
+} from '../inputs/changed-scenarios.ts';
 import type { CorpusFile } from '../inputs/corpus-files.ts';
+import { loadScenario } from '../inputs/find-scenarios.ts';
 import { loadUserCode } from '../inputs/load-user-code.ts';
 import { CommandError } from '../io/exit-codes.ts';
 import { locateSource, readSettings } from './run-source.ts';
@@ -36,7 +41,14 @@ export async function openEntrySource(
   const { file } = source;
   try {
     if (file !== undefined) await loadUserCode([file], []);
-    return { source, settings: readSettings(source), notes: compareServices(file, protocol) };
+    const settings = readSettings(source);
+    const changed = await loadChangedServices(source, protocol);
+    if (changed === null) return { source, settings, notes: [] };
+    return {
+      source,
+      settings: { ...settings, protocol: changed.protocol },
+      notes: [`The runs have the current ${changed.keys.join(', ')} of ${file!}`],
+    };
   } catch (error) {
     if (!(
       error instanceof CommandError ||
@@ -54,18 +66,26 @@ export async function openEntrySource(
   }
 }
 
-/** An entry runs the services of its source, unless `--set` changed them and so made a copy. */
-function compareServices(file: string | undefined, protocol: string): string[] {
+/**
+ * An entry runs the services of its source, unless `--set` changed them and so made a copy. If that
+ * copy is out of date, this loads a new one.
+ */
+async function loadChangedServices(
+  { file, set = [] }: RunSource,
+  protocol: string,
+): Promise<{ readonly protocol: string; readonly keys: readonly string[] } | null> {
   const copy = getProtocolFile(protocol);
-  if (file === undefined || copy === null || copy === resolve(file)) return [];
-  if (![file, copy].every(definesServices)) return [];
+  if (file === undefined || copy === null || copy === resolve(file)) return null;
+  if (![file, copy].every(definesServices)) return null;
+  // The further override gives the new copy another name than the stored one.
+  const current = writeChanged(file, [...set, RUN_TO_END]);
+  if (!definesServices(current)) return null;
   const keys = listSettingDifferences(
-    [file, copy].map((path) =>
+    [current, copy].map((path) =>
       relocateServices(parse(readTextFile(path)) as Snapshot, dirname(path), '.'),
     ),
   ).flatMap(({ path }) => (PROGRAM_KEYS.includes(path[0]!) ? path.join('.') : []));
-  if (keys.length === 0) return [];
-  return [
-    `The entry runs a copy of ${file} that differs in ${keys.join(', ')}. If the fix is there, edit ${projectPath(copy)}`,
-  ];
+  if (keys.length === 0) return null;
+  await loadUserCode([current], []);
+  return { protocol: loadScenario(current).subject.name, keys };
 }

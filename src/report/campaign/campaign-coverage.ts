@@ -26,6 +26,7 @@ import { formatSuiteLines } from './suite-lines.ts';
 
 const WIDTH = 100;
 const LABEL_WIDTH = 15;
+const MAX_NAMED_PROPERTIES = 3;
 const MAX_NAMED_SCENARIOS = 20;
 
 /** The verdicts on one property of one scenario. */
@@ -94,10 +95,11 @@ function listRows({ tally }: CampaignResult): Row[] {
 function describeCutShort(result: CampaignResult): string[] {
   const rows = listRows(result).filter(({ counts }) => counts.cutShort !== undefined);
   if (rows.length === 0) return [];
+  const names = [...new Set(rows.map(({ property }) => displayName(property)))];
   const runs = Math.max(...rows.map(({ counts }) => counts.cutShort!));
   const never = rows.filter(({ counts }) => countChecked(counts) === 0);
   return [
-    `${formatCount(rows.length, 'property', 'properties')} not decided in up to ${formatCount(runs, 'run')}, which ended early`,
+    `${names.length > MAX_NAMED_PROPERTIES ? `${names.length} properties` : names.join(', ')}: not decided in up to ${formatCount(runs, 'run')}, which ended early`,
     ...(result.tally.failed > 0 ? [] : describeRows(result, never, 'not decided in any run')),
   ];
 }

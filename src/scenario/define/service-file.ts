@@ -154,6 +154,11 @@ function chooseProtocolName(name: string, file: string): string {
   return CHANGED_COPY.exec(copy)?.[1] === name ? copy.replace(/\.ya?ml$/i, '') : name;
 }
 
+/** Reverses {@link chooseProtocolName}. */
+export function findOriginalProtocol(protocol: string): string {
+  return CHANGED_COPY.exec(`${protocol}.yaml`)?.[1] ?? protocol;
+}
+
 /** Rewrites the relative paths of a services file for a move from the folder `from` to `to`. */
 export function relocateServices(
   document: Readonly<Record<string, unknown>>,

@@ -1,3 +1,4 @@
+import { findOriginalProtocol } from '../../scenario/index.ts';
 import type { ScenarioDocument } from '../documents/document.ts';
 import { isCoveredBy, toSavedViolation, type SavedViolation } from './identity.ts';
 import { coversSignature, type Failure } from './signature.ts';
@@ -26,7 +27,7 @@ export function selectKnown(
 ): KnownFailure[] {
   const planted = [bug].flat();
   return known.filter((one) => {
-    if (one.protocol !== protocol) return false;
+    if (findOriginalProtocol(one.protocol) !== findOriginalProtocol(protocol)) return false;
     if (one.violations === undefined) return (one.bug ?? '') === planted.join('+');
     return (
       one.violations.some(({ scenario }) => scenario === name) &&

@@ -40,6 +40,8 @@ const EVENTS_PER_RUN = 800;
 /** These runs start Node.js processes, which costs far more than their events. */
 const MAX_ADAPTER_RUNS = 24;
 const MAX_SERVICE_RUNS = 12;
+/** Those few runs guard a regression test on every change. Closing a known bug happens once. */
+const OPEN_BUG_FACTOR = 4;
 /** Even the longest runs get this many neighbours. */
 const MIN_RUNS = 24;
 
@@ -63,9 +65,12 @@ export class EntryRuns {
   readonly #original: ScenarioDocument | undefined;
   /** The source, if it is a suite. */
   readonly #suite: ScenarioDocument | undefined;
+  readonly #runFactor: number;
   readonly #runs = new SearchRuns();
 
-  constructor(subject: Subject, { seed, settings, source, original }: Expectation, now?: Snapshot) {
+  constructor(subject: Subject, recorded: Expectation, now?: Snapshot) {
+    const { seed, settings, source, original, expected } = recorded;
+    this.#runFactor = expected === 'violated' ? OPEN_BUG_FACTOR : 1;
     this.#subject = subject;
     const saved = { ...subject.document, seed };
     const edits = settings === undefined ? [] : listChanges(settings, pickSystemSettings(saved));
@@ -94,7 +99,7 @@ export class EntryRuns {
   }
 
   /** The saved run comes first. */
-  *runAll(maxEvents: number = MAX_EVENTS): Generator<EntryRun, void> {
+  *runAll(effort: number): Generator<EntryRun, void> {
     const saved = this.#run({ kind: 'saved', document: this.#saved }, true);
     yield saved;
     const { kind, adapter, definition } = saved.result.scenario.subject;
@@ -132,7 +137,7 @@ export class EntryRuns {
     }
     yield* this.#runNearby(
       families,
-      maxEvents,
+      effort * MAX_EVENTS,
       isServices ? MAX_SERVICE_RUNS : adapter && MAX_ADAPTER_RUNS,
     );
   }
@@ -168,7 +173,8 @@ export class EntryRuns {
         if (!(error instanceof ScenarioError || error instanceof SetupError)) throw error;
       }
       const events = Math.min(EVENTS_PER_RUN + (run?.result.events ?? 0), MAX_EVENTS / MIN_RUNS);
-      const cost = maxRuns === undefined ? events : Math.ceil(MAX_EVENTS / maxRuns);
+      const cost =
+        maxRuns === undefined ? events : Math.ceil(MAX_EVENTS / maxRuns / this.#runFactor);
       family.spent += cost;
       total += cost;
       if (run !== undefined) yield run;

@@ -15,8 +15,8 @@ export interface VerifyOptions {
   readonly sourceSettings?: Snapshot | undefined;
   /** The other entries whose bugs are not fixed. */
   readonly open?: readonly Expectation[];
-  /** The budget for nearby runs. */
-  readonly maxEvents?: number;
+  /** Multiplies the budget for nearby runs. */
+  readonly effort?: number | undefined;
 }
 
 export interface CorpusVerdict {
@@ -53,7 +53,7 @@ export function verifyEntry(
   recorded: Expectation,
   options: VerifyOptions = {},
 ): CorpusVerdict {
-  return new Verification(subject, recorded, options).run(options.maxEvents);
+  return new Verification(subject, recorded, options).run(options.effort ?? 1);
 }
 
 interface Finding {
@@ -95,8 +95,8 @@ class Verification {
     this.#undecided = new Set(this.#bug.properties);
   }
 
-  run(maxEvents: number | undefined): CorpusVerdict {
-    for (const run of this.#runs.runAll(maxEvents)) {
+  run(effort: number): CorpusVerdict {
+    for (const run of this.#runs.runAll(effort)) {
       this.#tried[run.kind] += 1;
       if (isStored(run)) this.#stored.push(run);
       this.#sortViolations(run);

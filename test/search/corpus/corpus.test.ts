@@ -11,7 +11,7 @@ const FAULT = 'faults: [{ id: f1, at: 20ms, for: 30ms, kind: isolate, target: n2
 const createSubject = (...lines: readonly string[]) => toySubject([FAULT, ...lines]);
 const pinned = recordExpectation(createSubject('bug: stale'), '3', 'violated', '0.1.0');
 const verify: typeof verifyEntry = (subject, entry, options) =>
-  verifyEntry(subject, entry, { ...options, maxEvents: 2_000 });
+  verifyEntry(subject, entry, { ...options, effort: 0.005 });
 
 describe('a corpus entry', () => {
   it('survives a JSON round trip', () => {
