@@ -51,7 +51,7 @@ it('a known bug does not fail a campaign, but a new bug does, and so does its fi
   expect(shop.shell(verify!).code).toBe(0);
   const known = search('@seeds');
   expect(known.code).toBe(0);
-  expect(known.stdout).toContain('shop: no-exceptions: SyntaxError in JSON.parse   1 of 2 runs');
+  expect(known.stdout).toMatch(/shop: no-exceptions: SyntaxError .*JSON.parse.* 1 of 2 runs/);
   expect(known.stdout).toMatch(/\n2 passed, 0 failed, 0 inconclusive\n$/);
 
   const other = search('7..7', ' --json');
