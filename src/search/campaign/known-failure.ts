@@ -20,7 +20,7 @@ export interface KnownFailure {
   readonly entry?: string;
 }
 
-/** Returns the known failures of one scenario. A further planted bug leaves them known. */
+/** Returns the known failures of one scenario. Those of planted bugs need one of these bugs. */
 export function selectKnown(
   known: readonly KnownFailure[],
   { name, protocol, bug = [] }: Pick<ScenarioDocument, 'name' | 'protocol' | 'bug'>,
@@ -31,7 +31,7 @@ export function selectKnown(
     if (one.violations === undefined) return (one.bug ?? '') === planted.join('+');
     return (
       one.violations.some(({ scenario }) => scenario === name) &&
-      (one.bug?.split('+') ?? []).every((id) => planted.includes(id))
+      (one.bug?.split('+').some((id) => planted.includes(id)) ?? true)
     );
   });
 }

@@ -98,7 +98,7 @@ it('a difference is known only if all its data is', () => {
 });
 
 it('the failure of a planted bug is known only while that bug is planted', () => {
-  const known = [{ protocol: 'raft', bug: 'a', signature: '', violations: [STALE] }];
+  const known = [{ protocol: 'raft', bug: 'a+c', signature: '', violations: [STALE] }];
   const count = (bug) => selectKnown(known, { name: 's', protocol: 'raft', bug }).length;
   expect(['a', ['b', 'a'], 'b', undefined].map(count)).toEqual([1, 1, 0, 0]);
 });
