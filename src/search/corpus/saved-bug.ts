@@ -7,6 +7,8 @@ import type { Expectation } from './entry.ts';
 export class SavedBug {
   /** The violations without their consequences, one for each piece of differing data. */
   readonly parts: readonly SavedViolation[];
+  /** A fix can remove these and leave their cause, as fencing does for a paused holder. */
+  readonly consequences: readonly SavedViolation[];
   readonly properties: readonly string[];
   readonly #entry: Expectation;
   readonly #open: readonly Expectation[];
@@ -24,6 +26,8 @@ export class SavedBug {
           ? one
           : data.map((name) => ({ ...one, place: { ...one.place, data: [name] } }));
       });
+    const accepted = entry.expected === 'violated' ? violations : [];
+    this.consequences = accepted.slice(1).filter(({ isSecondary }) => isSecondary === true);
     this.properties =
       this.parts.length === 0 ? [property] : [...new Set(this.parts.map((one) => one.property))];
   }

@@ -90,9 +90,12 @@ class Verification {
     this.#recorded = recorded;
     this.#bug = new SavedBug(recorded, open);
     this.#runs = new EntryRuns(subject, recorded, sourceSettings);
-    this.#unseen = new Set(this.#bug.parts);
+    this.#unseen = new Set([...this.#bug.parts, ...this.#bug.consequences]);
     this.#uncalled = new Set(recorded.routes);
-    this.#undecided = new Set(this.#bug.properties);
+    this.#undecided = new Set([
+      ...this.#bug.properties,
+      ...this.#bug.consequences.map(({ property }) => property),
+    ]);
   }
 
   run(effort: number): CorpusVerdict {
@@ -139,6 +142,7 @@ class Verification {
       const finding = { run, failure };
       const isUnexpected = unexpected.includes(failure.property);
       if (run.kind === 'saved' && isUnexpected && bug.isNew(failure)) found.added ??= finding;
+      for (const one of bug.consequences) if (bug.matches(one, failure)) this.#unseen.delete(one);
       if (bug.isShownBy(failure, isBesideOtherBug)) {
         found.same ??= finding;
         for (const part of this.#unseen) if (bug.matches(part, failure)) this.#unseen.delete(part);
@@ -197,9 +201,11 @@ class Verification {
     if (same !== undefined) {
       // `--known` would hide their return. Further violations without a place come and go with the timing.
       const isPartlyFixed =
-        this.#unseen.size < this.#bug.parts.length &&
+        this.#bug.parts.some((part) => !this.#unseen.has(part)) &&
         this.#listGone().some(
-          (part) => part === this.#bug.parts[0] || formatPlace(part.place) !== '',
+          (part) =>
+            part === this.#bug.parts[0] ||
+            (part.isSecondary !== true && formatPlace(part.place) !== ''),
         );
       const asExpected = isOpen && !isPartlyFixed;
       return {
@@ -238,7 +244,7 @@ class Verification {
         status: 'not checked',
         sentence: `The clients no longer call ${[...this.#uncalled].join(', ')}. If the bug does not need that, remove it from "routes" in the entry's .expect.json`,
       };
-    const [property] = this.#undecided;
+    const property = this.#bug.properties.find((one) => this.#undecided.has(one));
     if (property === undefined) return null;
     const reason =
       findUndecidedReason(property, recorded, saved.result) ?? findStaleReason(recorded, saved)!;
