@@ -1,5 +1,5 @@
 import { describeInjection, type FailurePlace } from '../../scenario/index.ts';
-import { compareText } from '../../util/index.ts';
+import { compareText, groupBy } from '../../util/index.ts';
 import { toIdentityKey, type FailureIdentity } from './identity.ts';
 import type { RunReport } from './seed-runner.ts';
 import { compareSeeds } from './seeds.ts';
@@ -116,4 +116,14 @@ export function addBucket(buckets: Record<string, Bucket>, added: Bucket): void 
   )
     return;
   buckets[key] = { ...added, count: bucket.count };
+}
+
+/** Failures that share a signature are numbered from the second. */
+export function keyBySignature(buckets: Record<string, Bucket>): Record<string, Bucket> {
+  const groups = groupBy(listBuckets({ buckets }), (one) => `${one.scenario} ${one.signature}`);
+  return Object.fromEntries(
+    [...groups].flatMap(([key, group]) =>
+      group.map((bucket, index) => [index === 0 ? key : `${key} (${index + 1})`, bucket]),
+    ),
+  );
 }

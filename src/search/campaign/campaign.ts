@@ -37,7 +37,7 @@ import {
 import { hasSmallRuns, listBatches } from './small-run-batches.ts';
 import { StateLock } from './state-lock.ts';
 import { type Bucket } from './bucket.ts';
-import { hasFailure, type Tally } from './tally.ts';
+import { finishTally, hasFailure, type Tally } from './tally.ts';
 
 export interface CampaignOptions {
   readonly subjects: readonly Subject[];
@@ -234,7 +234,7 @@ async function runOnPool(
     header,
     subjects: options.subjects,
     plan,
-    tally: stateStore.tally,
+    tally: finishTally(stateStore.tally),
     selection,
     seedsDone: stateStore.done.size,
     seedsAsked: seeds.count,
@@ -583,7 +583,7 @@ class Dispatcher {
     if (onProgress === undefined || nowMs < this.#progressAtMs) return;
     this.#progressAtMs = nowMs + PROGRESS_MS;
     onProgress({
-      tally: this.#state.tally,
+      tally: finishTally(this.#state.tally),
       done: this.#state.done.size,
       total: this.#seeds.count,
       elapsedMs: this.elapsedMs(),

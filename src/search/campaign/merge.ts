@@ -10,7 +10,7 @@ import { listOmittedSeeds } from './omissions.ts';
 import { DEFAULT_PLAN } from './seed-runner.ts';
 import { STRATEGIES, CampaignError, parseShard } from './seeds.ts';
 import { isSameFailure, listBuckets, type Bucket, type StoredFailure } from './bucket.ts';
-import { emptyTally, mergeTally, type Tally } from './tally.ts';
+import { emptyTally, finishTally, mergeTally, type Tally } from './tally.ts';
 
 const recordedSubject = z.looseObject({
   word: z.string(),
@@ -147,7 +147,7 @@ export function mergeShards(
   ];
   // Every shard reports the same tests and hooks.
   const distinct = new Map(omissions.map((one) => [`${one.name} ${one.reason}`, one]));
-  return { ...buildMergedResult(results, tally), omissions: [...distinct.values()] };
+  return { ...buildMergedResult(results, finishTally(tally)), omissions: [...distinct.values()] };
 }
 
 /** Returns a shrunk form of a merged failure, preferably that of the seed that the bucket shows. */

@@ -7,7 +7,14 @@ import {
   type RunResult,
 } from '../../scenario/index.ts';
 import { compareText, omit } from '../../util/index.ts';
-import { addBucket, createBucket, listBuckets, toBucketKey, type Bucket } from './bucket.ts';
+import {
+  addBucket,
+  createBucket,
+  keyBySignature,
+  listBuckets,
+  toBucketKey,
+  type Bucket,
+} from './bucket.ts';
 import { measureCoverage, mergeCoverage, type CoverageTally } from './coverage-tally.ts';
 import { addExemptions, mergeExemptions, type ExemptionTally } from './exemption-tally.ts';
 import { measureExperiments, mergeExperiments, type ExperimentTally } from './experiment-tally.ts';
@@ -253,8 +260,9 @@ function addViolations(
 
 /** Lists the buckets, and then the violations that only occurred after those. */
 export function listNewFailures({ buckets, alsoViolated = {} }: Tally): Bucket[] {
+  const leading = new Set(Object.values(buckets).map(toBucketKey));
   const others = listBuckets({ buckets: alsoViolated });
-  return [...listBuckets({ buckets }), ...others.filter((one) => !(toBucketKey(one) in buckets))];
+  return [...listBuckets({ buckets }), ...others.filter((one) => !leading.has(toBucketKey(one)))];
 }
 
 /** Adds what the clients and the faults of a run exercised. An experiment replaces both. */
@@ -287,6 +295,16 @@ function listCountedProperties({ properties, experiment }: RunResult): readonly 
   });
 }
 
+const BUCKET_FIELDS = ['buckets', 'alsoViolated', 'known'] as const;
+
+/** A sum keys its buckets by identity. Programs read those of a result as `scenario signature`. */
+export function finishTally(sum: Tally): Tally {
+  const tally = { ...sum };
+  for (const key of BUCKET_FIELDS)
+    if (sum[key] !== undefined) tally[key] = keyBySignature(sum[key]);
+  return tally;
+}
+
 export function mergeTally(total: Tally, part: Tally): void {
   for (const key of [
     'runs',
@@ -305,7 +323,7 @@ export function mergeTally(total: Tally, part: Tally): void {
   mergeCounts(total.faults, part.faults);
   addCounts(total.marks, part.marks);
   mergeCounts(total.verdicts, part.verdicts);
-  for (const key of ['buckets', 'alsoViolated', 'known'] as const)
+  for (const key of BUCKET_FIELDS)
     for (const bucket of Object.values(part[key] ?? {})) addBucket((total[key] ??= {}), bucket);
   addExamples(total.errors, part.errors, formatRunName);
   addExamples(total.undecided, part.undecided, formatRunName);
