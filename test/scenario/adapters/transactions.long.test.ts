@@ -71,11 +71,14 @@ it('finds the dirty audit of a saga that declares isolation', async () => {
 });
 
 it('finds a stale audit whose total is right', async () => {
-  const run = await runOperations({
-    ...SAGA,
-    isolation: 'strict-serializable',
-    env: { BUG: 'stale-audit' },
-  });
+  const run = await runOperations(
+    {
+      ...SAGA,
+      isolation: 'strict-serializable',
+      env: { BUG: 'stale-audit' },
+    },
+    { runToEnd: true },
+  );
   expect(listViolated(run)).toContain('linearizable');
   expect(listPassed(run)).toContain('isolation');
 });

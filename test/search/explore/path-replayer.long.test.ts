@@ -36,8 +36,12 @@ function createExploration(subject: Subject, bounds: string): Exploration {
 }
 
 /** Returns everything that an exploration uses from a state. */
-function summarize({ state, violation }: Reached): unknown {
-  return { violation, key: violation === null ? state.key() : null, enabled: state.enabled() };
+function summarize({ state, violations }: Reached): unknown {
+  return {
+    violations,
+    key: violations.length === 0 ? state.key() : null,
+    enabled: state.enabled(),
+  };
 }
 
 /**
@@ -54,8 +58,8 @@ function walkRandomly(exploration: Exploration, seed: string, pathCount: number)
   let path: Action[] = [];
   let executed = 0;
   for (let index = 0; index < pathCount; index += 1) {
-    const { state, violation } = cache.after(path);
-    const enabled = violation === null && path.length < 30 ? state.enabled() : [];
+    const { state, violations } = cache.after(path);
+    const enabled = violations.length === 0 && path.length < 30 ? state.enabled() : [];
     if (enabled.length === 0 || random.chance(100_000))
       path = path.slice(0, Math.max(0, path.length - random.between(1, random.pick([3, 3, 20]))));
     else path = [...path, random.pick(enabled)];

@@ -34,8 +34,8 @@ function generatePath(exploration: Exploration): Action[] {
   const cache = new TransitionCache(exploration, true);
   const path: Action[] = [];
   while (path.length < MAX_STEPS) {
-    const { state, violation } = cache.after(path);
-    const enabled = violation === null ? state.enabled() : [];
+    const { state, violations } = cache.after(path);
+    const enabled = violations.length === 0 ? state.enabled() : [];
     if (enabled.length === 0) break;
     const useful = enabled.filter((step) => ['deliver', 'request'].includes(getActionKind(step)));
     path.push(random.pick(useful.length > 0 && random.chance(900_000) ? useful : enabled));
