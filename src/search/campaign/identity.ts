@@ -53,6 +53,10 @@ export function isCoveredBy(failure: FailureIdentity, saved: readonly FailureIde
   return listParts(failure).every((part) => parts.has(part));
 }
 
+export function hasPlace({ place }: Pick<FailureIdentity, 'place'>): boolean {
+  return Object.values(place).flat().some(Boolean);
+}
+
 /** Each piece of differing data may have a bug of its own. */
 function listParts({ scenario, property, kind, place }: FailureIdentity): string[] {
   const { route, service, peer, data = [] } = place;

@@ -1,4 +1,4 @@
-import { formatPlace, overlaps, type SavedViolation } from '../campaign/identity.ts';
+import { hasPlace, overlaps, type SavedViolation } from '../campaign/identity.ts';
 import { isAccepted } from '../campaign/known-failure.ts';
 import { coversSignature, withoutLine, type Failure } from '../campaign/signature.ts';
 import type { Expectation } from './entry.ts';
@@ -98,8 +98,8 @@ export class SavedBug {
   }
 }
 
-function isVariant(saved: SavedViolation, { property, place }: Failure): boolean {
-  return saved.property === property && formatPlace(saved.place) + formatPlace(place) === '';
+function isVariant(saved: SavedViolation, failure: Failure): boolean {
+  return saved.property === failure.property && !hasPlace(saved) && !hasPlace(failure);
 }
 
 function hasSignature({ signature }: Expectation, failure: Failure): boolean {

@@ -1,5 +1,5 @@
 import { EXPECTATIONS_MET, type RunResult } from '../../scenario/index.ts';
-import { formatIdentity, formatPlace, type SavedViolation } from '../campaign/identity.ts';
+import { formatIdentity, hasPlace, type SavedViolation } from '../campaign/identity.ts';
 import { listViolations, type Failure } from '../campaign/signature.ts';
 import type { ScenarioDocument, Subject } from '../documents/document.ts';
 import type { Snapshot } from '../documents/snapshot.ts';
@@ -203,9 +203,7 @@ class Verification {
       const isPartlyFixed =
         this.#bug.parts.some((part) => !this.#unseen.has(part)) &&
         this.#listGone().some(
-          (part) =>
-            part === this.#bug.parts[0] ||
-            (part.isSecondary !== true && formatPlace(part.place) !== ''),
+          (part) => part === this.#bug.parts[0] || (part.isSecondary !== true && hasPlace(part)),
         );
       const asExpected = isOpen && !isPartlyFixed;
       return {
