@@ -21,6 +21,8 @@ export interface PastStep {
   readonly timeUs: number;
   readonly nodes: readonly string[];
   readonly text: Fact;
+  /** 0 for the step that says most about the violation. Stored reports may lack it. */
+  readonly rank?: number;
   /** Set if the step is the effect of a fault. */
   readonly isFault?: true;
 }

@@ -133,6 +133,7 @@ function createSteps(
       timeUs: trigger.timeUs,
       nodes,
       text,
+      rank: groups.size,
       ...(isFault(action) && { isFault: true as const }),
     };
     groups.set(key, { step, actions: [action] });
