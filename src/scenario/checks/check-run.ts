@@ -61,10 +61,11 @@ export function checkRun(
   history: History,
   liveness: LivenessPhase | null,
   truncated: boolean,
+  onlyLevels?: readonly string[],
 ): PropertyResult[] {
   const { scenario } = world;
   const services = findServiceChecks(scenario);
-  const levels = checkHistoryLevels(world, history);
+  const levels = checkHistoryLevels(world, history, onlyLevels);
   const linearizable = levels.find(([name]) => name === LINEARIZABLE)?.[1] ?? null;
   const progress = checkLiveness(world, history, liveness, truncated);
   const findings: Findings = [

@@ -44,10 +44,15 @@ const passedHistories = new PassedHistories();
  * Checks the history at each promised or declared level. The weakest comes first: its
  * counterexample is the smallest.
  */
-export function checkHistoryLevels(world: World, history: History): Findings {
+export function checkHistoryLevels(
+  world: World,
+  history: History,
+  only?: readonly string[],
+): Findings {
   const { scenario } = world;
   const model = getModel(scenario.subject);
-  const levels = listCheckedLevels(scenario);
+  const levels = listCheckedLevels(scenario).filter((level) => only?.includes(level) ?? true);
+  if (only !== undefined && levels.length === 0) return [];
   const fallback = model === null ? scenario.subject.withoutModel?.(world.monitor) : undefined;
   const { limits } = world.simulation;
   // Invariants replace a model. Operations that fit one are still checked.
@@ -61,7 +66,7 @@ export function checkHistoryLevels(world: World, history: History): Findings {
   // Without clients or without a model, only the levels that the scenario declares are reported.
   if ((world.drivers.length === 0 && history.length === 0) || !isChecked)
     return levels.map((level) => [level, scenario.suiteLevel === undefined ? null : NO_HISTORY]);
-  const unguaranteed: Findings = levels.includes(LINEARIZABLE)
+  const unguaranteed: Findings = listCheckedLevels(scenario).includes(LINEARIZABLE)
     ? []
     : [[LINEARIZABLE, skipUnguaranteed(scenario)]];
   const noSuccess = reportNoSuccess(history);

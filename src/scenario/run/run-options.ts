@@ -16,6 +16,11 @@ export interface RunOptions {
   readonly trace?: TraceLevel;
   /** Whether to check the protocol's invariants, features and idle state. Defaults to true. */
   readonly invariants?: boolean;
+  /**
+   * Checks the history only at the levels among these properties. The other levels get no verdict,
+   * so the result cannot show that the run passes. @internal
+   */
+  readonly onlyLevels?: readonly string[];
   /** The exact faults to inject, in place of the scenario's scheduled and random faults. */
   readonly schedule?: readonly Fault[] | null;
   /** The planned run that `schedule` comes from. @internal */

@@ -118,7 +118,7 @@ export class ActiveRun {
   finish(): RunResult {
     const world = this.#world;
     const { simulation } = world;
-    const { plannedRun } = this.#options;
+    const { plannedRun, onlyLevels } = this.#options;
     const simulatedMs = performance.now();
     const truncated = simulation.trace.events >= this.#maxEvents && !simulation.stopped;
     try {
@@ -127,7 +127,7 @@ export class ActiveRun {
       this.#stopOrThrow(error);
     }
     const ended = world.ended();
-    const properties = checkRun(world, ended.history, this.#liveness, truncated);
+    const properties = checkRun(world, ended.history, this.#liveness, truncated, onlyLevels);
     return Object.assign(new MeasuredRun(world, ended.history), {
       scenario: this.#scenario,
       seed: this.#options.seed,

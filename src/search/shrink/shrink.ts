@@ -40,6 +40,7 @@ import { withPlannedFaults } from '../documents/planned-faults.ts';
 import type { SettingDifference } from '../documents/differences.ts';
 import { toSnapshot, type Snapshot } from '../documents/snapshot.ts';
 import { listChance } from './chance/list-chance.ts';
+import { measureActiveSize, type ActiveSize } from './idle-time.ts';
 import { analyzeNecessity, type FaultNecessity } from './necessity.ts';
 import { ServiceRuns } from './services/service-runs.ts';
 import { shrinkServices } from './services/shrink-services.ts';
@@ -71,7 +72,8 @@ export interface ShrinkOptions {
   readonly onFound?: (found: ShrinkFindings) => void;
 }
 
-interface ShrinkSize {
+/** Only the final result for a protocol has the size without idle time. */
+interface ShrinkSize extends Partial<ActiveSize> {
   readonly faults: number;
   /** Number of operations before the faults heal. */
   readonly operations: number;
@@ -113,7 +115,9 @@ export interface ShrinkFindings {
   readonly passesWithCorrectCode?: boolean;
   /** The settings that shrinking changed, each with its value before and after. */
   readonly changedSettings?: readonly SettingDifference[];
-  /** The number of runs, if a limit on the work ended the search. */
+  /** What ended the search or its analysis early. `work` counts events and the checker's steps. */
+  readonly stoppedBy?: 'runs' | 'work' | 'time' | 'interrupted';
+  /** The limit on runs, if it ended the search. */
   readonly reachedMaxRuns?: number;
   readonly runs: number;
   readonly elapsedMs: number;
@@ -225,6 +229,7 @@ export function shrink(options: ShrinkOptions): ShrinkResult {
       ? { ...shrinkProtocol(subject, first, trials, { ...options, onStep }), required: [] }
       : shrinkServices(whole, trials, services);
 
+  const stoppedBy = minimal ? null : trials.stoppedBy;
   const reports = last.result.faults;
   const details = reports.flatMap(({ id, words }) =>
     words === undefined ? [] : [[id, words] as const],
@@ -232,10 +237,12 @@ export function shrink(options: ShrinkOptions): ShrinkResult {
   const found = {
     ...collectFindings(trials, last, before),
     minimal,
-    ...(!minimal &&
-      trials.elapsedMs() < limits.maxMs && {
-        reachedMaxRuns: Math.min(trials.runs, limits.maxRuns),
-      }),
+    after: {
+      ...measureSize(last.document, last.result),
+      ...(services === null && measureActiveSize(last, trials)),
+    },
+    ...(stoppedBy !== null && { stoppedBy }),
+    ...(stoppedBy === 'runs' && { reachedMaxRuns: limits.maxRuns }),
     ...(services === null && { chance: listChance(last.document) }),
     ...(trials.bug.passesWithCorrectCode(last.document) && { passesWithCorrectCode: true }),
     original,
@@ -312,10 +319,12 @@ function explain(
   document: ScenarioDocument,
   trials: Trials,
   onPart: (necessity: readonly FaultNecessity[]) => void,
-): Pick<ShrinkFindings, 'necessity' | 'twin' | 'explained'> {
+): Pick<ShrinkFindings, 'necessity' | 'twin' | 'explained' | 'stoppedBy'> {
   const { necessity, finished } = analyzeNecessity(document, trials, onPart);
   const twin = findNearestPassingRun(document, necessity, trials);
-  return { necessity, twin, explained: finished && !trials.exhausted };
+  const stoppedBy = trials.stoppedBy ?? trials.reachedLimit;
+  const explained = finished && !trials.exhausted;
+  return { necessity, twin, explained, ...(stoppedBy !== null && { stoppedBy }) };
 }
 
 function collectFindings(

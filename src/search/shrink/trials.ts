@@ -40,6 +40,8 @@ export const MAX_EVENTS = 3_000_000;
 /** Compiling a fault or an operation costs about as much as this many events. */
 const EVENTS_PER_ITEM = 4;
 
+type Limit = 'runs' | 'work' | 'time';
+
 /** `fails` if the failure still occurs, and otherwise what happened to it. */
 type Verdict = 'fails' | RerunOutcome;
 
@@ -65,6 +67,7 @@ export class Trials {
   readonly #known = new Map<string, Verdict>();
   #eventsLeft: number;
   #lastRun: number;
+  #stoppedBy: Limit | null | undefined;
   readonly #runs: Pick<SearchRuns, 'run'>;
   readonly #onBest: (trials: Trials) => void;
   /** Limits each candidate's run, so that no change makes it much longer than the original. */
@@ -101,7 +104,18 @@ export class Trials {
 
   /** Refers to the current phase: shrinking or explaining. */
   get exhausted(): boolean {
-    return this.runs >= this.#lastRun || this.#eventsLeft <= 0 || this.isDeadlinePast();
+    return this.reachedLimit !== null;
+  }
+
+  get reachedLimit(): Limit | null {
+    if (this.runs >= this.#lastRun) return 'runs';
+    if (this.#eventsLeft <= 0) return 'work';
+    return this.isDeadlinePast() ? 'time' : null;
+  }
+
+  /** The limit that ended shrinking. */
+  get stoppedBy(): Limit | null {
+    return this.#stoppedBy === undefined ? this.reachedLimit : this.#stoppedBy;
   }
 
   /** This is a method so that TypeScript does not narrow its result, which changes over time. */
@@ -115,6 +129,7 @@ export class Trials {
 
   /** Starts the budget for explaining. */
   beginExplaining(): void {
+    this.#stoppedBy = this.reachedLimit;
     const { explainMs, maxRuns } = this.#limits;
     this.#lastRun = explainMs === Infinity ? this.runs + Math.ceil(maxRuns / 2) : Infinity;
     this.#eventsLeft = (this.#limits.maxEvents ?? Infinity) / 4;

@@ -136,7 +136,7 @@ export class StepRecorder {
       step.usesFiles = true;
     } else if (kind !== Kind.MARK && kind !== Kind.COMPLETE) return;
     step.hasOutput ||= kind >= Kind.FIRST_INNER_KIND || kind === Kind.START;
-    step.signature += `${kind}>${peer}${describeShape(payload, MAX_SHAPE_DEPTH)} `;
+    step.signature += `${kind}>${peer}${describeShape(payload)} `;
   }
 
   #addInput(step: DraftStep, { kind, node, cause }: TraceRow): void {
@@ -243,7 +243,7 @@ function markRepeats(steps: readonly DraftStep[]): void {
 }
 
 /** Keeps the words, flags and lengths in a value. Text with a digit is taken for an id. */
-function describeShape(value: unknown, depth: number): string {
+export function describeShape(value: unknown, depth: number = MAX_SHAPE_DEPTH): string {
   if (typeof value === 'string') return /\d/.test(value) ? '#' : value;
   if (typeof value === 'boolean' || value === null) return String(value);
   if (typeof value !== 'object' || depth === 0 || ArrayBuffer.isView(value)) return '#';
