@@ -194,6 +194,7 @@ export interface ClockPoint {
 
 /** From `timeUs` on, a timer is due at `deadlineUs`. That is null if it is not running. */
 export interface TimerPoint {
+  readonly row: number;
   readonly timeUs: number;
   readonly deadlineUs: number | null;
 }

@@ -136,7 +136,7 @@ export class RunProbe {
     const deadlineUs = remainingUs === Infinity ? null : elapsedUs + remainingUs;
     const points = this.electionTimers[node]!;
     if (deadlineUs !== (points.at(-1)?.deadlineUs ?? null))
-      points.push({ timeUs: elapsedUs, deadlineUs });
+      points.push({ timeUs: elapsedUs, row: this.#world!.simulation.trace.rows - 1, deadlineUs });
   }
 
   #recordClock(node: number): void {

@@ -19,6 +19,7 @@ import { IS_FULL_RUN } from '../../support/full-run.ts';
 import { shuffle } from '../../support/shuffle.ts';
 import { CHECKS, falsify, isTrue, type Caption } from './caption-oracle.ts';
 import { open, openBundled } from './playground/random-actions.ts';
+import { findCursorAt } from '../../../src/report/page/model/cursor.ts';
 
 const SEED_COUNT = IS_FULL_RUN ? 10 : 2;
 const MAX_SEEDS = 60;
@@ -69,7 +70,7 @@ function expectTrueCaptions(run: OpenRun): void {
         hold.key === key && hold.fromUs <= timeUs && timeUs < (hold.beliefEndUs ?? Infinity),
     );
     const shown = locks.clients.filter(
-      (client) => locks.readShown(client, timeUs).role === 'holder',
+      (client) => locks.readShown(client, findCursorAt(locks.run.model, timeUs)).role === 'holder',
     );
     expect(new Set(shown), text).toEqual(new Set(holders.map(({ client }) => client)));
   }

@@ -61,9 +61,9 @@ test('a verdict covers the operations up to the cursor', () => {
     const events = generateEvents(seed);
     const verdicts = new PrefixVerdicts(toOperations(events), MODEL);
     for (const level of LEVELS) {
-      expect(verdicts.at(level, 0).verdict).toBe('undecided');
+      expect(verdicts.at(level, { timeUs: 0, row: 0 }).verdict).toBe('undecided');
       for (const { time } of events.filter(({ type }) => type === 'ok'))
-        expect(verdicts.at(level, time).verdict, `seed ${seed}`).toBe(
+        expect(verdicts.at(level, { timeUs: time, row: 0 }).verdict, `seed ${seed}`).toBe(
           checkLevel(events.slice(0, time + 1), level),
         );
     }
@@ -78,7 +78,7 @@ test('a level that the checker cannot decide does not pass', () => {
     { process: 0, type: 'ok', f: 'read', value: 'b' },
   ].map((event, time) => ({ ...event, key: 'x', time }));
   const verdicts = new PrefixVerdicts(toOperations(events), MODEL);
-  expect(LEVELS.map((level) => verdicts.at(level, 3).verdict)).toEqual([
+  expect(LEVELS.map((level) => verdicts.at(level, { timeUs: 3, row: 0 }).verdict)).toEqual([
     'violated',
     'violated',
     'undecided',

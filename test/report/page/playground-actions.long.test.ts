@@ -20,6 +20,7 @@ import { listScenarioFiles } from '../../../src/search/index.ts';
 import { Kind, RandomStream } from '../../../src/sim/index.ts';
 import { IS_FULL_RUN } from '../../support/full-run.ts';
 import { act, actRandomly, open, openBundled } from './playground/random-actions.ts';
+import { findCursorAt } from '../../../src/report/page/model/cursor.ts';
 
 const FILES = listScenarioFiles();
 const SAMPLE = FILES.filter(
@@ -68,7 +69,7 @@ test('healing one link of a partition leaves the others cut', () => {
   const cut = act(openBundled('playground-raft'), 1_000_000, (edit) => edit.cut(0, [1, 2]));
   const { model } = act(cut, 2_000_000, (edit) => edit.heal(0, [1])).run;
   expect(
-    listCuts(model, 2_500_000)
+    listCuts(model, findCursorAt(model, 2_500_000))
       .flatMap(({ links }) => links)
       .map(String)
       .sort(),
@@ -91,11 +92,14 @@ test('an action after the fault phase takes effect, and does not revive a healed
   const paused = act(openBundled('playground-raft'), 1_000_000, (edit) => edit.hold('pause', 0));
   const { endUs } = paused.run.model;
   const { model } = act(paused, endUs, (edit) => edit.hold('kill', 1)).run;
-  expect([0, 1].map((node) => listHolds(model, endUs + 2, node).length)).toEqual([0, 1]);
+  expect(
+    [0, 1].map((node) => listHolds(model, findCursorAt(model, endUs + 2), node).length),
+  ).toEqual([0, 1]);
 });
 
 test('a message can be delayed, and then dropped', () => {
-  const findVote = ({ run }) => listFlights(run.model, 95_000).find(({ from }) => from === 1)!;
+  const findVote = ({ run }) =>
+    listFlights(run.model, findCursorAt(run.model, 95_000)).find(({ from }) => from === 1)!;
   const original = openBundled('playground-2pc');
   const delayed = act(original, 95_000, (edit) => edit.intercept(findVote(original), 100_000));
   expect(findVote(delayed).endUs).toBe(findVote(original).endUs + 100_000);

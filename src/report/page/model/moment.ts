@@ -1,9 +1,10 @@
-// What is true of a run at one time.
+// What is true of a run at one position.
 
 import { getFaultDefinition, Kind } from '../../../sim/index.ts';
 import { getOrCreate, groupBy } from '../../../util/index.ts';
 import type { FaultData } from '../../html/report-data.ts';
 import type { RunModel } from './run-model.ts';
+import { findCursorAt, hasHappened, type Cursor } from './cursor.ts';
 
 /** A message between its sending and its arrival or loss. */
 export interface Flight {
@@ -42,29 +43,33 @@ function listAllFlights(model: RunModel): readonly Flight[] {
 
 /** Returns the last row at or before a time. */
 export function findRowAt(model: RunModel, timeUs: number): number {
-  return Math.max(0, model.firstAt(Math.floor(timeUs) + 1) - 1);
+  return findCursorAt(model, timeUs).row;
 }
 
-export function listFlights(model: RunModel, timeUs: number): Flight[] {
-  return listAllFlights(model).filter(({ startUs, endUs }) => startUs <= timeUs && timeUs < endUs);
+export function listFlights(model: RunModel, cursor: Cursor): Flight[] {
+  return listAllFlights(model).filter(
+    ({ row, startUs, endUs }) =>
+      hasHappened(cursor, startUs, row) && !hasHappened(cursor, endUs, model.outcomeRow[row]!),
+  );
 }
 
-function listActiveFaults(model: RunModel, timeUs: number): FaultData[] {
+function listActiveFaults(model: RunModel, cursor: Cursor): FaultData[] {
   return model.data.head.faults.filter(
-    ({ startUs, endUs }) => startUs !== null && startUs <= timeUs && timeUs < (endUs ?? Infinity),
+    ({ startUs, startRow, endUs, endRow }) =>
+      hasHappened(cursor, startUs, startRow) && !hasHappened(cursor, endUs, endRow),
   );
 }
 
 /** Returns the faults that cut links. */
-export function listCuts(model: RunModel, timeUs: number): FaultData[] {
-  return listActiveFaults(model, timeUs).filter(
+export function listCuts(model: RunModel, cursor: Cursor): FaultData[] {
+  return listActiveFaults(model, cursor).filter(
     ({ kind }) => getFaultDefinition(kind).on === 'links',
   );
 }
 
 /** Returns the faults that keep a node down or paused. */
-export function listHolds(model: RunModel, timeUs: number, node: number): FaultData[] {
-  return listActiveFaults(model, timeUs).filter(
+export function listHolds(model: RunModel, cursor: Cursor, node: number): FaultData[] {
+  return listActiveFaults(model, cursor).filter(
     ({ kind, targets }) =>
       targets.includes(node) && (kind === 'pause' || getFaultDefinition(kind).takesDown === true),
   );
@@ -74,8 +79,8 @@ export function listHolds(model: RunModel, timeUs: number, node: number): FaultD
  * Returns the areas into which cut links divide the nodes: the nodes of one area have lost the same
  * links. The nodes that have lost none are in no area.
  */
-export function listAreas(model: RunModel, timeUs: number): number[][] {
-  const links = listCuts(model, timeUs).flatMap((fault) => fault.links);
+export function listAreas(model: RunModel, cursor: Cursor): number[][] {
+  const links = listCuts(model, cursor).flatMap((fault) => fault.links);
   const nodes = [...new Set(links.flat())].sort((a, b) => a - b);
   const listLost = (node: number): string => {
     const ends = new Set(links.filter((link) => link.includes(node)).flat());

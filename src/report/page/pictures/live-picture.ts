@@ -5,6 +5,7 @@ import type { ViolationSubject } from '../../../protocols/index.ts';
 import type { OpenRun } from '../app/open-run.ts';
 import type { Flight } from '../model/moment.ts';
 import type { PictureEventKind } from './event-kinds.ts';
+import type { Cursor } from '../model/cursor.ts';
 
 /** An event that a lesson may stop at. */
 export interface PictureEvent {
@@ -13,7 +14,7 @@ export interface PictureEvent {
   /** One sentence in the reader's language. */
   readonly text: string;
   /** The trace row that it describes. It then replaces the plain description of that row. */
-  readonly row?: number;
+  readonly row?: number | undefined;
   /** Whether the run makes no sense without it. Other events only fill free steps. */
   readonly isEssential?: boolean;
 }
@@ -29,9 +30,8 @@ export interface PictureInput {
   readonly subject?: ViolationSubject | undefined;
 }
 
-export interface Frame {
-  /** Everything up to and including this time has happened. It may be after the end of the run. */
-  readonly timeUs: number;
+/** Its time may be after the end of the run. */
+export interface Frame extends Cursor {
   /** The times of the lesson's steps, in order. Compared runs share them. */
   readonly stepsUs: readonly number[];
   /** The sentence of the current step is about these nodes. */

@@ -9,6 +9,7 @@ import type { FaultData } from '../../html/report-data.ts';
 import type { RunModel } from '../model/run-model.ts';
 import type { OpenScenario } from './engine/open-scenario.ts';
 import { listCuts, listHolds, type Flight } from '../model/moment.ts';
+import { findCursorAt, type Cursor } from '../model/cursor.ts';
 
 type Step = NonNullable<ScenarioDocument['script']>[number];
 
@@ -24,11 +25,14 @@ export class Edit {
   readonly #script: Step[];
   #faults: FaultEntry[];
   #durationUs: number;
+  /** A scenario schedules by time, so an action follows all events of its instant. */
+  readonly #cursor: Cursor;
   readonly #timerLimits: readonly FaultEntry[];
 
   constructor({ editable, run: { model }, durationUs, timerLimits }: OpenScenario, timeUs: number) {
     this.#atUs = Math.floor(timeUs) + 1;
     this.#model = model;
+    this.#cursor = findCursorAt(model, this.#atUs - 1);
     this.#timerLimits = timerLimits;
     this.#base = editable;
     this.#script = [...(editable.script ?? [])];
@@ -64,7 +68,7 @@ export class Edit {
 
   /** Ends what holds the node. Any other node is killed and started again at once. */
   release(node: number): this {
-    const holds = listHolds(this.#model, this.#atUs - 1, node);
+    const holds = listHolds(this.#model, this.#cursor, node);
     if (holds.length === 0)
       return this.#add('restart', { kind: 'kill', target: this.#names([node]), for: '1us' });
     for (const fault of holds) {
@@ -98,7 +102,7 @@ export class Edit {
   }
 
   healAll(): this {
-    for (const { id } of listCuts(this.#model, this.#atUs - 1)) this.#end(id, this.doneUs);
+    for (const { id } of listCuts(this.#model, this.#cursor)) this.#end(id, this.doneUs);
     return this.#limitTimers(this.#atUs);
   }
 
@@ -112,7 +116,7 @@ export class Edit {
   }
 
   heal(node: number, peers: readonly number[]): this {
-    for (const fault of listCuts(this.#model, this.#atUs - 1)) {
+    for (const fault of listCuts(this.#model, this.#cursor)) {
       const kept = fault.links.filter(
         ([a, b]) => !(a === node && peers.includes(b)) && !(b === node && peers.includes(a)),
       );

@@ -4,7 +4,6 @@ import { Store } from '../app/store.ts';
 import type { Theme } from '../app/theme.ts';
 import { byId } from '../view/dom.ts';
 import type { OpenScenario } from './engine/open-scenario.ts';
-import { findRowAt } from '../model/moment.ts';
 import type { Workbench } from './workbench.ts';
 
 /** Shows the report of the active run below the lesson, on request. Its cursor and the animation follow each other. */
@@ -32,7 +31,7 @@ export function embedReport(bench: Workbench, theme: Theme): void {
     );
     created.listen(({ cursor }, before) => {
       if (!isUpdating && cursor !== before.cursor && cursor >= 0)
-        player.seek(created.current.model.timeUs(cursor));
+        player.seekEvent(bench.active, cursor);
     });
     return created;
   };
@@ -46,9 +45,9 @@ export function embedReport(bench: Workbench, theme: Theme): void {
     byId('page').hidden = false;
     if (scenario !== shown) store?.replace(0, scenario.run);
     store ??= mount(scenario);
-    const row = findRowAt(model, player.timeUs);
-    // Several events can share a time, and the reader may have selected any of them.
-    if (!player.isPlaying && model.timeUs(store.state.cursor) !== model.timeUs(row))
+    const { row } = bench.cursor;
+    // An event has several rows, and the reader may have selected any of them.
+    if (!player.isPlaying && model.lastRowOfEvent[store.state.cursor] !== row)
       store.moveTo(model.findEventStart(row));
     store.flush();
     if (wasHidden) byId('page').scrollIntoView();
@@ -60,7 +59,7 @@ export function embedReport(bench: Workbench, theme: Theme): void {
   });
   // The report takes longer to draw than the stage, so it waits until the stage has been painted.
   bench.watch(
-    () => [bench.scenario, bench.hasReport, player.isPlaying || player.timeUs],
+    () => [bench.scenario, bench.hasReport, player.isPlaying || bench.cursor.row],
     () => {
       if (!isScheduled) requestAnimationFrame(() => setTimeout(update));
       isScheduled = true;

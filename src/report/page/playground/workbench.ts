@@ -11,6 +11,7 @@ import { formatDataLink, formatLessonParts, formatRunLink, parseLink } from './l
 import type { Flight } from '../model/moment.ts';
 import type { LivePicture } from '../pictures/live-picture.ts';
 import { Player, prefersReducedMotion } from './player.ts';
+import type { Cursor } from '../model/cursor.ts';
 
 const EXTENSION_US = 5_000_000;
 
@@ -69,6 +70,10 @@ export class Workbench {
     return this.scenarios[this.active]!;
   }
 
+  get cursor(): Cursor {
+    return this.player.cursors[this.active]!;
+  }
+
   listen(listener: () => void): void {
     this.#listeners.push(listener);
   }
@@ -88,9 +93,9 @@ export class Workbench {
   replaceViews(create: () => void): void {
     this.#listeners.length = this.#firstViewListener ??= this.#listeners.length;
     create();
-    const { stop, timeUs } = this.player;
+    const { stop, timeUs, isAtStop } = this.player;
     this.#show(this.scenarios, timeUs);
-    if (this.player.course.stopsUs[stop] === timeUs) this.player.goTo(stop);
+    if (isAtStop) this.player.goTo(stop);
   }
 
   set(
@@ -159,7 +164,7 @@ export class Workbench {
   /** Applies an action at the current moment, and continues from there. */
   act(label: string, change: (edit: Edit) => Edit, plays: boolean = this.player.isPlaying): void {
     this.#perform('run', async () => {
-      const { timeUs } = this.player;
+      const { timeUs } = this.cursor;
       const { scenario } = this;
       this.player.pause();
       const edit = change(new Edit(scenario, timeUs));
@@ -226,7 +231,8 @@ export class Workbench {
         names.length === this.scenarios.length
           ? `${formatRunLink(names)}&at=${Math.floor(this.player.timeUs)}`
           : await this.#formatDataLink();
-      await deliver(new URL(hash + formatLessonParts(this.#claim), location.href).href);
+      const step = this.player.isAtStop ? `&step=${this.player.stop + 1}` : '';
+      await deliver(new URL(hash + step + formatLessonParts(this.#claim), location.href).href);
     });
   }
 
@@ -275,8 +281,8 @@ export class Workbench {
     if (scenarios.length > 0) {
       this.lesson = createLesson(scenarios, this.#findClaim(scenarios, this.#claim));
       const { steps, horizonUs, checklist } = this.lesson;
-      const [runs, stopsUs] = [scenarios.map(({ run }) => run), steps.map((step) => step.timeUs)];
-      this.player.course = { runs, stopsUs, horizonUs, pausesAtStops: checklist !== null };
+      const models = scenarios.map(({ run }) => run.model);
+      this.player.course = { models, stops: steps, horizonUs, pausesAtStops: checklist !== null };
     }
     this.player.seek(timeUs);
   }

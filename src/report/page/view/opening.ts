@@ -11,6 +11,7 @@ import {
 import { listPastFaults } from '../model/stated-cause.ts';
 import type { Figure } from '../pictures/live-picture.ts';
 import { byId, escapeControls, h, replace } from './dom.ts';
+import { findCursorAfter } from '../model/cursor.ts';
 
 const PICTURE_HEIGHT_PX = 500;
 
@@ -91,15 +92,16 @@ function showFrame(
   const drawAt = (timeUs: number, step?: OpeningStep): void => {
     for (const [index, button] of buttons.entries())
       button.setAttribute('aria-current', String(steps[index] === step));
+    const cursor = findCursorAfter(model, step ?? { timeUs });
     picture?.draw(host, {
-      timeUs,
+      ...cursor,
       stepsUs: steps.map((other) => other.timeUs),
       actors: (step?.nodes ?? []).map((name) => model.names.indexOf(name)),
       widthPx: host.clientWidth,
       heightPx: PICTURE_HEIGHT_PX,
       selectedNode: null,
       select: (node) => {
-        showInTimeline(store, model.data.rows.node.lastIndexOf(node, findRowAt(model, timeUs)));
+        showInTimeline(store, model.data.rows.node.lastIndexOf(node, cursor.row));
       },
       seek: (toUs) => {
         store.moveTo(findRowAt(model, toUs));

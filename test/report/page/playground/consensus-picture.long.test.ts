@@ -12,6 +12,7 @@ import { Cluster } from '../../../../src/report/page/pictures/consensus/cluster.
 import { compileSource, PROTOCOLS, runScenario } from '../../../../src/scenario/index.ts';
 import { Kind, RandomStream } from '../../../../src/sim/index.ts';
 import { applyRandomActions, openBundled } from './random-actions.ts';
+import { findCursorAt } from '../../../../src/report/page/model/cursor.ts';
 
 /** Repeats a run up to an event, and returns the running servers as its monitor sees them. */
 function readMonitor(document, untilEvent: number) {
@@ -43,7 +44,7 @@ it.each(['leader-fail-reelect', 'figure8-bug', 'consensus-agreement'])(
     } of applyRandomActions(name, 1, 5)) {
       const cluster = new Cluster(model, RAFT);
       for (let sample = 0; sample < 4; sample += 1) {
-        const { row, replicas } = cluster.at(model.timeUs(random.below(model.count)));
+        const { row, replicas } = cluster.atRow(model.lastRowOfEvent[random.below(model.count)]);
         const shown = replicas
           .filter(({ isDown }) => !isDown)
           .map((replica) => [
@@ -67,13 +68,15 @@ it('runs an election timer down to the moment at which it fires', () => {
     (kind, index) => kind === Kind.TIMER && model.payload(index) === 'election',
   );
   const { node, timeUs } = model.row(row);
-  expect(new Cluster(model, RAFT).readTimer(node, timeUs - 500)?.leftUs).toBe(500);
+  expect(new Cluster(model, RAFT).readTimer(node, findCursorAt(model, timeUs - 500))?.leftUs).toBe(
+    500,
+  );
 });
 
 it('labels a refused vote with its reason', () => {
   const { model } = openBundled('vote-uptodate').run;
   expect(
-    listFlights(model, 330_000)
+    listFlights(model, findCursorAt(model, 330_000))
       .map(({ row }) => labelMessage(model, row))
       .join(),
   ).toMatch(/refused.*shorter/);

@@ -9,6 +9,7 @@ import { SWITCHES } from '../../../../src/report/page/playground/settings.ts';
 import { compileSource, PROTOCOLS } from '../../../../src/scenario/index.ts';
 import { findClaim } from '../../../../src/search/index.ts';
 import { act, open, openBundled } from './random-actions.ts';
+import { findCursorAt } from '../../../../src/report/page/model/cursor.ts';
 
 const teach = (...scenarios) => createLesson(scenarios, undefined);
 const hasViolation = ({ steps }): boolean =>
@@ -33,13 +34,15 @@ test('a fault lasts until the reader ends it', () => {
   const killed = act(openBundled('playground-2pc'), 291_000, (edit) => edit.hold('kill', 0));
   const longer = act(killed, teach(killed).horizonUs, (edit) => edit.extend(5_000_000));
   expect(teach(longer).horizonUs).toBeGreaterThan(7_000_000);
-  expect(listHolds(longer.run.model, teach(longer).horizonUs, 0)).toHaveLength(1);
+  expect(
+    listHolds(longer.run.model, findCursorAt(longer.run.model, teach(longer).horizonUs), 0),
+  ).toHaveLength(1);
   expect(teach(act(longer, 3_000_000, (edit) => edit.release(0))).horizonUs).toBe(Infinity);
 });
 
 test('a partition has two areas, and a timeout starts an election', () => {
   const split = act(openBundled('playground-raft'), 600_000, (edit) => edit.split([0, 1]));
-  expect(listAreas(split.run.model, 700_000)).toEqual([
+  expect(listAreas(split.run.model, findCursorAt(split.run.model, 700_000))).toEqual([
     [0, 1],
     [2, 3, 4],
   ]);

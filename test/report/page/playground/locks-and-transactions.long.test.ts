@@ -16,6 +16,7 @@ import {
 import { TransactionModel } from '../../../../src/report/page/pictures/transactions/transaction-model.ts';
 import { listPastSteps } from '../../../../src/report/page/pictures/transactions/visible-steps.ts';
 import { applyRandomActions, open, openBundled } from './random-actions.ts';
+import { findCursorAt } from '../../../../src/report/page/model/cursor.ts';
 
 afterEach(() => {
   vi.restoreAllMocks();
@@ -50,7 +51,10 @@ it.each(['kleppmann-gc-pause', 'playground-redlock', 'zk-session-lost', 'zk-rw-u
               hold.fromUs <= timeUs &&
               timeUs < (hold.beliefEndUs ?? Infinity),
           );
-          const { role, hold, isMistaken } = locks.readClient(client, timeUs);
+          const { role, hold, isMistaken } = locks.readClient(
+            client,
+            findCursorAt(run.model, timeUs),
+          );
           const { look } = run.states.at(client, findRowAt(run.model, timeUs));
           expect([role === 'holder', look.role === 'holder']).toEqual([isHolder, isHolder]);
           if (isHolder && !isMistaken && hold!.shared !== true && queue.znodes.length > 0)
@@ -129,8 +133,10 @@ it('a dual write shows the commit, the crash and the missing message, in this or
 it('clients are blocked only while the transaction is in doubt', () => {
   const { run } = openBundled('2pc-coordinator-crash-in-window');
   const countBlocked = (timeUs: number): number =>
-    listParticipants(run, new TransactionModel(run).follow(0), timeUs).filter(
-      ({ lines }) => lines[0]![0] === 'blocked',
-    ).length;
+    listParticipants(
+      run,
+      new TransactionModel(run).follow(0),
+      findCursorAt(run.model, timeUs),
+    ).filter(({ lines }) => lines[0]![0] === 'blocked').length;
   expect([150_000, 1_000_000, 2_200_000].map(countBlocked)).toEqual([0, 3, 0]);
 });

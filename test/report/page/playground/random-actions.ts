@@ -6,6 +6,7 @@ import { openScenario } from '../../../../src/report/page/playground/engine/open
 import { listFlights } from '../../../../src/report/page/model/moment.ts';
 import { listScenarioFiles } from '../../../../src/search/index.ts';
 import { RandomStream } from '../../../../src/sim/index.ts';
+import { findCursorAt } from '../../../../src/report/page/model/cursor.ts';
 
 const FILES = listScenarioFiles();
 
@@ -22,7 +23,7 @@ export function actRandomly(scenario, random: RandomStream) {
   const { model } = scenario.run;
   const timeUs = model.timeUs(random.below(model.count));
   const [node, ...peers] = random.shuffle([...model.names.keys()]);
-  const [flight] = listFlights(model, timeUs).filter(({ isLost }) => !isLost);
+  const [flight] = listFlights(model, findCursorAt(model, timeUs)).filter(({ isLost }) => !isLost);
   const { f, key, value } = random.pick(scenario.requests);
   const clients = model.data.head.nodes.filter(({ kind }) => kind === 'client');
   const client = clients.length === 0 ? 'c1' : random.pick(clients).name;

@@ -12,6 +12,7 @@ import { readReplicas } from '../../../../src/report/page/pictures/replicas/repl
 import { compileSource, PROTOCOLS, runScenario } from '../../../../src/scenario/index.ts';
 import { Kind } from '../../../../src/sim/index.ts';
 import { applyRandomActions, openBundled } from './random-actions.ts';
+import { findCursorAt } from '../../../../src/report/page/model/cursor.ts';
 
 /** Runs a scenario again without the probes of the page, to get at its monitor. */
 function rerun({ document }) {
@@ -32,7 +33,7 @@ test.each([
     const { verdicts } = readHistoryState(
       head,
       new PrefixVerdicts(head.operations, head.model),
-      model.endUs,
+      findCursorAt(model, model.endUs),
     );
     for (const level of LEVELS) {
       const property = head.properties.find((other) => other.name === toConsistency(level));
@@ -42,7 +43,9 @@ test.each([
     for (const read of head.operations.filter(({ f, status }) => f === 'read' && status === 'ok')) {
       const response = rows.cause[model.findEventStart(read.completeRow)];
       expect(rows.kind[response]).toBe(Kind.SEND);
-      const { values } = readReplicas(run, model.timeUs(response))[rows.node[response]];
+      const { values } = readReplicas(run, findCursorAt(model, model.timeUs(response)))[
+        rows.node[response]
+      ];
       expect(values[read.key] ?? null).toEqual(read.output);
       compared += 1;
     }
@@ -79,11 +82,11 @@ test('an open breaker comes first on its card, and blocks its arrow', () => {
   const [shop] = run.model.data.head.system.tiers;
   const traffic = new Traffic(run.model);
   expect(getFirstField(run, 'shop', 8e6)).toEqual(['breaker', 'open (stock)']);
-  expect([4e6, 8e6, 29e6].map((timeUs) => readTier(run, traffic, shop, timeUs).blocked)).toEqual([
-    [],
-    ['stock'],
-    [],
-  ]);
+  expect(
+    [4e6, 8e6, 29e6].map(
+      (timeUs) => readTier(run, traffic, shop, findCursorAt(run.model, timeUs)).blocked,
+    ),
+  ).toEqual([[], ['stock'], []]);
 });
 
 test("a database's queue comes first on its card", () => {

@@ -4,6 +4,7 @@ import { countLeading, getOrCreate } from '../../../../util/index.ts';
 import type { ModelData, OperationData } from '../../../html/report-data.ts';
 import { LEVELS, toConsistency, type Level } from './levels.ts';
 import { getWritten, isIncrement } from './reads-from.ts';
+import { hasHappened, type Cursor } from '../cursor.ts';
 
 export interface LevelVerdict {
   readonly verdict: 'holds' | 'violated' | 'undecided';
@@ -20,7 +21,7 @@ const BUDGETS = {
 /** Longer prefixes are too slow to check one by one while a run plays. */
 const MAX_SINGLE_CHECK = 200;
 
-/** Checks the part of a history that has happened by a given time. */
+/** Checks the part of a history that has happened by a given position. */
 export class PrefixVerdicts {
   readonly #operations: readonly OperationData[];
   readonly #model: ModelData;
@@ -38,15 +39,17 @@ export class PrefixVerdicts {
     this.#hasUniqueValues = hasUniqueValues(operations, model.initial);
   }
 
-  countAt(timeUs: number): number {
-    return countLeading(this.#completed, ({ completeUs }) => completeUs! <= timeUs);
+  countAt(cursor: Cursor): number {
+    return countLeading(this.#completed, ({ completeUs, completeRow }) =>
+      hasHappened(cursor, completeUs, completeRow),
+    );
   }
 
-  at(level: Level, timeUs: number): LevelVerdict {
-    const [count, total] = [this.countAt(timeUs), this.#completed.length];
+  at(level: Level, cursor: Cursor): LevelVerdict {
+    const [count, total] = [this.countAt(cursor), this.#completed.length];
     if (count === 0) return UNDECIDED;
     const stronger = LEVELS[LEVELS.indexOf(level) - 1];
-    const implied = stronger === undefined ? UNDECIDED : this.at(stronger, timeUs);
+    const implied = stronger === undefined ? UNDECIDED : this.at(stronger, cursor);
     if (implied.verdict === 'holds') return implied;
     // Without real time, a later write of the same value can explain a read and undo a violation.
     const isMonotonic = level === 'linearizable' || this.#hasUniqueValues;

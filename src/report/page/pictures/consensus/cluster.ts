@@ -8,10 +8,11 @@ import { LogHistory } from './log-history.ts';
 import { findLeader, ReplicaReplay } from './replicas.ts';
 import type { Snapshot } from './snapshot.ts';
 import type { Vocabulary } from './vocabulary.ts';
-import { findRowAt } from '../../model/moment.ts';
+import { hasHappened, type Cursor } from '../../model/cursor.ts';
 
 /** A period with the same leader, or a term without one. It lasts until the next period. */
 export interface Period {
+  readonly row: number;
   readonly startUs: number;
   readonly term: number;
   readonly leader: number | null;
@@ -60,10 +61,6 @@ export class Cluster {
   }
 
   /** The result is valid until the next call, which updates its replicas in place. */
-  at(timeUs: number): Snapshot {
-    return this.atRow(findRowAt(this.model, timeUs));
-  }
-
   atRow(row: number): Snapshot {
     if (row < this.#replayedRow) this.#replay = new ReplicaReplay(this.model);
     this.#replay.advanceTo(row);
@@ -90,12 +87,13 @@ export class Cluster {
   /** Returns what is left of a server's election timeout, or null if its timer is not running. */
   readTimer(
     node: number,
-    timeUs: number,
+    cursor: Cursor,
   ): { readonly leftUs: number; readonly share: number } | null {
     const points = this.model.data.head.electionTimers?.[node] ?? [];
-    const point = points[countLeading(points, (other) => other.timeUs <= timeUs) - 1];
+    const point =
+      points[countLeading(points, (other) => hasHappened(cursor, other.timeUs, other.row)) - 1];
     if (point === undefined || point.deadlineUs === null) return null;
-    const leftUs = Math.max(0, point.deadlineUs - Math.min(timeUs, this.model.endUs));
+    const leftUs = Math.max(0, point.deadlineUs - Math.min(cursor.timeUs, this.model.endUs));
     return { leftUs, share: leftUs / Math.max(1, point.deadlineUs - point.timeUs) };
   }
 }
@@ -107,7 +105,7 @@ function listPeriods(model: RunModel): Period[] {
     if (replica.role === before.role && replica.term === before.term) return;
     const leader = findLeader(replay.replicas);
     const term = leader?.term ?? Math.max(...replay.replicas.map((other) => other.term));
-    const period = { startUs: model.timeUs(row), term, leader: leader?.node ?? null };
+    const period = { row, startUs: model.timeUs(row), term, leader: leader?.node ?? null };
     const last = periods.at(-1);
     if (last?.term !== term || last.leader !== period.leader) periods.push(period);
   });

@@ -19,7 +19,7 @@ export function drawFlights(scene: Scene): SVGElement[] {
     labelsPx,
   } = scene;
   const labels = new Map<Row, SVGElement>();
-  const arcs = listFlights(model, frame.timeUs)
+  const arcs = listFlights(model, frame)
     .slice(-MAX_FLIGHTS)
     .flatMap((flight) => {
       const [from, to] = [flight.from, flight.to].map((node) =>
@@ -65,7 +65,7 @@ function drawArc(
 ): SVGElement {
   const x = nodeX - NODE_RADIUS_PX - 3;
   const bendPx = (x - labelsPx - 4) * Math.min(1.3, 0.6 + Math.abs(toY - fromY) / 400);
-  const elapsed = (frame.timeUs - flight.startUs) / (flight.endUs - flight.startUs);
+  const elapsed = (frame.timeUs - flight.startUs) / Math.max(1, flight.endUs - flight.startUs);
   // The dot stays clear of both nodes, and a lost message gets halfway.
   const share = 0.12 + elapsed * (flight.isLost ? 0.38 : 0.76);
   const cx = x - 3 * bendPx * share * (1 - share);

@@ -3,6 +3,7 @@ import { t, translate } from '../../texts/translate.ts';
 import type { Period } from './cluster.ts';
 import { HEADER_PX, type LogScene, type Scene } from './scene.ts';
 import { drawBox, drawText, getTermClass, measurePx } from './shapes.ts';
+import { hasHappened } from '../../model/cursor.ts';
 
 const STRIP_PX = 22;
 
@@ -19,14 +20,14 @@ export function drawTerms(scene: Scene): SVGElement[] {
   const toX = (timeUs: number): number =>
     leftX + ((frame.widthPx - leftX - 4) * Math.min(timeUs, nowUs)) / endUs;
   const ticks = new Set<number>();
-  for (const { status, completeUs } of model.data.head.operations)
-    if (status === 'ok' && completeUs !== null && completeUs <= nowUs)
-      ticks.add(Math.round(toX(completeUs)));
+  for (const { status, completeUs, completeRow } of model.data.head.operations)
+    if (status === 'ok' && hasHappened(frame, completeUs, completeRow))
+      ticks.add(Math.round(toX(completeUs!)));
   return [
     drawText(0, STRIP_PX / 2, title, 'faint'),
     drawBox(leftX, 0.5, frame.widthPx - leftX - 1, STRIP_PX - 1, 'log-empty'),
     ...periods
-      .filter(({ startUs }) => startUs <= nowUs)
+      .filter(({ row }) => row <= frame.row)
       .flatMap((period, position) =>
         drawPeriod(
           scene,

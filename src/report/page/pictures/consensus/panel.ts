@@ -7,6 +7,7 @@ import { measureLongestLog, type LogScene } from './scene.ts';
 import { drawLog, formatRole } from './server-row.ts';
 import { drawBox, drawText, getAreaClass } from './shapes.ts';
 import { chooseColumns } from './snapshot.ts';
+import { findCursorAfter } from '../../model/cursor.ts';
 
 const HEADER_PX = 20;
 const ROW_PX = 28;
@@ -22,7 +23,9 @@ export function measurePanelPx({ model }: Cluster): number {
 
 /** Draws only the servers and their logs, after the event of a row. */
 export function drawPanel(cluster: Cluster, row: number, widthPx: number): SVGElement {
-  const snapshot = cluster.atRow(cluster.model.lastRowOfEvent[row]!);
+  const snapshot = cluster.atRow(
+    findCursorAfter(cluster.model, { row, timeUs: cluster.model.timeUs(row) }).row,
+  );
   const longest = measureLongestLog(cluster.model);
   const logPx = widthPx - LOG_X;
   const minCellPx = 4 + 9 * Math.max(2, String(longest).length);
@@ -47,9 +50,10 @@ function drawReplica(scene: LogScene, replica: Replica, topY: number): SVGElemen
   const { model, vocabulary } = cluster;
   const { node, role, term, isDown } = replica;
   const name = model.names[node]!;
-  const area = listAreas(model, model.timeUs(snapshot.row)).findIndex((nodes) =>
-    nodes.includes(node),
-  );
+  const area = listAreas(model, {
+    row: snapshot.row,
+    timeUs: model.timeUs(snapshot.row),
+  }).findIndex((nodes) => nodes.includes(node));
   const status = `${formatRole(role, cluster.isPaused(node, snapshot.row))} ${vocabulary.term[0]!}${term}`;
   const y = topY + 11;
   return svg(

@@ -68,7 +68,7 @@ export function chooseZoom({ runs }: PictureInput, { widthPx, heightPx }: Frame)
 }
 
 export function layOutScene(cluster: Cluster, { runs }: PictureInput, frame: Frame): Scene {
-  const snapshot = cluster.at(frame.timeUs);
+  const snapshot = cluster.atRow(frame.row);
   const grid = chooseGrid(frame.widthPx);
   const logPx = frame.widthPx - grid.logX - grid.valuesPx - 8;
   const longest = Math.max(...runs.map(({ model }) => measureLongestLog(model)));
@@ -119,7 +119,7 @@ function layOutRows(cluster: Cluster, { replicas, row: lastRow }: Snapshot, fram
   const clients = chooseClients(cluster, lastRow, Math.max(1, Math.min(MAX_CLIENTS, room)));
   const sharePx = Math.round((freePx - clients.length * CLIENT_PX) / servers.length);
   const serverPx = Math.max(MIN_SERVER_PX, Math.min(MAX_SERVER_PX, sharePx));
-  const areas = listAreas(cluster.model, frame.timeUs);
+  const areas = listAreas(cluster.model, frame);
   const nodes = [...servers, ...clients];
   let bottomY = HEADER_PX;
   return [...new Set([...areas.flat(), ...nodes])]

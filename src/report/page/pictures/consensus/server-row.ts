@@ -45,7 +45,7 @@ function drawIdentity(
   { centerY, heightPx }: Row,
   { node, role, term, isDown }: Replica,
 ): SVGElement[] {
-  const timer = isDown ? null : cluster.readTimer(node, frame.timeUs);
+  const timer = isDown ? null : cluster.readTimer(node, frame);
   const isPaused = cluster.isPaused(node, snapshot.row);
   const center = { cx: nodeX, cy: centerY };
   const x = nodeX + NODE_RADIUS_PX + 7;

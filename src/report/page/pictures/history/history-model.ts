@@ -5,6 +5,7 @@ import { LEVELS, toConsistency, type Level } from '../../model/orders/levels.ts'
 import type { LevelVerdict, PrefixVerdicts } from '../../model/orders/prefix-verdicts.ts';
 import { addWriters } from '../../model/orders/reads-from.ts';
 import { listOperationsAt, MAX_BARS } from './operations.ts';
+import type { Cursor } from '../../model/cursor.ts';
 
 export interface HistoryState {
   readonly verdicts: ReadonlyMap<Level, LevelVerdict>;
@@ -20,11 +21,11 @@ const MAX_CANDIDATES = 24;
 export function readHistoryState(
   head: RunHead,
   checker: PrefixVerdicts,
-  timeUs: number,
+  cursor: Cursor,
 ): HistoryState {
-  const verdicts = new Map(LEVELS.map((level) => [level, checker.at(level, timeUs)]));
+  const verdicts = new Map(LEVELS.map((level) => [level, checker.at(level, cursor)]));
   const weakestViolated = LEVELS.findLast((level) => verdicts.get(level)!.verdict === 'violated');
-  const operations = listOperationsAt(head.operations, timeUs);
+  const operations = listOperationsAt(head.operations, cursor);
   const state = { verdicts, weakestViolated, count: operations.length };
   if (operations.length <= (head.operations.length <= MAX_BARS ? MAX_BARS : MAX_RECENT))
     return { ...state, shown: operations };

@@ -9,6 +9,7 @@ import { Surface } from '../load/parts.ts';
 import { explainLevel, explainOwnOrder, type Explanation } from './explain-level.ts';
 import { readHistoryState, type HistoryState } from './history-model.ts';
 import { drawOperationBars } from './operation-bars.ts';
+import { listOperationsAt } from './operations.ts';
 
 /** From this width on, the ladder stands beside the bars and states every rule. */
 const MIN_WIDE_PX = 900;
@@ -36,14 +37,15 @@ export class HistoryView {
       this.draw(host, frame);
     };
     const { head } = this.#model.data;
-    const progress = head.operations.reduce(
-      (sum, { invokeUs, completeUs }) =>
-        sum + Number(invokeUs! <= frame.timeUs) + Number((completeUs ?? Infinity) <= frame.timeUs),
-      0,
+    const started = listOperationsAt(head.operations, frame).length;
+    this.#surface.update(
+      host,
+      frame,
+      [started, this.#checker.countAt(frame), this.#chosen, this.#order],
+      (root) => {
+        this.#fill(root, readHistoryState(head, this.#checker, frame), frame);
+      },
     );
-    this.#surface.update(host, frame, [progress, this.#chosen, this.#order], (root) => {
-      this.#fill(root, readHistoryState(head, this.#checker, frame.timeUs), frame);
-    });
   }
 
   #fill(root: HTMLElement, state: HistoryState, frame: Frame): void {

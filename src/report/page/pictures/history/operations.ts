@@ -6,21 +6,24 @@ import { t, translate } from '../../texts/translate.ts';
 import { clip } from '../../view/dom.ts';
 import type { Result } from '../event-kinds.ts';
 import type { PictureEvent } from '../live-picture.ts';
+import { hasHappened, type Cursor } from '../../model/cursor.ts';
 
 /** More operations than this do not fit as labelled bars. */
 export const MAX_BARS = 10;
 const MAX_VALUE_LENGTH = 24;
 
-/** Lists the operations as they were known at a time: those in progress have no outcome. */
+/** Lists the operations as they were known at a position: those in progress have no outcome. */
 export function listOperationsAt(
   operations: readonly OperationData[],
-  timeUs: number,
+  cursor: Cursor,
 ): OperationData[] {
   const pending = { status: 'info', output: undefined, complete: null, completeUs: null } as const;
   return operations
-    .filter(({ invokeUs }) => invokeUs! <= timeUs)
+    .filter(({ invokeUs, invokeRow }) => hasHappened(cursor, invokeUs, invokeRow))
     .map((operation) =>
-      (operation.completeUs ?? Infinity) <= timeUs ? operation : { ...operation, ...pending },
+      hasHappened(cursor, operation.completeUs, operation.completeRow)
+        ? operation
+        : { ...operation, ...pending },
     );
 }
 

@@ -42,12 +42,7 @@ export function createLoadPicture(input: PictureInput): LivePicture | null {
     if (load === undefined) {
       const size = { widthPx: frame.widthPx, heightPx: frame.heightPx - root.offsetHeight };
       root.append(
-        drawOperationBars(
-          model,
-          listOperationsAt(operations, frame.timeUs).slice(-MAX_BARS),
-          frame,
-          size,
-        ),
+        drawOperationBars(model, listOperationsAt(operations, frame).slice(-MAX_BARS), frame, size),
       );
       return;
     }
@@ -71,7 +66,7 @@ export function createLoadPicture(input: PictureInput): LivePicture | null {
         ? listResultEvents(model, operations)
         : listLoadEvents(input, traffic, load),
     draw: (host, frame) => {
-      surface.update(host, frame, frame.timeUs, (root) => {
+      surface.update(host, frame, [frame.timeUs, frame.row], (root) => {
         fill(root, frame);
       });
     },

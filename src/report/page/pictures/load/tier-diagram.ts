@@ -5,7 +5,7 @@ import { formatRounded } from './load-format.ts';
 import { svg } from '../svg.ts';
 import { t, translate } from '../../texts/translate.ts';
 import { h, isolateText } from '../../view/dom.ts';
-import { findRowAt, listAreas } from '../../model/moment.ts';
+import { listAreas } from '../../model/moment.ts';
 import type { Frame } from '../live-picture.ts';
 import { readRole } from './node-role.ts';
 import { drawArrow, drawNodeName } from './parts.ts';
@@ -34,7 +34,7 @@ export function appendTierDiagram(
   } = scene;
   const clients = drawClients(scene);
   const boxes = tiers.map((tier) => {
-    const { gauges, blocked } = readTier(run, traffic, tier, timeUs);
+    const { gauges, blocked } = readTier(run, traffic, tier, scene.frame);
     const servers = tier.nodes.map((node) => drawServer(node, scene));
     return { ...tier, blocked, element: drawBox(servers, gauges) };
   });
@@ -106,11 +106,11 @@ function drawServer(node: number, scene: Scene): HTMLElement {
   const {
     run: { model, states },
     traffic,
-    frame: { timeUs },
+    frame: { timeUs, row },
   } = scene;
   const { load } = model.data.head;
   if (load === undefined) {
-    const { rows } = states.at(node, findRowAt(model, timeUs)).fields;
+    const { rows } = states.at(node, row).fields;
     return drawNode(
       node,
       scene,
@@ -131,10 +131,10 @@ function drawServer(node: number, scene: Scene): HTMLElement {
 }
 
 function drawNode(node: number, { run, frame }: Scene, detail: string): HTMLElement {
-  const role = readRole(run, node, frame.timeUs);
+  const role = readRole(run, node, frame);
   const text = role === 'down' || role === 'paused' ? translate(role) : detail;
   const element = drawNodeName(run.model, node, role, frame, text !== '' && h('span', {}, text));
-  const area = listAreas(run.model, frame.timeUs).findIndex((nodes) => nodes.includes(node));
+  const area = listAreas(run.model, frame).findIndex((nodes) => nodes.includes(node));
   if (area >= 0) element.classList.add(`flow-area-${area % 4}`);
   return element;
 }

@@ -5,8 +5,8 @@ import { formatNumber } from '../../../text/format.ts';
 import type { OpenRun } from '../../app/open-run.ts';
 import { MIN_QUEUE_LENGTH } from './charts.ts';
 import { t, translate } from '../../texts/translate.ts';
-import { findRowAt } from '../../model/moment.ts';
 import { readPoints, type Traffic } from './traffic.ts';
+import type { Cursor } from '../../model/cursor.ts';
 
 export interface Gauge {
   readonly text: string;
@@ -24,11 +24,11 @@ export function readTier(
   { model, states }: OpenRun,
   traffic: Traffic,
   tier: TierData,
-  timeUs: number,
+  { timeUs, row }: Cursor,
 ): TierState {
   const { role, nodes, config, callees } = tier;
   const { load, system } = model.data.head;
-  const servers = nodes.map((node) => states.at(node, findRowAt(model, timeUs)).fields);
+  const servers = nodes.map((node) => states.at(node, row).fields);
   const blocked = callees.filter((callee) => servers.some((fields) => isBlocked(fields[callee])));
   const waiting = sum(servers, 'queue') + sum(servers, 'waiting');
   const hasQueue =

@@ -6,9 +6,9 @@ import type { RunModel } from '../../model/run-model.ts';
 
 export interface Vote {
   readonly node: number;
-  readonly askedUs: number;
-  /** The time at which the response arrived, or at which it or the request was lost. */
-  settledUs: number;
+  readonly askedRow: number;
+  /** The row in which the response arrived, or at which it or the request was lost. */
+  settledRow: number;
   outcome: 'yes' | 'no' | 'request lost' | 'response lost';
 }
 
@@ -18,7 +18,12 @@ export interface Attempt {
   readonly fromUs: number;
   readonly votes: Vote[];
   /** The client's own count. `reason` is present if it gave up. */
-  result?: { readonly atUs: number; readonly votes: number; readonly reason?: string };
+  result?: {
+    readonly row: number;
+    readonly atUs: number;
+    readonly votes: number;
+    readonly reason?: string;
+  };
 }
 
 /** Returns the attempts by their lock value, in order. */
@@ -31,15 +36,15 @@ export function findAttempts(model: RunModel): Map<string, Attempt> {
     if (kind[row] === Kind.MARK) recordResult(model, row, latest.get(node[row]!));
     if (kind[row] !== Kind.SEND) continue;
     const answered = calls.get(`${peer[row]!} ${-call[row]!}`);
-    if (answered?.settledUs === Infinity) recordResponse(model, row, answered);
+    if (answered?.settledRow === Infinity) recordResponse(model, row, answered);
     if (!['Set', 'Queue'].includes(model.messageType(row))) continue;
     const [key, value] = parseSet((model.payload(row) as { readonly command: string[] }).command);
     const [client, fromUs, end] = [node[row]!, model.timeUs(row), model.outcomeRow[row]!];
     const attempt = getOrCreate(attempts, value, () => ({ client, key, fromUs, votes: [] }));
     const vote: Vote = {
       node: peer[row]!,
-      askedUs: fromUs,
-      settledUs: kind[end] === Kind.DROP ? model.timeUs(end) : Infinity,
+      askedRow: row,
+      settledRow: kind[end] === Kind.DROP ? end : Infinity,
       outcome: 'request lost',
     };
     attempt.votes.push(vote);
@@ -60,7 +65,7 @@ function recordResponse(model: RunModel, row: number, vote: Vote): void {
   const end = model.outcomeRow[row]!;
   if (end < 0) return;
   const { reply } = model.payload(row) as { readonly reply: unknown };
-  vote.settledUs = model.timeUs(end);
+  vote.settledRow = end;
   if (model.data.rows.kind[end] === Kind.DROP) vote.outcome = 'response lost';
   else vote.outcome = isGranted(reply) ? 'yes' : 'no';
 }
@@ -76,5 +81,5 @@ function recordResult(model: RunModel, row: number, attempt: Attempt | undefined
     readonly detail: { readonly votes: number };
   };
   if (attempt !== undefined && (name === 'acquired' || name === 'rolled-back'))
-    attempt.result = { ...detail, atUs: model.timeUs(row) };
+    attempt.result = { ...detail, row, atUs: model.timeUs(row) };
 }

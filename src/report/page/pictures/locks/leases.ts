@@ -13,14 +13,18 @@ export interface Lease {
   /** On the node's wall clock. Infinity if the key has no TTL. */
   readonly deadlineUs: number;
   readonly fromUs: number;
+  readonly fromRow: number;
   toUs: number;
+  /** -1 for an expiry, which is not an event. */
+  toRow: number;
   isExpired: boolean;
 }
 
 export function findLeases(model: RunModel, node: number): Lease[] {
   const leases: Lease[] = [];
   let open: Lease[] = [];
-  for (const [timeUs, fields] of listStates(model, node)) {
+  for (const [row, fields] of listStates(model, node)) {
+    const timeUs = model.timeUs(row);
     const deadlines = (fields['deadlinesMs'] ?? {}) as Readonly<Record<string, number | null>>;
     const before = open;
     open = Object.entries(deadlines).map(([key, deadlineMs]) => {
@@ -29,27 +33,40 @@ export function findLeases(model: RunModel, node: number): Lease[] {
         (lease) => lease.key === key && lease.value === value && lease.deadlineUs === deadlineUs,
       );
       return (
-        same ?? { node, key, value, deadlineUs, fromUs: timeUs, toUs: Infinity, isExpired: false }
+        same ?? {
+          node,
+          key,
+          value,
+          deadlineUs,
+          fromUs: timeUs,
+          fromRow: row,
+          toUs: Infinity,
+          toRow: -1,
+          isExpired: false,
+        }
       );
     });
-    for (const lease of before) if (!open.includes(lease)) lease.toUs = timeUs;
+    for (const lease of before)
+      if (!open.includes(lease)) Object.assign(lease, { toUs: timeUs, toRow: row });
     leases.push(...open.filter((lease) => !before.includes(lease)));
   }
   // Redis removes an expired key only when it next looks at it.
   return leases.map((lease) => {
     const toUs = findExpiryUs(model, lease);
-    return toUs <= Math.min(lease.toUs, model.endUs) ? { ...lease, toUs, isExpired: true } : lease;
+    return toUs <= Math.min(lease.toUs, model.endUs)
+      ? { ...lease, toUs, toRow: -1, isExpired: true }
+      : lease;
   });
 }
 
-function* listStates(model: RunModel, node: number): Generator<[timeUs: number, fields: Fields]> {
+function* listStates(model: RunModel, node: number): Generator<[row: number, fields: Fields]> {
   const { states, head } = model.data;
   let snapshot = FieldSnapshot.NONE;
   for (const [index, changed] of states.node.entries()) {
     if (changed !== node) continue;
     snapshot = snapshot.after(states.deltas.at(index) as FieldsDelta);
     const isDown = head.looks[states.look[index]!]!.tone === 'down';
-    yield [model.timeUs(states.row[index]!), isDown ? {} : snapshot.fields()];
+    yield [states.row[index]!, isDown ? {} : snapshot.fields()];
   }
 }
 

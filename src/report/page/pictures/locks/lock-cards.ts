@@ -2,7 +2,6 @@
 
 import { isUnsafe } from './lock-activity.ts';
 import { t, translate } from '../../texts/translate.ts';
-import { findRowAt } from '../../model/moment.ts';
 import { splitRow, type Box, type Line, type Sketch } from '../sketch/sketch.ts';
 import { describeWrite } from './lock-events.ts';
 import type { ClientState, LockModel } from './lock-model.ts';
@@ -36,10 +35,9 @@ export function drawClient(
   box: Box,
   details: readonly Line[],
 ): void {
-  const { timeUs } = sketch.frame;
-  const shown = locks.readShown(node, timeUs);
+  const shown = locks.readShown(node, sketch.frame);
   // Only the text of a card may be about another lock, because only the text can name it.
-  const state = shown.role === 'idle' ? locks.readClient(node, timeUs) : shown;
+  const state = shown.role === 'idle' ? locks.readClient(node, sketch.frame) : shown;
   const classes = getClientColor(shown);
   const token = state.role === 'holder' ? state.hold!.token : null;
   const lines: Line[] = [
@@ -79,7 +77,7 @@ export function layOutClients({ clients, isCrowded }: LockModel, area: Box): Box
 
 /** Draws the servers of a replicated service, without their logs. */
 export function drawEnsemble(sketch: Sketch, { run }: LockModel, nodes: readonly number[]): void {
-  const row = findRowAt(run.model, sketch.frame.timeUs);
+  const { row } = sketch.frame;
   for (const [index, box] of splitRow(sketch.row(6, 26), nodes.length, 160).entries()) {
     const node = nodes[index]!;
     const { role } = run.states.at(node, row).look;
@@ -96,7 +94,7 @@ export function drawResource(sketch: Sketch, locks: LockModel, y: number): void 
   const { model, states } = locks.run;
   const { timeUs } = sketch.frame;
   const { key = 'x', writes = [] } = locks.findLock(timeUs) ?? {};
-  const { fields } = states.at(locks.resource, findRowAt(model, timeUs));
+  const { fields } = states.at(locks.resource, sketch.frame.row);
   const { value = 0, maxToken = 0 } = (fields[key] ?? {}) as Readonly<
     Record<string, number | undefined>
   >;

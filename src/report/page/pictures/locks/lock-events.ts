@@ -6,8 +6,9 @@ import { t } from '../../texts/translate.ts';
 import type { PictureEvent } from '../live-picture.ts';
 import type { Attempt } from './attempts.ts';
 import type { Lease } from './leases.ts';
-import type { LockModel } from './lock-model.ts';
+import { listChangeRows, type LockModel } from './lock-model.ts';
 import { listWoken, type QueueModel } from './queue-model.ts';
+import { findCursorAt } from '../../model/cursor.ts';
 
 /** Copies of a lock that expire within this time make one event. */
 const SAME_EXPIRY_US = 100_000;
@@ -51,6 +52,7 @@ export function listLockEvents(locks: LockModel): PictureEvent[] {
         kind: 'lock-acquired',
         isEssential: wait === grants[0] && !isCrowded,
         timeUs: wait.toUs,
+        row: listChangeRows(run.model, wait.client, wait.toUs)[0],
         text: t('{client} acquires lock {key} after waiting {time}.', {
           client: names[wait.client]!,
           key: wait.key,
@@ -106,7 +108,7 @@ export function listExpiries(
   return groups.slice(0, MAX_EVENTS_OF_A_KIND).map((group, index) => {
     const { value, toUs } = group.at(-1)!;
     const { client, result } = attempts.get(value)!;
-    const { role, hold } = locks.readShown(client, toUs);
+    const { role, hold } = locks.readShown(client, findCursorAt(locks.run.model, toUs));
     const values = {
       client: names[client]!,
       nodes: [...new Set(group.map(({ node }) => names[node]!))].sort(compareText).join(', '),
@@ -148,7 +150,7 @@ export function listUnconfirmedRelease(
     {
       kind: 'unconfirmed-lease-released',
       timeUs: lease.toUs,
-      row: model.firstAt(lease.toUs),
+      row: model.findEventStart(lease.toRow),
       text,
     },
   ];
@@ -168,22 +170,25 @@ export function listVoteEvents(locks: LockModel, all: readonly Attempt[]): Pictu
   const lost = attempts.flatMap(({ client, key, votes }) =>
     votes
       .filter(
-        ({ outcome, settledUs }) => outcome === 'response lost' && locks.isShown(key, settledUs),
+        ({ outcome, settledRow }) =>
+          outcome === 'response lost' && locks.isShown(key, run.model.timeUs(settledRow)),
       )
       .map((vote) => ({ ...vote, client })),
   );
   return [
-    ...requests.map(({ client, key, fromUs }): PictureEvent => ({
+    ...requests.map(({ client, key, fromUs, votes }): PictureEvent => ({
       kind: 'lock-requested',
       timeUs: fromUs,
+      row: votes[0]!.askedRow,
       text: t('{client} starts to ask the Redis nodes for lock {key}.', {
         client: names[client]!,
         key,
       }),
     })),
-    ...lost.slice(0, 1).map(({ client, node, settledUs }): PictureEvent => ({
+    ...lost.slice(0, 1).map(({ client, node, settledRow }): PictureEvent => ({
       kind: 'vote-lost',
-      timeUs: settledUs,
+      timeUs: run.model.timeUs(settledRow),
+      row: settledRow,
       text: t(
         "{node}'s response is lost, so {client} cannot know whether {node} stored the lease.",
         { node: names[node]!, client: names[client]! },

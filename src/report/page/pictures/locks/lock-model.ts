@@ -10,9 +10,11 @@ import {
   omitFinalReads,
   type Hold,
   type LockActivity,
+  type Span,
   type Wait,
 } from './lock-activity.ts';
-import { isActive } from '../sketch/outage.ts';
+import type { RunModel } from '../../model/run-model.ts';
+import { hasHappened, type Cursor } from '../../model/cursor.ts';
 
 export interface ClientState {
   readonly role: 'holder' | 'waiter' | 'idle';
@@ -27,6 +29,7 @@ export interface ClientState {
 const MAX_DETAILED_CLIENTS = 5;
 /** With more requests, following the latest one would make the picture flicker. */
 const MAX_FOLLOWED_REQUESTS = 30;
+const CHANGE_KINDS: readonly number[] = [Kind.INVOKE, Kind.MARK, Kind.COMPLETE, Kind.CRASH];
 const models = new WeakMap<OpenRun, LockModel>();
 
 export function getLockModel(run: OpenRun): LockModel {
@@ -98,26 +101,39 @@ export class LockModel {
   }
 
   /** Returns the state of a client with respect to the lock that the picture shows. */
-  readShown(client: number, timeUs: number): ClientState {
-    return this.readClient(client, timeUs, this.findLock(timeUs)?.key);
+  readShown(client: number, cursor: Cursor): ClientState {
+    return this.readClient(client, cursor, this.findLock(cursor.timeUs)?.key);
   }
 
   /** Without a key, it considers all locks. */
-  readClient(client: number, timeUs: number, key?: string): ClientState {
+  readClient(client: number, cursor: Cursor, key?: string): ClientState {
+    // The timeline has only times. Within an instant, a span starts with its client's first change, and ends with its last.
+    const changes = listChangeRows(this.run.model, client, cursor.timeUs);
+    const hasStarted = ({ fromUs }: Span): boolean => hasHappened(cursor, fromUs, changes[0] ?? -1);
+    const hasEnded = (toUs: number): boolean => hasHappened(cursor, toUs, changes.at(-1) ?? -1);
     const matches = (span: Hold | Wait): boolean => span.key === (key ?? span.key);
     const holds = this.holds.get(client)?.filter(matches) ?? [];
-    const wait = this.waits.get(client)?.findLast((span) => matches(span) && span.fromUs <= timeUs);
-    const held = holds.find((span) => isActive(span, timeUs));
+    const wait = this.waits.get(client)?.findLast((span) => matches(span) && hasStarted(span));
+    const held = holds.find((span) => hasStarted(span) && !hasEnded(span.toUs));
     if (held !== undefined)
-      return { role: 'holder', hold: held, wait, isMistaken: held.validUntilUs <= timeUs };
-    const hold = holds.findLast(({ fromUs }) => fromUs <= timeUs);
+      return { role: 'holder', hold: held, wait, isMistaken: hasEnded(held.validUntilUs) };
+    const hold = holds.findLast(hasStarted);
     return {
-      role: wait !== undefined && isActive(wait, timeUs) ? 'waiter' : 'idle',
+      role: wait !== undefined && !hasEnded(wait.toUs) ? 'waiter' : 'idle',
       hold,
       wait,
       isMistaken: false,
     };
   }
+}
+
+/** Returns the rows of one instant at which a client's hold or wait can start or end. */
+export function listChangeRows(model: RunModel, client: number, timeUs: number): number[] {
+  const { rows } = model.data;
+  const found: number[] = [];
+  for (let row = model.firstAt(timeUs); rows.timeUs[row] === timeUs; row += 1)
+    if (rows.node[row] === client && CHANGE_KINDS.includes(rows.kind[row]!)) found.push(row);
+  return found;
 }
 
 function groupByClient<T extends Hold | Wait>(

@@ -14,7 +14,7 @@ export interface Znode extends Span, Omit<QueueEntry, 'toUs'> {
   readonly client: number;
 }
 
-type Changes = Map<number, { readonly atUs: number; readonly value: string }[]>;
+type Changes = Map<number, { readonly row: number; readonly value: string }[]>;
 
 const SESSION_MARKS = ['connected', 'disconnected', 'expired', 'sessionLost'];
 const READS = ['GetChildren', 'GetData', 'Exists'];
@@ -44,7 +44,7 @@ export class QueueModel {
   #record(model: RunModel, row: number): void {
     const { kind, node } = model.data.rows;
     const add = (changes: Changes, value: string): void => {
-      getOrCreate(changes, node[row]!, () => []).push({ atUs: model.timeUs(row), value });
+      getOrCreate(changes, node[row]!, () => []).push({ row, value });
     };
     if (kind[row] === Kind.MARK) {
       const { name } = model.payload(row) as { readonly name: string };
@@ -65,18 +65,18 @@ export class QueueModel {
   }
 
   /** Returns the client's last session mark, or an empty string. */
-  readSession(client: number, timeUs: number): string {
-    return readChange(this.#sessions, client, timeUs);
+  readSession(client: number, row: number): string {
+    return readChange(this.#sessions, client, row);
   }
 
   /** Returns the path that the client last asked to watch in its current request. */
-  readWatch(client: number, timeUs: number): string {
-    return readChange(this.#watches, client, timeUs);
+  readWatch(client: number, row: number): string {
+    return readChange(this.#watches, client, row);
   }
 }
 
-function readChange(changes: Changes, client: number, timeUs: number): string {
-  return changes.get(client)?.findLast(({ atUs }) => atUs <= timeUs)?.value ?? '';
+function readChange(changes: Changes, client: number, row: number): string {
+  return changes.get(client)?.findLast((change) => change.row <= row)?.value ?? '';
 }
 
 /** Returns the clients that the release behind the latest notifications has woken so far. */

@@ -65,9 +65,8 @@ export class QueueView {
 
   /** Returns the box of the znode that a waiting client watches. */
   #findWatched(client: number, boxes: readonly Box[]): Box | undefined {
-    const { timeUs } = this.#sketch.frame;
-    if (this.#locks.readShown(client, timeUs).role !== 'waiter') return undefined;
-    const path = this.#queue.readWatch(client, timeUs);
+    if (this.#locks.readShown(client, this.#sketch.frame).role !== 'waiter') return undefined;
+    const path = this.#queue.readWatch(client, this.#sketch.frame.row);
     return path === this.#folder
       ? this.#folderBox
       : boxes[this.#znodes.findIndex((znode) => znode.path === path)];
@@ -107,10 +106,7 @@ export class QueueView {
       expired: [t('session expired'), 'red'],
     };
     return (
-      lines[this.#queue.readSession(client, this.#sketch.frame.timeUs)] ?? [
-        t('no session'),
-        'muted',
-      ]
+      lines[this.#queue.readSession(client, this.#sketch.frame.row)] ?? [t('no session'), 'muted']
     );
   }
 
@@ -129,7 +125,7 @@ export class QueueView {
     }
     for (const [index, { client, sequence, owner }] of this.#znodes.entries()) {
       const box = boxes[index]!;
-      const state = this.#locks.readShown(client, sketch.frame.timeUs);
+      const state = this.#locks.readShown(client, sketch.frame);
       const classes =
         state.role !== 'holder' && this.#woken.includes(client) ? 'woken' : getClientColor(state);
       const title = box.width < MIN_NAMED_PX + 4 || box.height < LINE_PX ? '' : (owner ?? '');

@@ -1,6 +1,5 @@
 import { formatLength } from './lock-activity.ts';
 import { t } from '../../texts/translate.ts';
-import { findRowAt } from '../../model/moment.ts';
 import { isActive } from '../sketch/outage.ts';
 import {
   getBottom,
@@ -14,6 +13,7 @@ import type { Attempt, Vote } from './attempts.ts';
 import { getRemainingUs, type Lease } from './leases.ts';
 import { drawClient, drawResource, layOutClients } from './lock-cards.ts';
 import type { LockModel } from './lock-model.ts';
+import { hasHappened, type Cursor } from '../../model/cursor.ts';
 
 interface Redlock {
   readonly locks: LockModel;
@@ -28,12 +28,12 @@ const MIN_WORDY_PX = 100;
 /** Draws the Redis nodes, the votes, the clients and the resource from top to bottom. */
 export function drawRedlock(sketch: Sketch, redlock: Redlock, heightPx: number): void {
   const { locks, attempts } = redlock;
-  const { timeUs } = sketch.frame;
+  const { timeUs, row } = sketch.frame;
   const servers = splitRow(sketch.row(6, 74), locks.servers.length, 170);
   const clients = layOutClients(locks, sketch.row(heightPx - 150, 95));
   for (const [index, node] of locks.servers.entries())
     drawServer(sketch, redlock, node, servers[index]!);
-  const begun = [...attempts.values()].filter(({ fromUs }) => fromUs <= timeUs);
+  const begun = [...attempts.values()].filter(({ votes }) => votes[0]!.askedRow <= row);
   const lock = locks.findLock(timeUs);
   const latest = locks.isCrowded ? undefined : begun.findLast(({ key }) => key === lock?.key);
   const longestWait = lock?.waits.find((wait) => isActive(wait, timeUs));
@@ -41,11 +41,10 @@ export function drawRedlock(sketch: Sketch, redlock: Redlock, heightPx: number):
     const attempt = begun.findLast((other) => other.client === client);
     // A fair lock asks a node repeatedly within one attempt.
     const votes = locks.servers.flatMap(
-      (node) =>
-        attempt?.votes.findLast((vote) => vote.node === node && vote.askedUs <= timeUs) ?? [],
+      (node) => attempt?.votes.findLast((vote) => vote.node === node && vote.askedRow <= row) ?? [],
     );
     const box = clients[index]!;
-    const { role, wait, hold } = locks.readClient(client, timeUs);
+    const { role, wait, hold } = locks.readClient(client, sketch.frame);
     const isReleased = role === 'idle' && wait?.isGranted === true && hold?.fromUs !== timeUs;
     if (attempt === latest && !isReleased)
       for (const vote of votes) {
@@ -54,7 +53,7 @@ export function drawRedlock(sketch: Sketch, redlock: Redlock, heightPx: number):
         drawVote(sketch, vote, port, getBottom(servers[position]!));
       }
     const details =
-      attempt === undefined ? [] : describeAttempt(locks, { ...attempt, votes }, timeUs);
+      attempt === undefined ? [] : describeAttempt(locks, { ...attempt, votes }, sketch.frame);
     drawClient(sketch, locks, client, box, details);
     // The tiles of a crowd have no room for details.
     if (locks.isCrowded && client === longestWait?.client) {
@@ -79,14 +78,14 @@ function drawServer(
   box: Box,
 ): void {
   const { model, states } = locks.run;
-  const { timeUs } = sketch.frame;
+  const { timeUs, row } = sketch.frame;
   const key = locks.findLock(timeUs)?.key;
-  const { role } = states.at(node, findRowAt(model, timeUs)).look;
+  const { role } = states.at(node, row).look;
   const lease = leases.findLast(
-    (other) => other.node === node && other.key === key && other.fromUs <= timeUs,
+    (other) => other.node === node && other.key === key && other.fromRow <= row,
   );
   const isWordy = box.width >= MIN_WORDY_PX;
-  if (lease === undefined || !isActive(lease, timeUs)) {
+  if (lease === undefined || hasHappened(sketch.frame, lease.toUs, lease.toRow)) {
     sketch.card(box, {
       node,
       role,
@@ -123,27 +122,29 @@ function drawServer(
 
 function drawVote(
   sketch: Sketch,
-  { settledUs, outcome }: Vote,
+  { settledRow, outcome }: Vote,
   client: Point,
   server: Point,
 ): void {
   const middle = { x: (client.x + server.x) / 2, y: (client.y + server.y) / 2 };
-  if (sketch.frame.timeUs < settledUs) sketch.arrow(client, server, 'dashed');
+  if (sketch.frame.row < settledRow) sketch.arrow(client, server, 'dashed');
   else if (outcome === 'yes' || outcome === 'no')
     sketch.arrow(server, client, outcome === 'yes' ? 'green' : 'red thin');
   else sketch.arrow(outcome === 'request lost' ? client : server, middle, 'red dashed', true);
 }
 
 /** Returns the votes against the quorum, and the validity or the reason for giving up. */
-function describeAttempt(locks: LockModel, attempt: Attempt, timeUs: number): Line[] {
+function describeAttempt(locks: LockModel, attempt: Attempt, cursor: Cursor): Line[] {
+  const { timeUs, row } = cursor;
   const { model, states } = locks.run;
-  const { votesNeeded = 0, validityUs } = states.at(attempt.client, findRowAt(model, timeUs))
-    .fields as Readonly<Record<string, number | undefined>>;
+  const { votesNeeded = 0, validityUs } = states.at(attempt.client, row).fields as Readonly<
+    Record<string, number | undefined>
+  >;
   const result =
-    attempt.result !== undefined && attempt.result.atUs <= timeUs ? attempt.result : undefined;
+    attempt.result !== undefined && attempt.result.row <= row ? attempt.result : undefined;
   const votes =
     result?.votes ??
-    attempt.votes.filter(({ outcome, settledUs }) => outcome === 'yes' && settledUs <= timeUs)
+    attempt.votes.filter(({ outcome, settledRow }) => outcome === 'yes' && settledRow <= row)
       .length;
   const count: Line = [
     t('votes: {votes}, needed: {needed}', { votes, needed: votesNeeded }),
@@ -155,8 +156,8 @@ function describeAttempt(locks: LockModel, attempt: Attempt, timeUs: number): Li
       [result.reason === 'too late' ? t('too late: no validity left') : t('too few votes'), 'red'],
     ];
   if (result === undefined)
-    return locks.readClient(attempt.client, timeUs).role === 'waiter'
-      ? [count, [describeWait(model.names, attempt, timeUs), 'amber']]
+    return locks.readClient(attempt.client, cursor).role === 'waiter'
+      ? [count, [describeWait(model.names, attempt, row), 'amber']]
       : [count];
   if (validityUs === undefined) return [count];
   const leftUs = result.atUs + validityUs - timeUs;
@@ -169,9 +170,9 @@ function describeAttempt(locks: LockModel, attempt: Attempt, timeUs: number): Li
 }
 
 /** Says what an undecided attempt is waiting for. */
-function describeWait(names: readonly string[], { votes }: Attempt, timeUs: number): string {
+function describeWait(names: readonly string[], { votes }: Attempt, row: number): string {
   const silent = votes.filter(
-    ({ outcome, settledUs }) => settledUs > timeUs || (outcome !== 'yes' && outcome !== 'no'),
+    ({ outcome, settledRow }) => settledRow > row || (outcome !== 'yes' && outcome !== 'no'),
   );
   return silent.length > 0
     ? t('no reply from {nodes}', { nodes: silent.map(({ node }) => names[node]!).join(' ') })

@@ -14,6 +14,7 @@ import { drawNodeName } from '../load/parts.ts';
 import type { TimePlots } from '../load/time-plots.ts';
 import { findWriteLatencyUs } from './replica-events.ts';
 import { countResults } from './replica-model.ts';
+import type { Cursor } from '../../model/cursor.ts';
 
 /** The top and the height of a bar, as fractions of its strip. Results differ in more than color. */
 const SHAPES: Readonly<Record<Result, readonly [number, number]>> = {
@@ -28,9 +29,9 @@ const [MIN_STRIP_PX, MAX_STRIP_PX] = [24, 52];
 export function drawRequestLegend(
   run: OpenRun,
   operations: readonly OperationData[],
-  timeUs: number,
+  cursor: Cursor,
 ): HTMLElement {
-  const { isSinceFault, counts } = countResults(run, timeUs);
+  const { isSinceFault, counts } = countResults(run, cursor);
   const latencyUs = findWriteLatencyUs(operations);
   return h(
     'div',
@@ -61,7 +62,7 @@ export function drawClientStrips(
     MIN_STRIP_PX,
     Math.min(MAX_STRIP_PX, Math.floor(frame.heightPx / clients.length)),
   );
-  const areas = listAreas(model, frame.timeUs);
+  const areas = listAreas(model, frame);
   return clients.map((client) => {
     const groups = groupBy(
       operations.filter(({ node }) => node === client),
@@ -75,7 +76,7 @@ export function drawClientStrips(
       });
       return svg('path', { class: `is-${result}`, d: bars.join('') });
     });
-    const name = drawNodeName(model, client, readRole(run, client, frame.timeUs), frame);
+    const name = drawNodeName(model, client, readRole(run, client, frame), frame);
     const area = areas.findIndex((nodes) => nodes.includes(client));
     if (area >= 0) name.classList.add(`flow-area-${area % 4}`);
     return h('div', { class: 'replica-strip' }, plots.drawStrip(heightPx, paths), name);

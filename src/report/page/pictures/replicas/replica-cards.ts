@@ -22,10 +22,10 @@ export function drawReplicaCards(
   const keys = [...new Set(recentFirst.map(({ key }) => String(key)))]
     .slice(0, MAX_KEYS)
     .sort(compareText);
-  const replicas = readReplicas(run, frame.timeUs);
+  const replicas = readReplicas(run, frame);
   const succeeded = operations.filter(({ status }) => status === 'ok');
   const latest = [...new Map(succeeded.map((operation) => [operation.node, operation])).values()];
-  const areas = listAreas(model, frame.timeUs);
+  const areas = listAreas(model, frame);
   const rest = replicas.map(({ node }) => node).filter((node) => !areas.flat().includes(node));
   const groups = [...areas, rest]
     .filter((nodes) => nodes.length > 0)

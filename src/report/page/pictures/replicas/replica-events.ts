@@ -24,6 +24,7 @@ import {
   readReplicas,
   type ReplicaState,
 } from './replica-model.ts';
+import { findCursorAt } from '../../model/cursor.ts';
 
 /** The search for a write that reaches every replica is limited to this many writes and changes. */
 const MAX_WRITES = 8;
@@ -57,7 +58,7 @@ export function listReplicaEvents(run: OpenRun, endUs: number): PictureEvent[] {
       ? {
           kind: 'store-totals',
           timeUs: endUs,
-          text: describeTotals(listOperationsAt(operations, endUs)),
+          text: describeTotals(listOperationsAt(operations, findCursorAt(model, endUs))),
           isEssential: true,
         }
       : {
@@ -104,7 +105,7 @@ function followTypicalWrite(run: OpenRun, writes: readonly OperationData[]): Pic
 }
 
 function listStores(run: OpenRun, timeUs: number): ReplicaState[] {
-  return readReplicas(run, timeUs).filter(({ role }) => role !== 'master');
+  return readReplicas(run, findCursorAt(run.model, timeUs)).filter(({ role }) => role !== 'master');
 }
 
 function showsWrite({ values }: ReplicaState, { key, input }: OperationData): boolean {
@@ -147,7 +148,7 @@ function findSwitch(run: OpenRun): PictureEvent[] {
     if (
       Math.min(before, server) < 0 ||
       before === server ||
-      readRole(run, before, timeUs) !== 'down'
+      readRole(run, before, findCursorAt(run.model, timeUs)) !== 'down'
     )
       continue;
     const text = t(
@@ -159,13 +160,13 @@ function findSwitch(run: OpenRun): PictureEvent[] {
         time: formatLatency(getLatencyUs(operation)),
       },
     );
-    return [{ kind: 'client-switch', timeUs, text, isEssential: true }];
+    return [{ kind: 'client-switch', timeUs, row: operation.completeRow, text, isEssential: true }];
   }
   return [];
 }
 
 function describeFaultPeriod(run: OpenRun, timeUs: number): string {
-  const results = countResults(run, timeUs)
+  const results = countResults(run, findCursorAt(run.model, timeUs))
     .counts.map(([, text]) => text)
     .reduce((list, item) => t('{list}, {item}', { list, item }));
   return t('Requests since the fault began: {results}.', { results });

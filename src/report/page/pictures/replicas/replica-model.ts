@@ -6,12 +6,12 @@ import type { FaultData, OperationData } from '../../../html/report-data.ts';
 import type { Fields } from '../../../html/state-delta.ts';
 import type { OpenRun } from '../../app/open-run.ts';
 import { getWritten, listWrites } from '../../model/orders/reads-from.ts';
-import { findRowAt } from '../../model/moment.ts';
 import { t } from '../../texts/translate.ts';
 import type { Result } from '../event-kinds.ts';
 import { listWithResult } from '../history/operations.ts';
 import { readRole } from '../load/node-role.ts';
 import { readPoints } from '../load/traffic.ts';
+import { hasHappened, type Cursor } from '../../model/cursor.ts';
 
 export interface ReplicaState {
   readonly node: number;
@@ -26,21 +26,21 @@ export interface ReplicaState {
 
 export const LAG_SERIES = 'replica lag in writes';
 
-export function readReplicas(run: OpenRun, timeUs: number): ReplicaState[] {
+export function readReplicas(run: OpenRun, cursor: Cursor): ReplicaState[] {
   const { nodes, series } = run.model.data.head;
   const lags = series?.find(({ name }) => name === LAG_SERIES)?.nodes;
   return nodes.flatMap(({ kind }, node) => {
     if (kind !== 'server') return [];
-    const { look, fields } = run.states.at(node, findRowAt(run.model, timeUs));
+    const { look, fields } = run.states.at(node, cursor.row);
     // Servers without a log list their keys directly.
     const values = look.role === 'region' || look.role === 'server' ? fields : fields['values'];
     const points = lags?.find((lag) => lag.node === node)?.points;
     return {
       node,
-      role: readRole(run, node, timeUs),
+      role: readRole(run, node, cursor),
       values: isRecord(values) ? values : null,
       log: (fields[LOG_FIELD] ?? []) as readonly string[],
-      lag: points === undefined ? null : readPoints(points, timeUs),
+      lag: points === undefined ? null : readPoints(points, cursor.timeUs),
     };
   });
 }
@@ -74,14 +74,14 @@ export function isOutdated(
 /** Counts the results for the caption and the legend. The count restarts at the first fault. */
 export function countResults(
   run: OpenRun,
-  timeUs: number,
+  cursor: Cursor,
 ): { readonly isSinceFault: boolean; readonly counts: readonly (readonly [Result, string])[] } {
   const faultUs = findFirstFault(run)?.startUs ?? Infinity;
-  const isSinceFault = faultUs <= timeUs;
+  const isSinceFault = faultUs <= cursor.timeUs;
   const workload = listWorkload(run);
   const ended = workload.filter(
-    ({ completeUs }) =>
-      completeUs !== null && completeUs <= timeUs && (!isSinceFault || completeUs >= faultUs),
+    ({ completeUs, completeRow }) =>
+      hasHappened(cursor, completeUs, completeRow) && (!isSinceFault || completeUs! >= faultUs),
   );
   const count = (result: Result): { count: number } => ({
     count: listWithResult(ended, result).length,

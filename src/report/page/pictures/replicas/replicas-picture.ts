@@ -32,7 +32,7 @@ export function createReplicasPicture({ run, runs }: PictureInput): LivePicture 
   const workload = listWorkload(run);
   const surface = new Surface();
   const fill = (root: HTMLElement, frame: Frame): void => {
-    const operations = listOperationsAt(workload, frame.timeUs);
+    const operations = listOperationsAt(workload, frame);
     root.append(drawReplicaCards(run, operations, frame));
     if (operations.length <= MAX_BARS && workload.length <= 2 * MAX_BARS) {
       root.append(
@@ -44,7 +44,7 @@ export function createReplicasPicture({ run, runs }: PictureInput): LivePicture 
       return;
     }
     const plots = new TimePlots(model, bins, frame);
-    root.append(drawRequestLegend(run, operations, frame.timeUs));
+    root.append(drawRequestLegend(run, operations, frame));
     const heightPx = frame.heightPx - root.offsetHeight - AXIS_PX - charts.length * LAG_CHART_PX;
     root.append(...drawClientStrips(run, operations, plots, { ...frame, heightPx }));
     plots.appendCharts(root, charts, 0);
@@ -54,7 +54,7 @@ export function createReplicasPicture({ run, runs }: PictureInput): LivePicture 
     label: t('Replicas'),
     events: listReplicaEvents(run, endUs).sort((a, b) => a.timeUs - b.timeUs),
     draw: (host, frame) => {
-      surface.update(host, frame, frame.timeUs, (root) => {
+      surface.update(host, frame, [frame.timeUs, frame.row], (root) => {
         fill(root, frame);
       });
     },

@@ -22,7 +22,7 @@ export function listOutages(model: RunModel, node: number): (Outage & Span)[] {
 export function findOutageAt(
   model: RunModel,
   node: number,
-  timeUs: number,
+  row: number,
 ): Outage['kind'] | undefined {
-  return listOutages(model, node).find((outage) => isActive(outage, timeUs))?.kind;
+  return listOutages(model, node).find(({ fromRow, toRow }) => fromRow <= row && row < toRow)?.kind;
 }

@@ -72,7 +72,7 @@ export class Sketch {
     this.model = model;
     this.frame = frame;
     this.#root = svg('svg', { class: 'sketch', width: frame.widthPx, height: frame.heightPx });
-    this.#areas = listAreas(model, frame.timeUs);
+    this.#areas = listAreas(model, frame);
   }
 
   /** Returns a box of the picture's width. */
@@ -153,8 +153,8 @@ export class Sketch {
 
   /** Draws a node that the reader can select. */
   card(box: Box, { node, role, classes = '', title, lines = [] }: Card): void {
-    const { timeUs, actors, selectedNode, select } = this.frame;
-    const outage = findOutageAt(this.model, node, timeUs);
+    const { row, actors, selectedNode, select } = this.frame;
+    const outage = findOutageAt(this.model, node, row);
     const name = this.model.names[node]!;
     const status = outage && (outage === 'down' ? t('down') : t('paused'));
     const emphasis = node === selectedNode ? 'chosen' : actors.includes(node) ? 'acting' : '';

@@ -5,7 +5,6 @@
 import { groupBy } from '../../../../util/index.ts';
 import type { Step } from './step.ts';
 import { t } from '../../texts/translate.ts';
-import { findRowAt } from '../../model/moment.ts';
 import type { CreateLivePicture } from '../live-picture.ts';
 import { Sketch, type Line } from '../sketch/sketch.ts';
 import { drawTallies, type Tally } from '../sketch/time-charts.ts';
@@ -37,12 +36,12 @@ export const createLiveTransactions: CreateLivePicture = ({ run, runs, topics, s
     events: listTransactionEvents(transactions),
     draw(host, frame) {
       const sketch = new Sketch(model, frame);
-      const row = findRowAt(model, frame.timeUs);
+      const { row } = frame;
       const followed = transactions.follow(row);
       const bottom = frame.heightPx - LEGEND_PX - footerPx;
       const past = listPastSteps(model, followed.steps, row);
       const shown = fitSteps(past, Math.floor((bottom - HEAD_PX) / ROW_PX));
-      new SequenceView(sketch, listParticipants(run, followed, frame.timeUs)).draw(shown, bottom);
+      new SequenceView(sketch, listParticipants(run, followed, frame)).draw(shown, bottom);
       if (hasTallies) drawTallies(sketch, sketch.row(bottom + 2, footerPx), tallies, 0);
       else if (footerPx > 0) sketch.lines(sketch.row(bottom, footerPx), [describeHandlers(past)]);
       sketch.legend(listLegend(transactions, past.length - shown.length));

@@ -7,9 +7,9 @@ import { listReservations, readBalances } from '../../model/balances.ts';
 import { readFields } from './find-transactions.ts';
 import { formatLength } from '../locks/lock-activity.ts';
 import { t, translate } from '../../texts/translate.ts';
-import { findRowAt } from '../../model/moment.ts';
 import type { Line } from '../sketch/sketch.ts';
 import type { Followed } from './transaction-model.ts';
+import type { Cursor } from '../../model/cursor.ts';
 
 export interface Participant {
   readonly node: number;
@@ -55,9 +55,9 @@ export function readOutcome(fields: Fields, gid: string): string | undefined {
 }
 
 /** Returns the clients of the followed requests, and all servers. */
-export function listParticipants(run: OpenRun, followed: Followed, timeUs: number): Participant[] {
+export function listParticipants(run: OpenRun, followed: Followed, cursor: Cursor): Participant[] {
   const { nodes } = run.model.data.head;
-  const row = findRowAt(run.model, timeUs);
+  const { row } = cursor;
   const blocks = listBlocks(run, row);
   const ids = [...nodes.keys()];
   const clients = ids.filter(
@@ -65,7 +65,7 @@ export function listParticipants(run: OpenRun, followed: Followed, timeUs: numbe
       nodes[id]!.kind === 'client' && (followed.nodes.length === 0 || followed.nodes.includes(id)),
   );
   return [
-    ...clients.map((id) => describeClient(run, id, timeUs, blocks)),
+    ...clients.map((id) => describeClient(run, id, cursor, blocks)),
     ...ids
       .filter((id) => nodes[id]!.kind === 'server')
       .map((id) => describeServer(run, followed, id, row, blocks)),
@@ -94,20 +94,17 @@ function listBlocks({ model, states }: OpenRun, row: number): Block[] {
 function describeClient(
   { model }: OpenRun,
   node: number,
-  timeUs: number,
+  { timeUs, row }: Cursor,
   blocks: readonly Block[],
 ): Participant {
   const operation = model.data.head.operations.findLast(
-    (other) => other.node === node && other.invokeUs! <= timeUs,
+    (other) => other.node === node && other.invokeRow <= row,
   );
   const block = blocks.find(({ waiter }) => waiter === model.names[node]);
   const lines: Line[] = [
     block === undefined ? [t('client'), 'muted'] : [t('blocked'), 'strong red'],
   ];
-  if (
-    operation !== undefined &&
-    (operation.completeRow < 0 || timeUs < model.timeUs(operation.completeRow))
-  )
+  if (operation !== undefined && (operation.completeRow < 0 || row < operation.completeRow))
     lines.push(
       [operation.f === 'audit' ? t('audit') : `${translate(operation.f)} ${String(operation.key)}`],
       [

@@ -1,4 +1,3 @@
-import { Kind } from '../../../../sim/index.ts';
 import { formatSeconds } from '../../../text/format.ts';
 import { UNSENT_MESSAGE } from './interrupted-commit.ts';
 import type { Step } from './step.ts';
@@ -116,10 +115,10 @@ export class SequenceView {
     const toY = (row: number): number =>
       HEAD_PX + Math.max(0, steps.filter((step) => step.row <= row).length - 0.5) * ROW_PX;
     this.#sketch.path(`M${x} ${HEAD_PX - 4}V${bottom}`, 'rule');
-    for (const { fromUs, toUs, fromRow, toRow } of listOutages(model, node))
-      if (fromUs <= frame.timeUs)
+    for (const { fromRow, toRow } of listOutages(model, node))
+      if (fromRow <= frame.row)
         this.#sketch.path(
-          `M${x} ${toY(fromRow)}V${toUs > frame.timeUs ? bottom : toY(toRow)}`,
+          `M${x} ${toY(fromRow)}V${toRow > frame.row ? bottom : toY(toRow)}`,
           'red dashed acting',
         );
   }
@@ -129,13 +128,14 @@ export class SequenceView {
     return Math.max(this.#leftPx + 1, Math.min(x, this.#sketch.frame.widthPx - widthPx - 2));
   }
 
-  #drawMessage({ kind, row, label, arrows, remark }: Step, middle: number): void {
+  #drawMessage({ kind, label, arrows, remark }: Step, middle: number): void {
     const sketch = this.#sketch;
     const y = middle + 8;
     const isLost = kind === 'lost';
-    const progress = isLost ? 1 : this.#getProgress(row);
+
     const color = isLost ? 'red' : 'blue';
-    for (const { from, to } of arrows) {
+    for (const { from, to, row } of arrows) {
+      const progress = isLost ? 1 : this.#getProgress(row);
       const [start, end] = [this.#x(from), this.#x(to)];
       sketch.arrow(
         { x: start, y },
@@ -156,11 +156,11 @@ export class SequenceView {
 
   #getProgress(row: number): number {
     const { model, frame } = this.#sketch;
-    if (model.data.rows.kind[row] !== Kind.SEND) return 1;
+
     const end = model.outcomeRow[row]!;
     if (end < 0) return 0;
     const [fromUs, toUs] = [model.timeUs(row), model.timeUs(end)];
-    return frame.timeUs >= toUs ? 1 : (frame.timeUs - fromUs) / (toUs - fromUs);
+    return end <= frame.row ? 1 : (frame.timeUs - fromUs) / (toUs - fromUs + 1);
   }
 
   #drawNotes({ name, notes, remark }: Step, y: number): void {

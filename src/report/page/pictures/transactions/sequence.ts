@@ -84,7 +84,7 @@ function describeRow({ model, states }: OpenRun, row: number, names: readonly st
     isLost ? describeLoss(model, outcome) : '',
     model.duplicated[row] === 1 ? t('duplicated') : '',
   ];
-  const arrows = [{ from: node[row]!, to: peer[row]!, count: 1 }];
+  const arrows = [{ row, from: node[row]!, to: peer[row]!, count: 1 }];
   const delayUs = isLost ? 0 : model.timeUs(outcome) - model.timeUs(row);
   // A late message matters when it arrives.
   const isLate = delayUs > LATE_FACTOR * model.typicalLatencyUs;

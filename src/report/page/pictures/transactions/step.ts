@@ -11,7 +11,13 @@ export interface Step {
   readonly isUnusual?: boolean;
   /** The first account whose balance it changes. */
   readonly account?: string;
-  readonly arrows: { readonly from: number; readonly to: number; count: number }[];
+  /** `row` is the trace row in which the message was first sent. */
+  readonly arrows: {
+    readonly row: number;
+    readonly from: number;
+    readonly to: number;
+    count: number;
+  }[];
   /** The text on each node's lifeline. */
   readonly notes: Map<number, string>;
   /** The text beside the diagram. */

@@ -2,7 +2,6 @@
 
 import { Kind } from '../../../../sim/index.ts';
 import type { Fact } from '../../../../util/index.ts';
-import { findRowAt } from '../../model/moment.ts';
 import { formatLength } from '../locks/lock-activity.ts';
 import { INTERRUPTED_COMMIT, UNSENT_MESSAGE } from './interrupted-commit.ts';
 import { isTorn } from './requests.ts';
@@ -11,6 +10,7 @@ import type { RunModel } from '../../model/run-model.ts';
 import { t, translate } from '../../texts/translate.ts';
 import type { PictureEvent } from '../live-picture.ts';
 import type { TransactionModel } from './transaction-model.ts';
+import { findCursorAfter } from '../../model/cursor.ts';
 
 export function listTransactionEvents(transactions: TransactionModel): PictureEvent[] {
   const { run, audits, isBusy } = transactions;
@@ -23,8 +23,8 @@ export function listTransactionEvents(transactions: TransactionModel): PictureEv
         ({ kind, name, label }) => kind === step.kind && name === step.name && label === step.label,
       ),
   );
-  const isShown = ({ timeUs }: PictureEvent): boolean =>
-    transactions.follow(findRowAt(run.model, timeUs)) === followed;
+  const isShown = (event: PictureEvent): boolean =>
+    transactions.follow(findCursorAfter(run.model, event).row) === followed;
   return [
     ...(isBusy && audits.length > 0
       ? []

@@ -2,9 +2,10 @@ import { labelMessage } from '../../model/message-label.ts';
 import { t } from '../../texts/translate.ts';
 import { clip, escapeControls, h, replace } from '../../view/dom.ts';
 import { getLetter } from '../lesson/conclusion.ts';
-import { findRowAt, listCuts, listHolds } from '../../model/moment.ts';
+import { listCuts, listHolds } from '../../model/moment.ts';
 import type { Workbench } from '../workbench.ts';
 import { bar, button, group, setEnabled, setOptions } from './widgets.ts';
+import { findCursorAt } from '../../model/cursor.ts';
 
 const DELAYS_MS = [10, 100, 1_000, 10_000];
 const MAX_MESSAGE_LENGTH = 140;
@@ -47,16 +48,17 @@ export function createNodeControls(bench: Workbench): HTMLElement {
   const update = (): void => {
     const {
       node,
-      player: { timeUs },
+      cursor: { timeUs },
       scenario: {
         run: { model, states },
       },
     } = bench;
-    const { look } = states.at(node, findRowAt(model, timeUs));
+    const cursor = findCursorAt(model, timeUs);
+    const { look } = states.at(node, cursor.row);
     const isDown = look.tone === 'down';
-    const isPaused = !isDown && listHolds(model, timeUs, node).length > 0;
+    const isPaused = !isDown && listHolds(model, cursor, node).length > 0;
     const others = listPeers();
-    const cuts = listCuts(model, timeUs)
+    const cuts = listCuts(model, cursor)
       .flatMap(({ links }) => links)
       .filter((ends) => ends.includes(node) && ends.some((end) => others.includes(end)));
     const label = isPaused ? t('Resume') : t('Restart');
@@ -121,7 +123,7 @@ export function createPartitionControls(bench: Workbench): HTMLElement {
   const update = (): void => {
     const { model } = bench.scenario.run;
     setEnabled(split, listChosen().length > 0 && listChosen().length < model.names.length);
-    setEnabled(heal, listCuts(model, bench.player.timeUs).length > 0);
+    setEnabled(heal, listCuts(model, findCursorAt(model, bench.cursor.timeUs)).length > 0);
   };
   choices.onchange = update;
   bench.watch(

@@ -28,7 +28,7 @@ export function createPanels(bench: Workbench): HTMLElement {
     () => [
       bench.lesson,
       bench.view,
-      bench.player.timeUs,
+      bench.player.cursors,
       bench.player.stop,
       bench.active,
       bench.node,
@@ -116,7 +116,7 @@ function createPanel(bench: Workbench, index: number): Panel {
     article.classList.toggle('current', own.length > 0);
     replace(verdict, ...renderVerdict(bench, scenario));
     picture.draw(host, {
-      timeUs: player.timeUs,
+      ...player.cursors[index]!,
       stepsUs,
       actors: own.flatMap(({ nodes = [] }) => nodes),
       widthPx: host.clientWidth,

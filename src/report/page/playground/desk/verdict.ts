@@ -12,15 +12,16 @@ import type { Workbench } from '../workbench.ts';
 export function renderVerdict(bench: Workbench, scenario: OpenScenario): HTMLElement[] {
   const { scenarios, player, isConcluded, lesson } = bench;
   const { model } = scenario.run;
-  const untilUs =
-    isConcluded || player.timeUs >= player.endUs ? findHorizonUs(scenario) : player.timeUs;
-  const violated = putTopicsFirst(listViolations(model, untilUs), lesson.topics).map(
+  const cursors = isConcluded || player.timeUs >= player.endUs ? [] : player.cursors;
+  const cursor = cursors[scenarios.indexOf(scenario)];
+  const untilUs = cursor?.timeUs ?? findHorizonUs(scenario);
+  const violated = putTopicsFirst(listViolations(model, untilUs, cursor?.row), lesson.topics).map(
     ({ name }) => name,
   );
   const own = violated.filter((name) =>
     scenarios.some(({ run }) => listPassed(run.model).includes(name)),
   );
-  const avoided = listAvoided(scenario, scenarios, lesson.topics, untilUs);
+  const avoided = listAvoided(scenario, scenarios, lesson.topics, cursors);
   const isFix = avoided.length > 0 && own.length === 0;
   const { status, badge } = buildHeadline(model.data.head);
   const badges: HTMLElement[] = [];

@@ -92,11 +92,14 @@ export function listCandidates(
   }));
 }
 
-export function createViolationEvent(model: RunModel, { timeUs, property }: Violation): Candidate {
+export function createViolationEvent(
+  model: RunModel,
+  { timeUs, row, property }: Violation,
+): Candidate {
   return {
     kind: 'violation',
     timeUs,
-    row: model.count + 1,
+    row,
     nodes: (property.nodes ?? []).map((name) => model.names.indexOf(name)),
     text: describeViolation(property),
     rank: RANK.decisive,

@@ -7,6 +7,7 @@ import { findMetric, type OpenScenario } from '../engine/open-scenario.ts';
 import { describeViolation } from './describe-event.ts';
 import { mergeLines, type Line } from './steps.ts';
 import { listPassed, listViolations, putTopicsFirst } from './violations.ts';
+import type { Cursor } from '../../model/cursor.ts';
 
 export function getLetter(run: number): string {
   return String.fromCharCode(65 + run);
@@ -94,11 +95,15 @@ export function listAvoided(
   scenario: OpenScenario,
   all: readonly OpenScenario[],
   topics: readonly string[],
-  untilUs = Infinity,
+  cursors: readonly Cursor[] = [],
 ): string[] {
   const passed = listPassed(scenario.run.model);
-  const violated = all.flatMap((other) =>
-    listViolations(other.run.model, Math.min(untilUs, findHorizonUs(other))),
+  const violated = all.flatMap((other, run) =>
+    listViolations(
+      other.run.model,
+      cursors[run]?.timeUs ?? findHorizonUs(other),
+      cursors[run]?.row,
+    ),
   );
   return [...new Set(putTopicsFirst(violated, topics).map(({ name }) => name))].filter((name) =>
     passed.includes(name),

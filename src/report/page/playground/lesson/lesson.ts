@@ -21,6 +21,7 @@ import { describeViolation } from './describe-event.ts';
 import { createChecklist, type Checklist } from './starters.ts';
 import { chooseSteps, type Step } from './steps.ts';
 import { listPassed, listViolations, type Violation } from './violations.ts';
+import { findCursorAfter, findCursorAt } from '../../model/cursor.ts';
 
 const MAX_REQUIRED_METRICS = 2;
 const MAX_EVIDENCE_LINES = 3;
@@ -54,7 +55,12 @@ export function createLesson(scenarios: readonly OpenScenario[], claim: Claim | 
   const checklist = isSingle ? createChecklist(getOriginalName(first), first.run, horizonUs) : null;
   const lesson = { topics, pictures, checklist, horizonUs };
   if (checklist !== null)
-    return { ...lesson, heading: checklist.title, lead: '', steps: listPauses(checklist) };
+    return {
+      ...lesson,
+      heading: checklist.title,
+      lead: '',
+      steps: listPauses(checklist).map((timeUs) => createStepAt(scenarios, timeUs, [])),
+    };
   const steps = listPastSteps(first, failure) ?? listKeySteps(scenarios, claim, lesson);
   const endUs = Math.max(
     steps.at(-1)?.timeUs ?? 0,
@@ -74,12 +80,20 @@ export function createLesson(scenarios: readonly OpenScenario[], claim: Claim | 
     lead: introduce(scenarios, claim),
     steps: [
       ...steps,
-      {
-        timeUs: Math.min(endUs, horizonUs),
-        lines: [...conclude(scenarios, topics, reason), ...evidence],
-      },
+      createStepAt(scenarios, Math.min(endUs, horizonUs), [
+        ...conclude(scenarios, topics, reason),
+        ...evidence,
+      ]),
     ],
   };
+}
+
+function createStepAt(
+  scenarios: readonly OpenScenario[],
+  timeUs: number,
+  lines: Step['lines'],
+): Step {
+  return { timeUs, cursors: scenarios.map(({ run }) => findCursorAt(run.model, timeUs)), lines };
 }
 
 /** Without a claim, these are the metrics that the scenarios require. */
@@ -123,14 +137,19 @@ function listPastSteps(
 ): Step[] | null {
   const { past } = model.data.head;
   if (failure === undefined || past?.property !== failure.property.name) return null;
-  const events = past.steps.map(({ timeUs, text, nodes }) => ({
+  const events = past.steps.map(({ timeUs, row, text, nodes }) => ({
     timeUs,
+    row,
     text: translate(text),
     nodes: nodes.map((name) => model.names.indexOf(name)),
   }));
   return [...events, createViolationEvent(model, failure)]
     .sort((a, b) => a.timeUs - b.timeUs)
-    .map((event) => ({ timeUs: event.timeUs, lines: [{ ...event, runs: [0] }] }));
+    .map((event) => ({
+      timeUs: event.timeUs,
+      cursors: [findCursorAfter(model, event)],
+      lines: [{ ...event, runs: [0] }],
+    }));
 }
 
 function listKeySteps(
@@ -143,6 +162,7 @@ function listKeySteps(
       ? scenarios.flatMap(({ run }) => listPassed(run.model))
       : topics;
   return chooseSteps(
+    scenarios.map(({ run }) => run.model),
     scenarios.map((scenario, run) => {
       const { events } = pictures[run]![0]!;
       const decisive = findDecisiveEvents(scenario, claim?.events ?? [], events);
@@ -191,11 +211,9 @@ function findSettledUs(scenario: OpenScenario, topics: readonly string[]): numbe
 }
 
 /** A starter pauses where the reader has to act, and at its goal. */
-function listPauses({ tasks, doneUs }: Checklist): Step[] {
-  return doneUs
-    .filter(
-      (timeUs, index) =>
-        timeUs < Infinity && (index === tasks.length - 1 || tasks[index + 1]!.act !== undefined),
-    )
-    .map((timeUs) => ({ timeUs, lines: [] }));
+function listPauses({ tasks, doneUs }: Checklist): number[] {
+  return doneUs.filter(
+    (timeUs, index) =>
+      timeUs < Infinity && (index === tasks.length - 1 || tasks[index + 1]!.act !== undefined),
+  );
 }

@@ -2,6 +2,8 @@
 
 import { groupBy } from '../../../../util/index.ts';
 import { RANK, type Candidate } from './candidates.ts';
+import type { RunModel } from '../../model/run-model.ts';
+import { findCursorAfter, findCursorAt, type Cursor } from '../../model/cursor.ts';
 
 /** A sentence, and the indexes of the runs of which it is true. */
 export interface Line {
@@ -15,12 +17,16 @@ export interface Line {
 
 export interface Step {
   readonly timeUs: number;
+  /** The position in each run: after its own event, if the step has one for it. */
+  readonly cursors: readonly Cursor[];
   /** A key event has at most one line for each run. */
   readonly lines: readonly Line[];
 }
 
 interface RunEvent extends Candidate {
   readonly runs: number[];
+  /** Its row in each of those runs. */
+  readonly rows: Readonly<Record<number, number>>;
   /** Orders the events of one row. */
   readonly order: number;
 }
@@ -35,7 +41,10 @@ const MAX_GAP_SHARE = 0.01;
 /** Only this many of the most important events are considered. */
 const MAX_EVENTS = 200;
 
-export function chooseSteps(byRun: readonly (readonly Candidate[])[]): Step[] {
+export function chooseSteps(
+  models: readonly RunModel[],
+  byRun: readonly (readonly Candidate[])[],
+): Step[] {
   const events = sortByImportance(mergeEqual(byRun)).slice(0, MAX_EVENTS);
   const maxGapUs = MAX_GAP_SHARE * Math.max(0, ...events.map(({ timeUs }) => timeUs));
   const chosen: RunEvent[] = [];
@@ -47,7 +56,28 @@ export function chooseSteps(byRun: readonly (readonly Candidate[])[]): Step[] {
     chosen.push(event);
     groups = extended;
   }
-  return groups.map((group) => ({ timeUs: group.at(-1)!.timeUs, lines: mergeLines(group) }));
+  const cursors = models.map((model, run) => placeCursors(model, run, groups));
+  return groups.map((group, index) => ({
+    timeUs: group.at(-1)!.timeUs,
+    cursors: cursors.map((own) => own[index]!),
+    lines: mergeLines(group),
+  }));
+}
+
+/** At the step of another run, a run follows the time, but stays between its own steps. */
+function placeCursors(model: RunModel, run: number, groups: readonly RunEvent[][]): Cursor[] {
+  const own = groups.map((group) => group.find(({ runs }) => runs.includes(run)));
+  let row = 0;
+  return groups.map((group, index) => {
+    const { timeUs } = own[index] ?? group.at(-1)!;
+    const next = own.slice(index).find((event) => event !== undefined);
+    const reached =
+      own[index] === undefined
+        ? findCursorAt(model, timeUs - Number(timeUs > 0 && next?.timeUs === timeUs))
+        : findCursorAfter(model, { timeUs, row: own[index].rows[run] });
+    row = Math.max(row, reached.row);
+    return { timeUs, row };
+  });
 }
 
 /** Joins equal sentences of different runs. */
@@ -64,7 +94,11 @@ export function mergeLines(lines: readonly Line[]): Line[] {
 function pairUp(events: readonly RunEvent[], maxGapUs: number): RunEvent[][] {
   const groups: RunEvent[][] = [];
   for (const event of events.toSorted(
-    (a, b) => a.timeUs - b.timeUs || a.row - b.row || a.order - b.order,
+    (a, b) =>
+      a.timeUs - b.timeUs ||
+      Number(a.isViolation === true) - Number(b.isViolation === true) ||
+      a.row - b.row ||
+      a.order - b.order,
   )) {
     const isCounterpart = ({ runs, timeUs, kind, rank }: RunEvent): boolean =>
       !runs.some((run) => event.runs.includes(run)) &&
@@ -80,11 +114,12 @@ function mergeEqual(byRun: readonly (readonly Candidate[])[]): RunEvent[] {
   for (const [run, candidates] of byRun.entries())
     for (const candidate of candidates) {
       const key = `${candidate.timeUs} ${candidate.text}`;
-      const known = merged.get(key) ?? { ...candidate, order: merged.size, runs: [] };
+      const known = merged.get(key) ?? { ...candidate, order: merged.size, runs: [], rows: {} };
       merged.set(key, {
         ...known,
         rank: Math.min(known.rank, candidate.rank),
         runs: [...new Set([...known.runs, run])],
+        rows: { [run]: candidate.row, ...known.rows },
       });
     }
   return [...merged.values()];

@@ -32,7 +32,7 @@ export function drawCard(card: HTMLElement, run: OpenRun, node: number, row: num
   const { look, fields } = states.at(node, row);
   const isPaused =
     look.tone !== 'down' &&
-    listHolds(model, model.timeUs(row), node).some(({ kind }) => kind === 'pause');
+    listHolds(model, { row, timeUs: model.timeUs(row) }, node).some(({ kind }) => kind === 'pause');
   const log = extractLog(node, fields);
   const activeRole = translate(look.role === 'up' ? model.data.head.nodes[node]!.kind : look.role);
   const role = isPaused ? t('paused {role}', { role: activeRole }) : activeRole;

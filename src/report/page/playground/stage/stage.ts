@@ -5,10 +5,11 @@ import { labelMessage } from '../../model/message-label.ts';
 import { svg } from '../../pictures/svg.ts';
 import { t } from '../../texts/translate.ts';
 import { escapeControls, h, replace } from '../../view/dom.ts';
-import { findRowAt, listAreas, listCuts, listFlights, type Flight } from '../../model/moment.ts';
+import { listAreas, listCuts, listFlights, type Flight } from '../../model/moment.ts';
 import type { LivePicture } from '../../pictures/live-picture.ts';
 import { prefersReducedMotion } from '../player.ts';
 import { drawCard } from './node-card.ts';
+import type { Cursor } from '../../model/cursor.ts';
 
 type Side = 'top' | 'left' | 'right' | 'bottom';
 
@@ -27,10 +28,10 @@ export function createMessagePicture(run: OpenRun): LivePicture {
     kind: 'messages',
     label: t('Messages'),
     events: [],
-    draw(host, { timeUs, selectedNode, select }) {
-      stage ??= new Stage(run, select);
+    draw(host, frame) {
+      stage ??= new Stage(run, frame.select);
       if (stage.element.parentElement !== host) replace(host, stage.element);
-      stage.draw(timeUs, selectedNode);
+      stage.draw(frame, frame.selectedNode);
     },
   };
 }
@@ -94,23 +95,23 @@ class Stage {
     );
   }
 
-  draw(timeUs: number, selectedNode: number | null): void {
+  draw(cursor: Cursor, selectedNode: number | null): void {
     const { model } = this.#run;
-    const row = findRowAt(model, timeUs);
-    const areas = listAreas(model, timeUs);
+    const { row } = cursor;
+    const areas = listAreas(model, cursor);
     for (const [node, { card }] of this.#cards) {
       card.dataset['area'] = String(areas.findIndex((area) => area.includes(node)) % 4);
       if (row !== this.#row) drawCard(card, this.#run, node, row);
       card.setAttribute('aria-pressed', String(node === selectedNode));
     }
     this.#row = row;
-    const flights = listFlights(model, timeUs);
+    const flights = listFlights(model, cursor);
     this.#more.textContent =
       flights.length > MAX_FLIGHTS
         ? t('{count} more messages', { count: flights.length - MAX_FLIGHTS })
         : '';
     this.#updateLabels(flights.slice(-MAX_FLIGHTS), this.#selectedFlight);
-    this.#placeMessages(timeUs);
+    this.#placeMessages(cursor);
   }
 
   /** A label lives as long as its message, so that it can be clicked and keeps the focus. */
@@ -148,12 +149,12 @@ class Stage {
     return this.#field.appendChild(h('button', attributes, text));
   }
 
-  #placeMessages(timeUs: number): void {
+  #placeMessages(cursor: Cursor): void {
     const box = this.#field.getBoundingClientRect();
     const route = (from: number, to: number): Curve =>
       createCurve(this.#findAnchor(from, box), this.#findAnchor(to, box), box);
     const cuts = new Map(
-      listCuts(this.#run.model, timeUs)
+      listCuts(this.#run.model, cursor)
         .flatMap(({ links }) => links)
         .map((link) => [link.toSorted((a, b) => a - b).join(), link]),
     );
@@ -170,7 +171,9 @@ class Stage {
     const shapes = messages.flatMap(
       ({ flight: { startUs, endUs, isLost }, label, curve, widthPx }) => {
         const share =
-          (isStill ? 0.5 : 0.12 + (0.82 * (timeUs - startUs)) / (endUs - startUs)) *
+          (isStill
+            ? 0.5
+            : 0.12 + (0.82 * (cursor.timeUs - startUs)) / Math.max(1, endUs - startUs)) *
           (isLost ? 0.6 : 1);
         const [tip, ahead] = [findPoint(curve, share), findPoint(curve, share + 0.01)];
         const x = Math.min(Math.max(tip.x, widthPx / 2), box.width - widthPx / 2);
