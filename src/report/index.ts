@@ -4,10 +4,9 @@ export { serializeCampaign } from './campaign/campaign-json.ts';
 export { describeReplacedWorkers, describeSkipped } from './campaign/campaign-notes.ts';
 export { formatProgressDisplay, formatProgressLine } from './campaign/campaign-progress.ts';
 export {
-  formatBucket,
+  listBucketSections,
   nameBucket,
   formatFoundFailure,
-  formatShrinkCommand,
   selectGeneration,
 } from './campaign/bucket-text.ts';
 export { formatCampaign, formatCampaignSummary } from './campaign/campaign-text.ts';
@@ -27,10 +26,8 @@ export {
   createShrinkNotes,
   describeNecessity,
   describeSettings,
-  formatExplanation,
-  formatShrinkResult,
-  formatShrunkFailure,
-  formatShrunkRun,
+  listFindings,
+  listShrinkSections,
   serializeShrinkResult,
 } from './campaign/shrink-text.ts';
 export { formatComparison, MAX_COMPARED_RUNS } from './diff/comparison-table.ts';
@@ -114,7 +111,8 @@ export {
 export { drawLockTimeline } from './text/lock-picture.ts';
 export { listCampaignNotes } from './text/note-lines.ts';
 export { formatMetricUnit, formatProtocol } from './text/protocol-text.ts';
-export { formatRun, formatRunParts } from './text/run-text.ts';
+export { formatRun, listRunSections } from './text/run-text.ts';
+export { createCommands, createSection, formatScreen, type Section } from './text/screen.ts';
 export { formatSwarmConfiguration } from './text/swarm-configuration.ts';
 export { formatTimeline } from './text/timeline.ts';
 export { formatFailureName, formatVerdict } from './text/verdict-text.ts';

@@ -13,8 +13,10 @@ import { formatDuration, getProtocolFile, PROTOCOLS, type RunResult } from '../s
 import {
   formatCommand,
   formatFailureName,
-  formatRunParts,
-  formatShrunkRun,
+  createCommands,
+  formatScreen,
+  listFindings,
+  listRunSections,
   PLAIN,
   quoteShellArgument,
   replayStory,
@@ -35,7 +37,7 @@ const WIDTH = 100;
 export type RerunTest = (name: string) => string;
 
 /**
- * Formats a failed campaign: the violation, its causes, the shrunk run, the nearest passing run,
+ * Formats a failed campaign: the violation, its causes, the shrunk run,
  * and the command that reproduces it.
  */
 export function formatCampaignFailure(failed: FailedCampaign, rerun: RerunTest): string {
@@ -80,21 +82,27 @@ function formatFailure(
   const scenario = compileDocument(smallest);
   const failed = toFailedRun(reported, { seed: reported.seed });
   const story = replayStory(failed && { ...failed, scenario });
-  const { body: body, reproduceLines: reproduceLines } = formatRunParts(
-    omitMisleadingVerdicts(reported, shrunk !== null),
-    PLAIN,
-    false,
-    reproduce,
-    story,
+  const findings = shrunk === null || isUnchanged(shrunk) ? [] : listFindings(shrunk, PLAIN, false);
+  const sections = [
+    ...listRunSections(
+      omitMisleadingVerdicts(reported, shrunk !== null),
+      PLAIN,
+      false,
+      story,
+    ).flatMap((section) => (section.role === 'faults' && findings.length > 0 ? findings : section)),
+    createCommands([
+      ...counts,
+      `  Reproduce   ${reproduce}`,
+      ...(modules === null ? [] : saveRun(reported, smallest, modules, shrunk?.original)),
+    ]),
+  ];
+  // Without a saved run, no command could show the rest.
+  return (
+    formatScreen(sections, PLAIN, modules === null, '`splitbrain replay last-failed -v`')
+      // A test runner would parse `at` lines in the message as the error's own stack frames.
+      .map((line) => line.replace(/^( +)at (?=.*:\d+:\d+\)?$)/, '$1in '))
+      .join('\n')
   );
-  return [
-    // A test runner would parse `at` lines in the message as the error's own stack frames.
-    ...body.map((line) => line.replace(/^( +)at (?=.*:\d+:\d+\)?$)/, '$1in ')),
-    ...(shrunk === null || isUnchanged(shrunk) ? [] : [...formatShrunkRun(shrunk), '']),
-    ...counts,
-    ...reproduceLines,
-    ...(modules === null ? [] : saveRun(reported, smallest, modules, shrunk?.original)),
-  ].join('\n');
 }
 
 /**
@@ -130,10 +138,7 @@ function saveRun(
     const source = { scenario: document.name, file: modules.map(projectPath)[0] };
     const text = writeScenario({ origin: { source, original }, ...document });
     const folder = writeRunFiles(toSavedRun(copy), text, modules);
-    return [
-      `  Inspect     ${formatCommand('report', { target: folder })}`,
-      '              (replay -v, show, diff and export also accept this path, or last-failed)',
-    ];
+    return [`  Inspect     ${formatCommand('report', { target: folder })}`];
   } catch (error) {
     return [`  (could not save the run: ${(error as Error).message})`];
   }

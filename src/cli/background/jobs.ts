@@ -1,5 +1,6 @@
 import {
   withDocument,
+  type Bucket,
   type CorpusVerdict,
   type Expectation,
   type RunPlan,
@@ -103,6 +104,18 @@ export const JOBS = {
     const { replayStory, shrunkToFailedRun } = await import('../../report/story/replay-story.ts');
     const shrunk = { ...found, subject: fromSubjectData(subject) };
     return onNextMacrotask(() => replayStory(shrunkToFailedRun(shrunk)));
+  },
+  /** Like `explain`, for a run of a campaign that was not shrunk. */
+  explainSeed: async (input: GenerateInput & Bucket): Promise<Explanation | null> => {
+    const { replayStory } = await import('../../report/story/replay-story.ts');
+    const { compileDocument } = await import('../../search/documents/document.ts');
+    const { subject, seed, hash, events, property } = input;
+    const scenario = compileDocument(
+      withDocument(fromSubjectData(subject), await JOBS.draw(input)),
+    );
+    return onNextMacrotask(() =>
+      replayStory({ scenario, options: { seed }, hash, events, property }),
+    );
   },
   verify: async ({ subject, pinned, ...options }: VerifyInput): Promise<VerifiedEntry> => {
     const { verifyEntry } = await import('../../search/corpus/verify.ts');

@@ -2,6 +2,7 @@ import { join } from 'node:path';
 
 import {
   buildCounterexample,
+  compileDocument,
   createSmallWorld,
   describeBounds,
   explore,
@@ -21,6 +22,8 @@ import {
   selectScenario,
   getExplorationOutcome,
   serializeExploration,
+  replayStory,
+  toFailedRun,
 } from '../../report/index.ts';
 import { displayName, slugify } from '../../util/index.ts';
 import { onNextMacrotask } from '../../sim/index.ts';
@@ -36,6 +39,7 @@ import { print, printLines, printStderr, getStdoutStyle } from '../io/output.ts'
 import { ProgressPrinter } from '../io/progress.ts';
 import { writeScenarioFile } from '../runs/scenario-files.ts';
 import { catchSignals } from '../io/signals.ts';
+import { runScenario } from '../../scenario/index.ts';
 
 export interface ExploreCommandOptions {
   readonly bounds: string;
@@ -48,6 +52,7 @@ export interface ExploreCommandOptions {
   readonly time?: number;
   readonly seed?: string;
   readonly out?: string;
+  readonly verbose?: boolean;
   readonly json?: boolean;
   readonly color?: boolean;
   readonly ascii?: boolean;
@@ -87,7 +92,20 @@ export async function exploreCommand(
   const command = options.out === undefined ? formatExploreCommand(world, options) : undefined;
   const summary = { world, end, reached, elapsedMs, files, command };
   if (options.json === true) print(JSON.stringify(serializeExploration(summary), null, 2));
-  else printLines(formatExploration(summary, getStdoutStyle(options)));
+  else {
+    const stories = await onNextMacrotask(() =>
+      reached.violations.map(({ path, property }) => {
+        const document = buildCounterexample(world.subject.document, world.exploration, path);
+        const scenario = compileDocument({ ...world.subject, document });
+        const runOptions = { seed: scenario.defaultSeed };
+        const failed = toFailedRun(runScenario(scenario, runOptions), runOptions);
+        return replayStory(failed && { ...failed, property });
+      }),
+    );
+    printLines(
+      formatExploration({ ...summary, stories }, getStdoutStyle(options), options.verbose),
+    );
+  }
   if (end === 'interrupted') return signals.exitCode();
   return exitFor([getExplorationOutcome(summary)]);
 }

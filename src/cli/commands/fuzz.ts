@@ -28,7 +28,8 @@ import {
 } from '../../search/index.ts';
 import type { BlockingRunner } from '../../scenario/index.ts';
 import {
-  formatBucket,
+  formatScreen,
+  listBucketSections,
   formatCampaignSummary,
   formatCount,
   formatFoundFailure,
@@ -37,8 +38,6 @@ import {
   formatJunitXml,
   formatProgressDisplay,
   formatProgressLine,
-  formatShrinkCommand,
-  formatShrunkFailure,
   formatSwarmConfiguration,
   packageVersion,
   serializeCampaign,
@@ -76,7 +75,7 @@ import { appendSummary, writeResolved, writeOutputFile } from '../runs/scenario-
 import { findStartupFailure } from '../runs/startup-failure.ts';
 import { EventStream } from '../io/event-stream.ts';
 import { catchSignals } from '../io/signals.ts';
-import { omitUnprovenFaults, shrinkBucket, type ShrunkBucket } from './shrink-buckets.ts';
+import { explainBucket, shrinkBucket, type ShrunkBucket } from './shrink-buckets.ts';
 import { displayName } from '../../util/index.ts';
 
 export interface FuzzOptions {
@@ -310,39 +309,41 @@ async function trySaveFailure(
   }
 }
 
-/** Prints each failure before it shrinks it, because shrinking is slow and may be interrupted. */
+/** Prints each failure once, from its shrunk run if it has one. */
 async function reportFailures(
-  campaign: CampaignResult,
+  result: CampaignResult,
   options: FuzzOptions,
   background: Background,
   progress: ProgressPrinter,
 ): Promise<ShrunkBucket[]> {
-  const show = (lines: readonly string[]): void => {
-    if (options.json !== true) printLines(lines);
-  };
-  const shrinks =
-    options.shrink && campaign.ended !== 'interrupted' && campaign.tally.divergenceCount === 0;
-  const result = shrinks ? omitUnprovenFaults(campaign) : campaign;
+  const [style, isVerbose] = [getStdoutStyle(options), options.verbose === true];
+  const canRun = (): boolean =>
+    result.ended !== 'interrupted' &&
+    result.tally.divergenceCount === 0 &&
+    !background.interrupted &&
+    !isStdoutClosed();
   const limits = { timeMs: options.shrinkTime, runs: options.shrinkRuns };
   const all: ShrunkBucket[] = [];
   for (const [index, bucket] of listBuckets(result.tally).entries()) {
-    show(formatBucket(result, bucket, getStdoutStyle(options)));
-    if (
-      options.verbose === true &&
-      isGenerated(result, bucket) &&
-      index < MAX_PRINTED_CONFIGURATIONS
-    )
-      show(await describeConfiguration(result, bucket, background));
     const shrunk =
-      shrinks && !background.interrupted && !isStdoutClosed()
+      options.shrink && canRun()
         ? await shrinkBucket(result, bucket, background, limits, progress)
         : null;
     if (shrunk !== null) all.push(shrunk);
-    show([
-      ...(shrunk === null ? [] : formatShrunk(shrunk, options)),
-      ...formatShrinkCommand(result, bucket),
-      '',
-    ]);
+    if (options.json === true) continue;
+    const findings = shrunk ?? {
+      story: !options.shrink && canRun() ? await explainBucket(result, bucket, background) : null,
+    };
+    printLines(
+      formatScreen(
+        listBucketSections(result, bucket, findings, style, isVerbose),
+        style,
+        isVerbose,
+      ),
+    );
+    if (isVerbose && isGenerated(result, bucket) && index < MAX_PRINTED_CONFIGURATIONS)
+      printLines(await describeConfiguration(result, bucket, background));
+    print('');
   }
   return all;
 }
@@ -351,14 +352,6 @@ function isGenerated({ plan, subjects }: CampaignResult, { scenario }: Bucket): 
   return (
     plan.swarm || subjects.some(({ document }) => document.name === scenario && isSuite(document))
   );
-}
-
-function formatShrunk({ shrunk, file, story }: ShrunkBucket, options: FuzzOptions): string[] {
-  return [
-    ...formatShrunkFailure(shrunk, getStdoutStyle(options), story, options.verbose === true),
-    `  Written to  ${file}`,
-    '              (replay, report and corpus add accept this file)',
-  ];
 }
 
 /** A write error is returned instead of thrown, so that the campaign's results are still printed. */

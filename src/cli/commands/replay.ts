@@ -1,7 +1,11 @@
 import type { Strategy } from '../../search/index.ts';
 import {
   formatReplayCommand,
-  formatExplanation,
+  createCommands,
+  createSection,
+  formatScreen,
+  listRunSections,
+  type Section,
   splitExplanation,
   type Explanation,
   replayStory,
@@ -90,7 +94,7 @@ export function replay(arg: string, options: ReplayOptions): number {
   return exitFor([outcome]);
 }
 
-/** If the failure has been shrunk, its steps come from the shrunk run, whose faults are listed first. */
+/** A failure that has been shrunk is told from its shrunk run, unless `-v` asks for this one. */
 function printExplainedRun(
   result: RunResult,
   options: ReplayOptions,
@@ -98,29 +102,21 @@ function printExplainedRun(
   story: Explanation | null,
 ): void {
   const { past } = splitExplanation(story);
-  const shrunk = past === undefined ? null : findShrunkRun(result.hash);
+  const shrunk = past === undefined || options.verbose === true ? null : findShrunkRun(result.hash);
   const steps = shrunk && replayStory(toFailedRun(shrunk.result, { seed: shrunk.result.seed }));
-  if (past === undefined || shrunk === null || steps === null) {
+  if (shrunk === null || steps === null) {
     printRun(result, options, reproduce, story);
     return;
   }
-  const kept = shrunk.result.schedule.map(({ id }) => id);
-  printRun(result, options, reproduce, {
-    ...past,
-    steps: [],
-    faults: [...new Set([...kept, ...past.faults])],
-  });
-  const failure = shrunk.result.properties.find(({ name }) => name === steps.property)!;
-  printLines([
-    ...formatExplanation(
-      { failure, because: failure.because },
-      steps,
-      getStdoutStyle(options),
-      'In the shrunk run: ',
-    ),
-    '',
-    `  Shrunk run  ${shrunk.file}`,
-  ]);
+  const style = getStdoutStyle(options);
+  const isVerdict = ({ role }: Section): boolean => role === 'headline' || role === 'verdicts';
+  const sections = [
+    ...listRunSections(result, style, false, null).filter(isVerdict),
+    createSection('headline', [`  In the shrunk run, ${shrunk.file}:`]),
+    ...listRunSections(shrunk.result, style, false, steps).filter((one) => !isVerdict(one)),
+    createCommands([`  Reproduce   ${reproduce}`]),
+  ];
+  printLines(formatScreen(sections, style, false));
 }
 
 /** Returns the expected prefix of the hash, or null if the options change the run. */

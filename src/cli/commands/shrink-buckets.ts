@@ -11,7 +11,7 @@ import {
   serializeShrinkResult,
   type Explanation,
 } from '../../report/index.ts';
-import { matchRunName } from '../../scenario/index.ts';
+import { matchExperimentName } from '../../scenario/index.ts';
 import type { Background } from '../background/background.ts';
 import {
   explainInBackground,
@@ -22,7 +22,8 @@ import { printStderr } from '../io/output.ts';
 import type { ProgressPrinter } from '../io/progress.ts';
 import { findRunOrigin } from '../runs/run-source.ts';
 import { writeShrunk } from './shrink.ts';
-import { displayName, omit, readTextFile } from '../../util/index.ts';
+import { displayName, readTextFile } from '../../util/index.ts';
+import { toSubjectData } from '../background/jobs.ts';
 
 /**
  * The number of buckets and the work for each are limited, so that a campaign finishes promptly.
@@ -36,18 +37,27 @@ export interface ShrunkBucket {
   readonly json: Record<string, unknown>;
 }
 
-/**
- * Removes the planned faults from the buckets that will be shrunk. A failure may not need them, and
- * the shrunk run names those that it does need.
- */
-export function omitUnprovenFaults(result: CampaignResult): CampaignResult {
-  const pending = listBuckets(result.tally)
-    .slice(0, MAX_BUCKETS)
-    .filter(({ seed }) => matchRunName(seed) !== null);
-  const buckets = Object.entries(result.tally.buckets).map(
-    ([key, bucket]) => [key, pending.includes(bucket) ? omit(bucket, 'injected') : bucket] as const,
+/** Repeats the shortest run of one of the largest buckets, to get its steps without shrinking it. */
+export async function explainBucket(
+  { tally, subjects, plan }: CampaignResult,
+  bucket: Bucket,
+  background: Background,
+): Promise<Explanation | null> {
+  if (
+    listBuckets(tally).indexOf(bucket) >= MAX_BUCKETS ||
+    matchExperimentName(bucket.seed) !== null
+  )
+    return null;
+  const subject = toSubjectData(
+    subjects.find(({ document }) => document.name === bucket.scenario)!,
   );
-  return { ...result, tally: { ...result.tally, buckets: Object.fromEntries(buckets) } };
+  try {
+    const end = await background.run('explainSeed', { ...bucket, subject, plan }, { timeMs: null });
+    return end.ended === 'done' ? end.value : null;
+  } catch (error) {
+    printStderr(`note: ${displayName(bucket.signature)} has no steps: ${(error as Error).message}`);
+    return null;
+  }
 }
 
 /**

@@ -15,7 +15,11 @@ import {
 import {
   createShrinkNotes,
   formatCommand,
-  formatShrinkResult,
+  createCommands,
+  createSection,
+  formatScreen,
+  listShrinkSections,
+  type Section,
   selectGeneration,
   selectScenario,
   serializeShrinkResult,
@@ -49,6 +53,7 @@ export interface ShrinkCommandOptions {
   readonly out?: string;
   readonly time?: number;
   readonly runs?: number;
+  readonly verbose?: boolean;
   readonly json?: boolean;
   readonly color?: boolean;
   readonly ascii?: boolean;
@@ -89,10 +94,12 @@ export async function shrinkCommand(arg: string, options: ShrinkCommandOptions):
   if (options.json === true)
     print(JSON.stringify(serializeShrinkResult(shrunk, file, story), null, 2));
   else {
-    printLines(formatShrinkResult(shrunk, getStdoutStyle(options), story));
-    print('');
-    print(`  Written to  ${file}`);
-    printLines(formatNextSteps(shrunk, file, selector, options));
+    const [style, isVerbose] = [getStdoutStyle(options), options.verbose === true];
+    const sections = [
+      ...listShrinkSections(shrunk, story, style, isVerbose),
+      ...listNextSteps(shrunk, file, selector, options),
+    ];
+    printLines(formatScreen(sections, style, isVerbose));
   }
   if (abortedBy === 'interrupted')
     printStderr('interrupted: this is the smallest run found so far');
@@ -100,20 +107,20 @@ export async function shrinkCommand(arg: string, options: ShrinkCommandOptions):
 }
 
 /** A fresh clone lacks the default file, so the first command then writes it again. */
-function formatNextSteps(
+function listNextSteps(
   { document }: ShrunkRun,
   file: string,
   original: RunSelector,
   { out, signature, runs, time }: ShrinkCommandOptions,
-): string[] {
+): Section[] {
   const written = selectScenario(document.name, file, document.protocol);
   const replay = formatCommand('replay', written);
   const shrink = formatCommand('shrink', original, { signature, runs, time: time && `${time}ms` });
   return [
-    ...(out === undefined
-      ? [`  Reproduce   ${shrink}`, `  Inspect     ${replay}`]
-      : [`  Reproduce   ${replay}`]),
-    `  Save        ${formatCommand('corpus add', written)}`,
+    createCommands([`  Written to  ${file}`]),
+    createSection('details', out === undefined ? [`  Reproduce   ${shrink}`] : []),
+    createSection('commands', [`  ${out === undefined ? 'Inspect  ' : 'Reproduce'}   ${replay}`]),
+    createSection('details', [`  Save        ${formatCommand('corpus add', written)}`]),
   ];
 }
 

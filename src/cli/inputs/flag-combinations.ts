@@ -13,6 +13,8 @@ const OVERRIDES: Readonly<Record<string, Readonly<Record<string, readonly string
     '--no-state': ['--resume'],
     '--json': ['--verbose'],
   },
+  shrink: { '--json': ['--verbose'] },
+  explore: { '--json': ['--verbose'] },
   merge: { '--json': ['--verbose'] },
   mutants: { '--compare': ['--strategy'] },
   list: {

@@ -182,6 +182,7 @@ function addExplore(program: Command, setExit: SetExit): void {
       '-o, --out <file>',
       'file for the counterexample scenario (default: in .splitbrain/explored/)',
     )
+    .option('-v, --verbose', 'print every step of a violation, and the counts of the search')
     .addOption(jsonOption())
     .option('--no-color', 'disable colours')
     .option('--ascii', 'print only ASCII characters')
@@ -211,6 +212,10 @@ function addShrink(program: Command, setExit: SetExit): void {
     .option(
       '--signature <text>',
       'the failure to shrink, by property or signature (default: the first)',
+    )
+    .option(
+      '-v, --verbose',
+      'print every step, why each fault is required, and the nearest passing run',
     )
     .option('-o, --out <file>', 'file for the shrunk scenario (default: in .splitbrain/shrunk/)')
     .option(

@@ -11,44 +11,78 @@ import {
   type Bucket,
   type CampaignResult,
   type RunPlan,
+  type ShrunkRun,
 } from '../../search/index.ts';
 import { displayName } from '../../util/index.ts';
 import { formatCommand, formatReplayCommand, type RunSelector } from '../replay-command.ts';
 import { projectPath, selectScenario, type PathFormatter } from '../reproduce.ts';
 import {
   formatCount,
-  wrapMessage,
   paint,
+  getTextWidth,
   getVerdictSign,
   visible,
   wrapAfterLabel,
   type Style,
 } from '../text/format.ts';
 import { formatFailureName } from '../text/verdict-text.ts';
+import type { Explanation } from '../explanation.ts';
+import { createCommands, createSection, type Section } from '../text/screen.ts';
+import { listViolationSections } from '../text/violation-sections.ts';
+import { listShrunkSections } from './shrink-text.ts';
 
 const WIDTH = 100;
 
-/** Formats one failure of a campaign: what went wrong, how often, and the command that repeats it. */
-export function formatBucket(result: CampaignResult, bucket: Bucket, style: Style): string[] {
+/** What is known about a failure beyond its bucket. `story` is of the shrunk run, if there is one. */
+interface BucketFindings {
+  readonly shrunk?: ShrunkRun;
+  /** The shrunk scenario. */
+  readonly file?: string | null;
+  readonly story?: Explanation | null;
+}
+
+/** Lists one failure of a campaign: how often it occurred, what went wrong, and the commands. */
+export function listBucketSections(
+  result: CampaignResult,
+  bucket: Bucket,
+  { shrunk, file = null, story = null }: BucketFindings,
+  style: Style,
+  isVerbose: boolean,
+): Section[] {
   const { tally, subjects } = result;
   const head = `${getVerdictSign(style, 'violated')} ${bucket.scenario}: ${formatFailureName(formatSignature(bucket), bucket.sentence)}`;
   const place = formatPlace(bucket.place ?? {});
-  const label = isExperiment(bucket) ? 'Experiment' : 'Injected  ';
   const runs = subjects.length === 1 ? tally.runs : countRuns(tally, bucket.scenario);
-  const facts = `${bucket.count} of ${runs} runs   shortest: seed ${bucket.seed}, ${bucket.events} events, trace ${bucket.hash.slice(0, 8)}`;
+  const facts = `${bucket.count} of ${runs} runs   shortest: seed ${bucket.seed}, trace ${bucket.hash.slice(0, 8)}`;
+  const label = (name: string, text = ''): string[] =>
+    text === '' ? [] : wrapAfterLabel(name, visible(text), getTextWidth(style));
+  const { sentence, injected, assumptions = [], states = [] } = bucket;
   return [
-    paint(style, 'red', head),
-    ...formatFailureText(bucket),
-    ...(place === '' ? [] : wrapAfterLabel('  Place       ', visible(place), WIDTH)),
-    ...relateToKnown(result, bucket),
-    ...(bucket.injected === undefined
-      ? []
-      : wrapAfterLabel(`  ${label}  `, visible(bucket.injected), WIDTH)),
-    paint(style, 'dim', `  ${facts}`),
-    `  Reproduce   ${formatBucketCommand(result, bucket)}`,
-    ...(isExperiment(bucket)
-      ? [`  Save        ${formatCommand('corpus add', selectBucket(result, bucket))}`]
-      : []),
+    createSection('headline', [paint(style, 'red', head), paint(style, 'dim', `  ${facts}`)]),
+    createSection('evidence', label('  Place       ', place)),
+    createSection('verdicts', relateToKnown(result, bucket)),
+    ...(shrunk === undefined
+      ? [
+          createSection(
+            'cause',
+            label(isExperiment(bucket) ? '  Experiment  ' : '  Injected    ', injected),
+          ),
+          ...listViolationSections(
+            { sentence, because: [...assumptions, ...states] },
+            story,
+            style,
+          ),
+        ]
+      : listShrunkSections(shrunk, story, style, isVerbose, '--shrink-')),
+    createCommands([
+      `  Reproduce   ${formatBucketCommand(result, bucket)}`,
+      ...(file === null
+        ? []
+        : [`  ${shrunk === undefined ? 'Shrunk to ' : 'Written to'}  ${file}`]),
+    ]),
+    createSection(shrunk === undefined ? 'commands' : 'details', [
+      formatNextCommand(result, bucket),
+    ]),
   ];
 }
 
@@ -97,22 +131,7 @@ export function formatFoundFailure(campaign: RunSource, bucket: Bucket): string[
   const { scenario, seed, sentence } = bucket;
   return [
     `found: ${scenario} seed ${seed}: ${formatFailureName(formatSignature(bucket), sentence)}`,
-    `  ${visible(sentence.split('\n')[0]!)}`,
     `  ${formatBucketCommand(campaign, bucket)}`,
-  ];
-}
-
-/** Formats the message of a failure, the assumptions that its run broke, and the servers' states. */
-export function formatFailureText({
-  sentence,
-  assumptions = [],
-  states = [],
-}: Pick<Bucket, 'sentence' | 'assumptions' | 'states'>): string[] {
-  return [
-    ...wrapMessage(sentence, WIDTH - 2).map((line) => `  ${line}`.trimEnd()),
-    ...[...assumptions, ...states].flatMap((text) =>
-      wrapAfterLabel('    - ', visible(text), WIDTH),
-    ),
   ];
 }
 
@@ -132,9 +151,10 @@ export function formatBucketCommand(
   return formatReplayCommand(selectBucket(result, bucket, formatPath), bucket.hash);
 }
 
-/** Formats the line with the command that shrinks a failure. An experiment needs none. */
-export function formatShrinkCommand(result: CampaignResult, bucket: Bucket): string[] {
-  if (isExperiment(bucket)) return [];
+/** Formats the line with the command that shrinks a failure. An experiment can be saved as it is. */
+function formatNextCommand(result: CampaignResult, bucket: Bucket): string {
+  if (isExperiment(bucket))
+    return `  Save        ${formatCommand('corpus add', selectBucket(result, bucket))}`;
   const { buckets, failed } = result.tally;
   // A run that violates several invariants is in several buckets.
   const isAmbiguous = Object.values(buckets).reduce((sum, { count }) => sum + count, 0) > failed;
@@ -142,7 +162,7 @@ export function formatShrinkCommand(result: CampaignResult, bucket: Bucket): str
     bucket.afterKnown === undefined
       ? isAmbiguous && displayName(bucket.signature)
       : nameBucket(bucket);
-  return [`  Shrink      ${formatCommand('shrink', selectBucket(result, bucket), { signature })}`];
+  return `  Shrink      ${formatCommand('shrink', selectBucket(result, bucket), { signature })}`;
 }
 
 function selectBucket(

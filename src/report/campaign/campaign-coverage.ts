@@ -24,7 +24,6 @@ import { formatCount, visible, wrapAfterLabel } from '../text/format.ts';
 import { describeUncalledRoutes } from '../text/route-lines.ts';
 import { formatSuiteLines } from './suite-lines.ts';
 
-const WIDTH = 100;
 const LABEL_WIDTH = 15;
 const MAX_NAMED_PROPERTIES = 3;
 const MAX_NAMED_SCENARIOS = 20;
@@ -44,6 +43,7 @@ export function formatCampaignCoverage(
   result: CampaignResult,
   { scenarios, omissions }: CampaignEvaluation,
   isVerbose: boolean,
+  width: number,
 ): string[] {
   const suites = scenarios.filter(
     ({ operations }, index) =>
@@ -76,7 +76,7 @@ export function formatCampaignCoverage(
     ...formatSuiteLines(result.tally, suites),
     ...lines.flatMap(([label, texts]) =>
       texts.flatMap((text) =>
-        wrapAfterLabel(`  ${label.padEnd(LABEL_WIDTH)}`, visible(text), WIDTH),
+        wrapAfterLabel(`  ${label.padEnd(LABEL_WIDTH)}`, visible(text), width),
       ),
     ),
   ];

@@ -14,12 +14,7 @@ import {
   type CampaignResult,
   type PlanCoverage,
 } from '../../search/index.ts';
-import {
-  formatAlsoViolated,
-  formatBucket,
-  formatShrinkCommand,
-  selectSubject,
-} from './bucket-text.ts';
+import { formatAlsoViolated, listBucketSections, selectSubject } from './bucket-text.ts';
 import { formatCampaignCoverage } from './campaign-coverage.ts';
 import { listCampaignCaveats, listRunNotes, suggestSwarm } from './campaign-notes.ts';
 import { nameWorkUnits } from './campaign-progress.ts';
@@ -32,6 +27,8 @@ import { formatMetricTable } from './metric-summary.ts';
 import { formatSmallRunCoverage } from './small-run-coverage.ts';
 import {
   formatCount,
+  formatNumber,
+  getTextWidth,
   paint,
   getVerdictSign,
   wrap,
@@ -41,6 +38,7 @@ import {
 import { formatNotes } from '../text/note-lines.ts';
 import { formatCommand } from '../replay-command.ts';
 import { groupBy } from '../../util/index.ts';
+import { formatScreen } from '../text/screen.ts';
 
 const MAX_NAMED_RUNS = 5;
 
@@ -62,19 +60,18 @@ export function formatCampaign(
   options: CampaignTextOptions = {},
   getShrunkFile: (bucket: Bucket) => string | null = () => null,
 ): string[] {
+  const { isVerbose = false } = options;
   return [
     ...listBuckets(result.tally).flatMap((bucket) => [
-      ...formatBucket(result, bucket, style),
-      ...formatShrunkFile(getShrunkFile(bucket)),
-      ...formatShrinkCommand(result, bucket),
+      ...formatScreen(
+        listBucketSections(result, bucket, { file: getShrunkFile(bucket) }, style, isVerbose),
+        style,
+        isVerbose,
+      ),
       '',
     ]),
     ...formatCampaignSummary(result, style, options),
   ];
-}
-
-function formatShrunkFile(file: string | null): string[] {
-  return file === null ? [] : [`  Shrunk to   ${file}`];
 }
 
 /**
@@ -96,7 +93,8 @@ export function formatCampaignSummary(
   const hasRuns = result.selection === undefined || result.seedsAsked > 0;
   const lines = formatAlsoViolated(result, isVerbose);
   if (hasRuns && isVerbose) lines.push(...formatCampaignTables(result, style), '');
-  if (hasRuns) lines.push(...formatCampaignCoverage(result, outcome, isVerbose));
+  if (hasRuns)
+    lines.push(...formatCampaignCoverage(result, outcome, isVerbose, getTextWidth(style)));
   lines.push(...formatSelection(result), ...formatPlans(result), ...formatExperiments(result));
   lines.push(...formatSmallRunCoverage(result), ...formatMetricTable(result));
   if (comparison !== null && isVerbose) lines.push(...formatComparison(comparison));
@@ -113,10 +111,14 @@ export function formatCampaignSummary(
     lines.push('');
     for (const reason of outcome.reasons)
       lines.push(
-        ...wrap(`  ${formatVerdictSign(outcome.verdict, style)} ${reason}`, WIDTH, '      '),
+        ...wrap(
+          `  ${formatVerdictSign(outcome.verdict, style)} ${reason}`,
+          getTextWidth(style),
+          '      ',
+        ),
       );
   }
-  if (outcome.verdict === 'passed' && hasRuns) lines.push('', formatPass(result, style));
+  if (outcome.verdict === 'passed' && hasRuns) lines.push('', formatPass(result, outcome, style));
   const more = result.tally.divergenceCount - result.tally.divergences.length;
   if (more > 0) lines.push(`    and ${more} more non-deterministic runs`);
   if (result.ended !== 'complete') lines.push('', `  ${formatEndReason(result, hasState)}`);
@@ -124,15 +126,20 @@ export function formatCampaignSummary(
   return lines;
 }
 
-function formatPass({ tally }: CampaignResult, style: Style): string {
+function formatPass(
+  { tally }: CampaignResult,
+  { scenarios }: CampaignEvaluation,
+  style: Style,
+): string {
   const hasViolations = Object.values(tally.verdicts).some(
     ({ violated }) => violated !== undefined,
   );
   const runs = formatCount(tally.runs, 'run');
+  const excused = scenarios.reduce((sum, one) => sum + (one.excused ?? 0), 0);
   const text =
     tally.exemptions === undefined
-      ? `no ${hasViolations ? 'unexpected ' : ''}violation in ${runs}`
-      : `only ${hasViolations ? 'expected or ' : ''}excused violations in ${runs}`;
+      ? `passed: no ${hasViolations ? 'unexpected ' : ''}violation in ${runs}`
+      : `passed: ${runs}, ${excused === 0 ? 'some' : formatNumber(excused)} of them excused because faults broke an assumption`;
   const caveat =
     listIncompleteSearches(tally).length > 0 ? ', but not every single fault was tried' : '';
   return paint(style, 'green', `${getVerdictSign(style, 'holds')} ${text}${caveat}`);

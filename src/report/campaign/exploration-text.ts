@@ -6,10 +6,20 @@ import {
   type SmallWorld,
 } from '../../search/index.ts';
 import type { RunOutcome } from '../../scenario/index.ts';
-import { formatCount, paint, getVerdictSign, wrapMessage, type Style } from '../text/format.ts';
+import {
+  formatCount,
+  paint,
+  getTextWidth,
+  getVerdictSign,
+  wrapMessage,
+  type Style,
+} from '../text/format.ts';
 import { selectScenario } from '../reproduce.ts';
 import { formatCommand } from '../replay-command.ts';
 import { displayName } from '../../util/index.ts';
+import type { Explanation } from '../explanation.ts';
+import { createCommands, createSection, formatScreen, type Section } from '../text/screen.ts';
+import { listViolationSections } from '../text/violation-sections.ts';
 
 /** The result of a finished exploration. */
 export interface ExplorationReport {
@@ -19,6 +29,8 @@ export interface ExplorationReport {
   readonly elapsedMs: number;
   /** The scenario file that was written for each violation. */
   readonly files: readonly string[];
+  /** The steps that led to each violation. */
+  readonly stories?: readonly (Explanation | null)[];
   /** The command that writes the files again, if they are not in a place that the user chose. */
   readonly command?: string | undefined;
 }
@@ -57,51 +69,59 @@ function decideDeclared(report: ExplorationReport, name: string): keyof typeof V
 }
 
 /** Formats the states visited, the violations found, and whether the search was exhaustive. */
-export function formatExploration(report: ExplorationReport, style: Style): string[] {
-  const { world, reached, files } = report;
+export function formatExploration(
+  report: ExplorationReport,
+  style: Style,
+  isVerbose = false,
+): string[] {
+  const { world, reached } = report;
   const { document } = world.subject;
   const { servers, clients } = world.exploration.scenario;
   const bug = document.bug === undefined ? '' : `, bug ${[document.bug].flat().join(' + ')}`;
-  const lines = [
+  const width = getTextWidth(style);
+  const head = wrapMessage(
     `${document.name}${bug}: ${formatCount(servers.length, 'server')}, ${formatCount(clients.length, 'client')}, within ${describeBounds(world.exploration.bounds)}`,
-    '',
-  ];
-  for (const [index, violation] of reached.violations.entries())
-    lines.push(...formatViolation(violation, files[index]!, report, style), '');
-  lines.push(
+    width,
+    '  ',
+  );
+  const counts = [
     `  ${formatCount(reached.states, 'distinct state')}, ${formatCount(reached.transitions, 'step')}, longest path ${formatCount(reached.depth, 'step')}`,
     ...formatCutoffs(reached).map((line) => `  ${line}`),
     `  ${rate(report)} steps/s; ${formatReplayRatio(reached)} steps replayed per new step to restore states`,
-    '',
-    ...Object.keys(world.exploration.declared).flatMap((name) =>
-      wrapMessage(`${displayName(name)}: ${VERDICT_TEXTS[decideDeclared(report, name)]}`, WIDTH),
-    ),
-    formatConclusion(report, style),
+  ];
+  const verdicts = Object.keys(world.exploration.declared).flatMap((name) =>
+    wrapMessage(`${displayName(name)}: ${VERDICT_TEXTS[decideDeclared(report, name)]}`, width),
   );
-  return lines;
+  const screens = reached.violations.map((_, index) => listSections(report, index, style));
+  screens[0]?.unshift(createSection('headline', head));
+  screens
+    .at(-1)
+    ?.push(createSection('details', counts, ['']), createSection('verdicts', verdicts, ['']));
+  return [
+    ...(screens.length === 0
+      ? [...head, '', ...counts, '', ...verdicts]
+      : screens.flatMap((sections) => formatScreen(sections, style, isVerbose))),
+    formatConclusion(report, style),
+  ];
 }
 
-function formatViolation(
-  violation: ExploredViolation,
-  file: string,
-  { world, command }: ExplorationReport,
+function listSections(
+  { world, reached, files, stories, command }: ExplorationReport,
+  index: number,
   style: Style,
-): string[] {
-  const { property, sentence, path } = violation;
+): Section[] {
+  const { property, sentence, path } = reached.violations[index]!;
+  const file = files[index]!;
   const { name, protocol } = world.subject.document;
   const isExpected = world.exploration.declared[property] === 'violated';
   const run = `${formatCommand('run', selectScenario(name, file, protocol))} -v`;
+  const head = `${getVerdictSign(style, isExpected ? 'expected failure' : 'violated')} ${displayName(property)} violated in ${formatCount(path.length, 'step')}${isExpected ? ', as expected' : ''}`;
   return [
-    paint(
-      style,
-      isExpected ? 'cyan' : 'red',
-      `${getVerdictSign(style, isExpected ? 'expected failure' : 'violated')} ${displayName(property)} violated in ${formatCount(path.length, 'step')}${isExpected ? ', as expected' : ''}`,
-    ),
-    ...wrapMessage(sentence, WIDTH - 2).map((line) => `  ${line}`),
-    `  Written to  ${file}`,
-    ...(command === undefined
-      ? [`  Reproduce   ${run}`]
-      : [`  Reproduce   ${command}`, `  Inspect     ${run}`]),
+    createSection('headline', [paint(style, isExpected ? 'cyan' : 'red', head)], ['']),
+    ...listViolationSections({ sentence, because: [] }, stories?.[index] ?? null, style),
+    createCommands([`  Written to  ${file}`]),
+    createSection('details', command === undefined ? [] : [`  Reproduce   ${command}`]),
+    createSection('commands', [`  ${command === undefined ? 'Reproduce' : 'Inspect  '}   ${run}`]),
   ];
 }
 

@@ -7,13 +7,12 @@ import {
   type ShrunkRun,
   type Slack,
 } from '../../search/index.ts';
-import type { Fault } from '../../sim/index.ts';
-import { formatFailureText } from './bucket-text.ts';
 import { describeFault } from '../text/describe-fault.ts';
 import {
   formatCount,
   wrapMessage,
   paint,
+  getTextWidth,
   getVerdictSign,
   visible,
   wrap,
@@ -23,158 +22,155 @@ import {
 import { displayName, measureWidest } from '../../util/index.ts';
 import { formatFailureName } from '../text/verdict-text.ts';
 import { formatFaultReport } from '../text/fault-lines.ts';
-import { formatPast } from '../text/past-lines.ts';
-import { formatReasons } from '../text/property-text.ts';
-import { formatStory } from '../text/story-lines.ts';
 import { splitExplanation, type Explanation } from '../explanation.ts';
 import { formatShortDuration } from '../text/store-metrics.ts';
 import { drawEvidence } from '../text/experiment-table.ts';
+import { listRecordingNodes } from '../../scenario/index.ts';
+import { formatOperations } from '../text/operation-lines.ts';
+import { createSection, type Section } from '../text/screen.ts';
+import { listViolationSections } from '../text/violation-sections.ts';
 
 const WIDTH = 100;
-const MAX_REASONS = 8;
 
-/** Formats the result of `splitbrain shrink`. */
-export function formatShrinkResult(
+/** Lists the result of `splitbrain shrink`, apart from the commands. */
+export function listShrinkSections(
   shrunk: ShrunkRun,
-  style: Style,
   story: Explanation | null,
-): string[] {
+  style: Style,
+  isVerbose: boolean,
+): Section[] {
   const { failure, subject, seed } = shrunk;
   const head = `${getVerdictSign(style, 'violated')} ${subject.document.name}: ${formatFailureName(failure.signature, failure.sentence)}`;
+  const facts = `   seed ${seed}   trace ${shrunk.hash.slice(0, 8)}`;
   return [
-    paint(style, 'red', head) +
-      paint(style, 'dim', `   seed ${seed}   trace ${shrunk.hash.slice(0, 8)}`),
-    ...(story === null
-      ? ['', ...formatFailureText(failure)]
-      : formatExplanation(shrunk, story, style)),
-    '',
-    ...formatCause(shrunk, style),
-    ...formatEffort(shrunk, '--'),
+    createSection('headline', [paint(style, 'red', head) + paint(style, 'dim', facts)]),
+    ...listShrunkSections(shrunk, story, style, isVerbose, '--'),
   ];
 }
 
-/**
- * Formats the shrunk form of a failure that `fuzz` has just printed. Only with `isVerbose` does it
- * have the faults' time ranges and the nearest passing run.
- */
-export function formatShrunkFailure(
+/** Tells a failure from its shrunk run. The flags that raise the limits start with `flagPrefix`. */
+export function listShrunkSections(
   shrunk: ShrunkRun,
-  style: Style,
   story: Explanation | null,
-  isVerbose: boolean,
-): string[] {
-  // `fuzz` has already described the experiment, which shrinking does not change.
-  if (shrunk.experiment !== undefined)
-    return ['', ...formatReasons(shrunk.experiment.violation, style), ''];
-  const isFinished = shrunk.minimal && shrunk.explained;
-  return [
-    ...(story === null ? [] : formatExplanation(shrunk, story, style, 'In the shrunk run: ')),
-    '',
-    ...formatCause(shrunk, style, isVerbose),
-    ...(isVerbose || !isFinished ? formatEffort(shrunk, '--shrink-') : []),
-  ];
-}
-
-/** Formats the violation of the shrunk run, whose nodes and values may differ from the original's. */
-export function formatExplanation(
-  {
-    failure,
-    because = [],
-  }: { readonly failure: { readonly sentence: string }; readonly because?: readonly string[] },
-  explanation: Explanation,
   style: Style,
-  prefix = '',
-): string[] {
-  const { story, past } = splitExplanation(explanation);
-  if (past === undefined) return formatStory(story!, style);
-  const sentence = prefix + failure.sentence;
-  return [
-    '',
-    ...formatFailureText({ sentence, states: because.slice(0, MAX_REASONS) }),
-    ...formatPast(past, style),
-  ];
-}
-
-function formatCause(shrunk: ShrunkRun, style: Style, isVerbose = true): string[] {
-  const { experiment, injected } = shrunk;
+  isVerbose: boolean,
+  flagPrefix: FlagPrefix,
+): Section[] {
+  const { experiment, injected, failure, because = [], witness = [], alsoViolated = [] } = shrunk;
+  const label = (name: string, text = ''): string[] =>
+    text === '' ? [] : wrapAfterLabel(name, visible(text), getTextWidth(style));
   if (experiment !== undefined)
     return [
-      ...formatReasons(experiment.violation, style),
-      '',
-      ...wrapAfterLabel('  Experiment  ', visible(experiment.description), WIDTH),
+      createSection('cause', label('  Experiment  ', experiment.description)),
+      ...listViolationSections(experiment.violation, null, style),
     ];
+  const clients = listRecordingNodes(
+    compileDocument(withDocument(shrunk.subject, shrunk.document)),
+  );
+  const violation = {
+    sentence: failure.sentence,
+    because,
+    witness: formatOperations(witness, clients),
+  };
   return [
-    ...(injected === undefined
-      ? []
-      : [...wrapAfterLabel('  Injected    ', visible(injected), WIDTH), '']),
-    ...formatShrunkRun(shrunk, isVerbose),
+    ...listViolationSections(violation, story, style),
+    createSection(story === null ? 'cause' : 'details', label('  Injected    ', injected), ['']),
+    ...listFindings(shrunk, style, isVerbose, flagPrefix),
+    createSection('details', [describeEffort(shrunk, flagPrefix)], ['']),
+    createSection('verdicts', label('  Also violated: ', alsoViolated.map(displayName).join(', '))),
   ];
 }
 
-/** The flags that raise the limits of shrinking start with `flagPrefix`. */
-function formatEffort(shrunk: ShrunkRun, flagPrefix: '--' | '--shrink-'): string[] {
-  if (shrunk.experiment !== undefined) return [];
+type FlagPrefix = '--' | '--shrink-';
+
+function describeEffort(
+  { runs, elapsedMs, minimal, explained }: ShrunkRun,
+  flagPrefix: FlagPrefix,
+): string {
   const unfinished =
-    shrunk.minimal && shrunk.explained
-      ? ''
-      : shrunk.minimal
-        ? `, stopped before every fault was analysed (raise the limit with ${flagPrefix}time)`
-        : shrunk.reachedMaxRuns === undefined
-          ? `, stopped at the time limit (raise it with ${flagPrefix}time)`
-          : ` with the analysis; shrinking hit its limit of ${shrunk.reachedMaxRuns} runs (raise ${flagPrefix}runs)`;
-  return [
-    '',
-    `  ${formatCount(shrunk.runs, 'run')} in ${(shrunk.elapsedMs / 1_000).toFixed(1)} s${unfinished}`,
-  ];
+    minimal && !explained
+      ? `, stopped before every fault was analysed (raise the limit with ${flagPrefix}time)`
+      : '';
+  return `  ${formatCount(runs, 'run')} in ${(elapsedMs / 1_000).toFixed(1)} s${unfinished}`;
 }
 
-/**
- * Formats the shrunk run, whether each of its faults is required, and where the nearest passing run
- * diverges.
- */
-export function formatShrunkRun(shrunk: ShrunkRun, isVerbose = true): string[] {
-  const { before, after, subject } = shrunk;
+function describeEarlyStop({ reachedMaxRuns }: ShrunkRun, flagPrefix?: FlagPrefix): string {
+  const [when, flag] =
+    reachedMaxRuns === undefined
+      ? ['early', 'time']
+      : [`at its limit of ${formatCount(reachedMaxRuns, 'run')}`, 'runs'];
+  const advice = flagPrefix === undefined ? '' : ` (raise ${flagPrefix}${flag})`;
+  return `Shrinking stopped ${when}, so a smaller run may exist${advice}.`;
+}
+
+/** Lists the faults and settings that remain. `isVerbose` adds whether each fault is required. */
+export function listFindings(
+  shrunk: ShrunkRun,
+  style: Style,
+  isVerbose: boolean,
+  flagPrefix?: FlagPrefix,
+): Section[] {
+  const { before, after, subject, necessity, twin, minimal, reports = [] } = shrunk;
+  const width = getTextWidth(style);
+  const indent = (texts: readonly string[], columns: number): string[] =>
+    texts
+      .flatMap((text) => wrap(text, width - columns, '  '))
+      .map((line) => ' '.repeat(columns) + line);
   const sizes = (['faults', 'operations', 'clients', 'servers', 'events'] as const)
     .filter((key) => key === 'events' || key === 'faults' || before[key] !== after[key])
-    .map((key) => `${key} ${before[key]} -> ${after[key]}`);
+    .map((key) => `${key} ${before[key] === after[key] ? '' : `${before[key]} -> `}${after[key]}`);
   const { faults } = compileDocument(withDocument(subject, shrunk.document));
-  return formatFindings(sizes, faults, shrunk, isVerbose);
+  const idWidth = measureWidest(faults.map(({ id }) => id));
+  const items = faults.map((fault) => {
+    const report = reports.find(({ id }) => id === fault.id);
+    const need = necessity.filter(({ id }) => isVerbose && id === fault.id).flatMap(listNecessity);
+    const lines =
+      report === undefined
+        ? indent([describeFault(fault)], 4)
+        : formatFaultReport(fault, report, idWidth, width);
+    return { lines: [...lines, ...indent(need, 8)] };
+  });
+  const nearest =
+    twin === null
+      ? []
+      : [
+          ...indent(
+            [`Nearest passing run (${twin.difference}): first difference at event ${twin.event}`],
+            2,
+          ),
+          ...indent(
+            [
+              `failing: ${twin.failing}${twin.source === null ? '' : `   at ${twin.source}`}`,
+              `passing: ${twin.passing}`,
+            ],
+            4,
+          ),
+        ];
+  return [
+    createSection(
+      'faults',
+      [{ lines: indent([`Shrunk run   ${sizes.join(', ')}`], 2) }, ...items],
+      [''],
+    ),
+    createSection('settings', indent(describeRemainingSettings(shrunk), 4)),
+    createSection('details', indent(describeSettings(shrunk), 4)),
+    createSection('verdicts', indent(minimal ? [] : [describeEarlyStop(shrunk, flagPrefix)], 2)),
+    createSection('details', nearest, ['']),
+  ];
 }
 
-function formatFindings(
-  sizes: readonly string[],
-  schedule: readonly Fault[],
-  shrunk: ShrinkFindings,
-  isVerbose: boolean,
-): string[] {
-  const { necessity, twin, minimal, reports = [] } = shrunk;
-  const lines = wrapIndented(`Smallest failing run   ${sizes.join(', ')}`, 2);
-  const idWidth = measureWidest(schedule.map(({ id }) => id));
-  for (const fault of schedule) {
-    const report = reports.find(({ id }) => id === fault.id);
-    if (report === undefined) lines.push(...wrapIndented(describeFault(fault), 4));
-    else lines.push(...formatFaultReport(fault, report, idWidth, WIDTH));
-    const entry = necessity.find(({ id }) => id === fault.id);
-    if (entry !== undefined)
-      lines.push(...listNecessity(entry, isVerbose).flatMap((text) => wrapIndented(text, 8)));
-  }
-  lines.push(...describeSettings(shrunk).flatMap((text) => wrapIndented(text, 4)));
-  if (!minimal) lines.push('    (shrinking stopped early, so a smaller run may exist)');
-  if (isVerbose && twin !== null) {
-    lines.push(
-      '',
-      ...wrapIndented(
-        `Nearest passing run (${twin.difference}): first difference at event ${twin.event}`,
-        2,
-      ),
-      ...wrapIndented(
-        `failing: ${twin.failing}${twin.source === null ? '' : `   at ${twin.source}`}`,
-        4,
-      ),
-      ...wrapIndented(`passing: ${twin.passing}`, 4),
-    );
-  }
-  return lines;
+/** Names the settings that the shrunk scenario still has. */
+function describeRemainingSettings({ document }: ShrinkFindings): string[] {
+  const settings = (['config', 'network', 'disk'] as const).flatMap((group) =>
+    Object.entries(document[group] ?? {}).map(
+      ([key, value]) => `${group}.${key}=${formatSetting(value)}`,
+    ),
+  );
+  return settings.length === 0 ? [] : [visible(`Settings: ${settings.join(' ')}`)];
+}
+
+function formatSetting(value: unknown): string {
+  return value === undefined ? 'default' : JSON.stringify(value).replaceAll('"', '');
 }
 
 /** Says which settings changed, what is still random, and whether correct code passes. */
@@ -183,21 +179,14 @@ export function describeSettings({
   chance = [],
   passesWithCorrectCode,
 }: ShrinkFindings): string[] {
-  const format = (value: unknown): string =>
-    value === undefined ? 'default' : JSON.stringify(value).replaceAll('"', '');
   const changes = changedSettings.map(
-    ({ path, values }) => `${path.join('.')} ${values.map(format).join(' -> ')}`,
+    ({ path, values }) => `${path.join('.')} ${values.map(formatSetting).join(' -> ')}`,
   );
   return [
     ...(changes.length === 0 ? [] : [visible(`Changed settings: ${changes.join('; ')}.`)]),
     ...(chance.length === 0 ? [] : [`Still drawn from the seed: ${chance.join(', ')}.`]),
     ...(passesWithCorrectCode === true ? ['The correct code passes this scenario.'] : []),
   ];
-}
-
-function wrapIndented(text: string, columns: number): string[] {
-  const margin = ' '.repeat(columns);
-  return wrap(text, WIDTH - columns, '  ').map((line) => margin + line);
 }
 
 const NOT_NEEDED = {
@@ -214,7 +203,7 @@ export function describeNecessity(fault: FaultNecessity): string {
   return listNecessity(fault).join(' ');
 }
 
-function listNecessity(fault: FaultNecessity, withTimings = true): string[] {
+function listNecessity(fault: FaultNecessity): string[] {
   const { needed, unproven, failWith, failWithout, seedsTried, slack } = fault;
   const others =
     seedsTried === 0
@@ -223,7 +212,6 @@ function listNecessity(fault: FaultNecessity, withTimings = true): string[] {
   const need = needed
     ? `Required: the run passes without this fault.${others}`
     : NOT_NEEDED[unproven ?? 'same'];
-  if (!withTimings) return [need];
   // Each range was measured with the other timings unchanged, so each gets its own sentence.
   return [need, ...slack.map((range) => `Still fails if it ${describeSlack(range)}.`)];
 }

@@ -1,8 +1,7 @@
-import { PLAIN } from '../text/format.ts';
 import { escapeForTerminal, escapeMarkdown, formatMarkdownCode } from '../../util/index.ts';
 import { formatReplayCommand } from '../replay-command.ts';
 import { sharedReproduceCommand } from '../reproduce.ts';
-import { formatRun } from '../text/run-text.ts';
+import { formatRunForFile } from '../text/run-text.ts';
 import type { RecordedRun } from '../trace/recorded-run.ts';
 import type { ExportOptions, ProjectCode } from './exporter.ts';
 import { exportMermaid } from './mermaid.ts';
@@ -20,7 +19,7 @@ export function* exportMarkdown(run: RecordedRun, options: ExportOptions): Gener
       ? sharedReproduceCommand(result)
       : formatReplayCommand({ target: file, seed: options.seed ?? result.seed }, result.hash);
   yield `# ${escapeMarkdown(result.scenario.name)}: ${escapeMarkdown(result.scenario.title)}\n\n`;
-  yield* writeCodeBlock('text', `${formatRun(result, PLAIN, false, command).join('\n')}\n`);
+  yield* writeCodeBlock('text', `${formatRunForFile(result, command).join('\n')}\n`);
   yield '\n## What happened\n\n';
   yield* writeCodeBlock('mermaid', [...exportMermaid(run, options)].join(''));
   yield '\n## Faults\n\n';

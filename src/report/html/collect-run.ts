@@ -21,8 +21,7 @@ import { writeScenario } from '../../search/index.ts';
 import type { FailureStory } from '../story/story.ts';
 import { collectLoad } from '../load/load-data.ts';
 import { findCausalPast } from '../past/find-past.ts';
-import { PLAIN } from '../text/format.ts';
-import { formatRun, selectReportedProperties } from '../text/run-text.ts';
+import { formatRunForFile, selectReportedProperties } from '../text/run-text.ts';
 import { collectFaults } from './fault-data.ts';
 import { collectOperations } from './operation-data.ts';
 import { collectOrders, listOmissions, collectModel } from './order-data.ts';
@@ -104,7 +103,7 @@ export function collectRun(result: RunResult, probe: RunProbe, options: CollectO
     nodes,
     text: [
       ...(options.nondeterminism ?? []),
-      ...formatRun(result, PLAIN, false, options.reproduce, story),
+      ...formatRunForFile(result, options.reproduce, story),
     ],
     reproduce: options.reproduce,
     properties: properties.map((property) =>

@@ -1,6 +1,6 @@
 // Draws a failed experiment: its calls, and the values that differ from those of serial runs.
 
-import { because, fact, factText } from '../../checker/index.ts';
+import { because, fact, factText, type Fact } from '../../checker/index.ts';
 import {
   DIFFERENCE,
   type ComparedValues,
@@ -18,6 +18,7 @@ import {
   visible,
 } from '../../util/index.ts';
 import { wrap } from './format.ts';
+import type { Item } from './screen.ts';
 
 /** The `kind` of a reason that is a line of a table, and is printed as it is. */
 export const TABLE_ROW = 'table row';
@@ -30,15 +31,32 @@ const VALUE_WIDTH = WIDTH - LABEL_WIDTH - 2;
 
 /** Returns the property as reports and exports have it: without evidence, and with its table. */
 export function drawEvidence({ evidence, ...property }: PropertyResult): PropertyResult {
-  if (evidence?.experiment === undefined) return property;
-  const { steps, differences } = evidence.experiment;
-  const calls = steps.kind === 'race' ? drawRace(steps.steps) : drawWrite(steps);
-  const rows = [...calls, '', ...differences.flatMap(drawDifference), ''];
+  const table = drawExperiment({ ...property, ...(evidence && { evidence }) });
+  if (table === null) return property;
+  const rows = [...table.calls.flatMap(({ lines }) => lines), '', ...table.differences, ''];
   const reasons = [
     ...rows.map((row) => because(TABLE_ROW, fact`${row.trimEnd()}`)),
-    ...(property.reasons ?? []).filter(({ kind }) => kind !== DIFFERENCE),
+    ...table.reasons,
   ];
   return { ...property, reasons, because: reasons.map(factText) };
+}
+
+/** Returns the parts of the table and the reasons that it does not replace, or null without an experiment. */
+export function drawExperiment({
+  evidence,
+  reasons = [],
+}: Pick<PropertyResult, 'evidence' | 'reasons'>): {
+  readonly calls: readonly Item[];
+  readonly differences: readonly string[];
+  readonly reasons: readonly Fact[];
+} | null {
+  if (evidence?.experiment === undefined) return null;
+  const { steps, differences } = evidence.experiment;
+  return {
+    calls: steps.kind === 'race' ? drawRace(steps.steps) : drawWrite(steps),
+    differences: differences.flatMap(drawDifference),
+    reasons: reasons.filter(({ kind }) => kind !== DIFFERENCE),
+  };
 }
 
 const clean = (text: string): string => visible(maskSecrets(toOneLine(text)));
@@ -75,14 +93,20 @@ function drawCall(
   ];
 }
 
-function drawRace(steps: readonly RaceStep[]): string[] {
-  return steps.flatMap((step) =>
-    drawStep(step).map((line) =>
+/** In both requests, the calls that are nearest to the position of the pause matter most. */
+function drawRace(steps: readonly RaceStep[]): Item[] {
+  const calls = steps.filter((step) => step.kind === 'call');
+  const getPosition = (step: (typeof calls)[number]): number =>
+    calls.filter(({ request }) => request === step.request).indexOf(step);
+  const [pause = 0] = calls.filter(({ call }) => call.isDisturbed).map(getPosition);
+  return steps.map((step) => ({
+    rank: step.kind === 'call' ? Math.abs(getPosition(step) - pause) : 0,
+    lines: drawStep(step).map((line) =>
       step.request === 0
         ? `${alignLeft(line, COLUMN_WIDTH)} |`
         : `${' '.repeat(COLUMN_WIDTH)} | ${line}`,
     ),
-  );
+  }));
 }
 
 function drawStep(step: RaceStep): string[] {
@@ -104,17 +128,21 @@ function drawStep(step: RaceStep): string[] {
   }
 }
 
-function drawWrite({ request, calls, missing }: InterruptedWrite): string[] {
+function drawWrite({ request, calls, missing }: InterruptedWrite): Item[] {
   const draw = (call: ObservedCall): string[] => [
     ...withLabel(fit(`${call.from} -> ${call.to}`, LABEL_WIDTH - 1), drawCall(call, VALUE_WIDTH)),
     ...(call.isDisturbed ? ['  -- the fault --'] : []),
   ];
   // The response of a missing call belongs to another run.
-  const unsent = missing.flatMap((call) => draw({ ...call, expectsResponse: false }));
+  const unsent = missing.map((call, rank) => ({
+    rank,
+    lines: [...(rank === 0 ? ['Never sent:'] : []), ...draw({ ...call, expectsResponse: false })],
+  }));
+  const fault = calls.findIndex(({ isDisturbed }) => isDisturbed);
   return [
-    fit(request, WIDTH),
-    ...calls.flatMap(draw),
-    ...(unsent.length === 0 ? [] : ['Never sent:', ...unsent]),
+    { lines: [fit(request, WIDTH)] },
+    ...calls.map((call, index) => ({ lines: draw(call), rank: Math.abs(index - fault) })),
+    ...unsent,
   ];
 }
 

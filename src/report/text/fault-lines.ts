@@ -3,6 +3,7 @@ import { getFaultDefinition, type Fault, type FaultReport } from '../../sim/inde
 import { alignLeft, measureWidest } from '../../util/index.ts';
 import { describeAction, describeMoment, describeOutcome } from './describe-fault.ts';
 import { formatCount, formatSeconds, getTextWidth, wrapAfterLabel, type Style } from './format.ts';
+import type { Item } from './screen.ts';
 
 const WIDTH = 100;
 const MAX_FAULTS = 8;
@@ -18,13 +19,13 @@ export interface Cutoff {
  * effect or started after the cutoff are only counted.
  * @param causes The ids of the faults in the violation's causal past, the most relevant first.
  */
-export function formatFaults(
+export function listFaults(
   result: RunResult,
   cutoff: Cutoff,
   style: Style,
   verbose: boolean,
   causes?: readonly string[],
-): string[] {
+): Item[] {
   const width = getTextWidth(style, WIDTH);
   const reports = new Map(result.faults.map((report) => [report.id, report]));
   const all = result.schedule.map((fault) => ({ fault, report: reports.get(fault.id) }));
@@ -33,10 +34,11 @@ export function formatFaults(
   const chosen = (causes ?? relevant.map(({ fault }) => fault.id)).slice(0, MAX_FAULTS);
   const shown = verbose ? all : relevant.filter(({ fault }) => chosen.includes(fault.id));
   const idWidth = measureWidest(shown.map(({ fault }) => fault.id));
-  const lines = shown.flatMap(({ fault, report }) =>
-    formatFaultReport(fault, report, idWidth, width),
-  );
-  if (shown.length === all.length) return lines;
+  const items = shown.map(({ fault, report }) => ({
+    lines: formatFaultReport(fault, report, idWidth, width),
+    rank: chosen.indexOf(fault.id),
+  }));
+  if (shown.length === all.length) return items;
   const omitted = [
     [relevant.length - shown.length, 'more fault', 'had an effect'],
     [all.length - effective.length, 'fault', 'had no effect'],
@@ -46,7 +48,10 @@ export function formatFaults(
     .filter(([count]) => count > 0)
     .map(([count, noun, text]) => `${formatCount(count, noun)} ${text}`);
   const hint = `(-v lists ${all.length - shown.length === 1 ? 'it' : 'them'})`;
-  return [...lines, ...wrapAfterLabel('    ', `${counts.join(', ')} ${hint}`, width)];
+  return [
+    ...items,
+    { lines: wrapAfterLabel('    ', `${counts.join(', ')} ${hint}`, width), rank: MAX_FAULTS },
+  ];
 }
 
 /** Formats one fault as its id, the time in which it was active, and what it did. */

@@ -13,6 +13,7 @@ import {
   isFaultFreeOutage,
   listMetricDefinitions,
   listMissedFaults,
+  NO_EXCEPTIONS,
   type PropertyResult,
   type RunOutcome,
   type RunResult,
@@ -20,11 +21,12 @@ import {
 import { formatCharts } from './chart-lines.ts';
 import { formatEvidence, formatResponseLines } from './evidence-lines.ts';
 import { formatRunRoutes } from './route-lines.ts';
-import { formatFaults, type Cutoff } from './fault-lines.ts';
+import { listFaults, type Cutoff } from './fault-lines.ts';
 import {
   formatCount,
   formatDuration,
   paint,
+  PLAIN,
   SHORT_HASH_DIGITS,
   getTextWidth,
   getVerdictSign,
@@ -36,11 +38,9 @@ import {
 import { formatStoreMetrics } from './store-metrics.ts';
 import { formatDeclaredProperties, formatKeyEvents } from './key-events.ts';
 import { formatNotes } from './note-lines.ts';
-import { formatPast } from './past-lines.ts';
 import { formatPrimaries } from './primary-lines.ts';
 import { getPrimaryTimeline } from '../trace/primary-timeline.ts';
-import { formatProperty, formatPropertyBriefly, formatWitness } from './property-text.ts';
-import { formatStory } from './story-lines.ts';
+import { describeProperty, formatPropertyBriefly } from './property-text.ts';
 import { splitExplanation, type Explanation } from '../explanation.ts';
 import { formatConsequences } from './consequence-lines.ts';
 import { reproduceCommand } from '../reproduce.ts';
@@ -51,12 +51,17 @@ import {
   formatUnchecked,
   formatVerdict,
 } from './verdict-text.ts';
+import {
+  createCommands,
+  createSection,
+  formatInFull,
+  formatScreen,
+  type Section,
+} from './screen.ts';
+import { listViolationSections } from './violation-sections.ts';
 
 const WIDTH = 100;
-/** The line budget for a failure without `-v`, apart from its steps. The violation message itself is never truncated. */
-const MAX_LINES = 40;
 const MIN_MEANING_WIDTH = 30;
-const MAX_OTHERS = 3;
 /** The properties that passed are named if there are at most this many. */
 const MAX_NAMED = 6;
 /** These notes warn that a pass may prove too little, which does not matter after a failure. */
@@ -68,6 +73,10 @@ const OUTCOMES: Readonly<
   passed: { sign: 'holds', color: 'green' },
   failed: { sign: 'violated', color: 'red' },
   inconclusive: { sign: 'inconclusive', color: 'yellow' },
+};
+const NOUNS: Readonly<Record<string, string>> = {
+  linearizable: 'linearizability',
+  serializable: 'serializability',
 };
 const EXPECTED_FAILURE = { sign: 'expected failure', color: 'cyan' } as const;
 
@@ -83,105 +92,165 @@ export function formatRun(
   reproduce: string = reproduceCommand(result),
   story: Explanation | null = null,
 ): string[] {
-  const { body, reproduceLines } = formatRunParts(result, style, verbose, reproduce, story);
-  return [...body, ...reproduceLines];
+  const sections = listRunSections(result, style, verbose, story);
+  // A demonstration is read for its figures, so it keeps them all.
+  if (getOutcome(result.properties) === 'passed') return formatInFull(sections);
+  return formatScreen(
+    [...sections, createCommands([`  Reproduce   ${reproduce}`])],
+    style,
+    verbose,
+  );
 }
 
-/**
- * Like {@link formatRun}, but returns the `Reproduce` line separately. A run that passed has none.
- */
-export function formatRunParts(
+/** Like {@link formatRun}, for a file, whose reader cannot add `-v`. */
+export function formatRunForFile(
+  result: RunResult,
+  reproduce: string,
+  story: Explanation | null = null,
+): string[] {
+  const lines = formatInFull(listRunSections(result, PLAIN, false, story));
+  return getOutcome(result.properties) === 'passed'
+    ? lines
+    : [...lines, '', `  Reproduce   ${reproduce}`];
+}
+
+/** Lists all that can be said about a run, apart from the commands. */
+export function listRunSections(
   result: RunResult,
   style: Style,
   verbose: boolean,
-  reproduce: string,
-  explanation: Explanation | null = null,
-): { readonly body: readonly string[]; readonly reproduceLines: readonly string[] } {
-  const { story = null, past } = splitExplanation(explanation);
-  const { properties } = result;
+  explanation: Explanation | null,
+): Section[] {
+  const { properties, scenario } = result;
   const outcome = getOutcome(properties);
-  const lines = [
-    ...formatHeadline(result, outcome, style, verbose),
-    ...(outcome === 'passed' && !verbose ? formatTitle(result, style) : []),
-    ...formatPlannedRun(result, style),
+  const reported = selectReportedProperties(properties, outcome);
+  const [main, ...others] = reported;
+  const further = reported.flatMap((property) => property.further ?? []);
+  const explain = (property: PropertyResult): Section[] =>
+    listViolationSections(
+      describeProperty(result, property),
+      property === main ? explanation : null,
+      style,
+    );
+  const headline = createSection('headline', formatHeadline(result, outcome, style, verbose));
+  const planned = createSection('cause', formatPlannedRun(result, style));
+  const summary = formatRunSummary(result, outcome, style, verbose);
+  const violations = [
+    ...(main === undefined ? [] : explain(main)),
+    ...others.map((other) => {
+      // An exception or a limit of the simulator may be the cause of the main violation.
+      const isShown =
+        outcome !== 'failed' ||
+        scenario.declared[other.name] === 'holds' ||
+        [NO_EXCEPTIONS, FULLY_SIMULATED].includes(other.name);
+      return createSection(
+        isShown ? 'evidence' : 'details',
+        formatPropertyBriefly(result, other, style),
+        [''],
+      );
+    }),
+    ...further.map((one) => createSection('notes', [{ lines: formatInFull(explain(one)) }])),
   ];
-  const passed = properties.filter((one) => getVerdictLabel(one) === 'holds' && !isFailure(one));
-  const measured = formatStoreMetrics(result, outcome === 'passed');
-  const metrics = formatMetrics(result, style, verbose);
-  const context = [
-    ...(outcome === 'passed'
+  // The full tables come last, because a reader first wants to know what went wrong.
+  const tables = verbose
+    ? [formatMetrics(result, style, true), formatPropertyTable(properties, style)].map((lines) =>
+        createSection('details', lines, ['']),
+      )
+    : [];
+  if (outcome === 'passed') {
+    const title = createSection('details', verbose ? [] : formatTitle(result, style));
+    const expected = createSection('details', formatScreen(violations, style, verbose));
+    return [headline, title, planned, createSection('details', summary), expected, ...tables];
+  }
+  const causes = splitExplanation(explanation).past?.faults;
+  const faults = listFaults(result, findCutoff(result, reported), style, verbose, causes);
+  const isFailed = outcome === 'failed';
+  const notes = result.notes
+    .filter(({ kind }) => verbose || !isFailed || !NOTES_FOR_PASSES.includes(kind))
+    .map(({ message }) => ({ lines: formatNotes([message], style) }));
+  return [
+    headline,
+    planned,
+    ...violations,
+    createSection('notes', isFailed ? formatDeclaredProperties(result, style, '  ') : [], ['']),
+    createSection('notes', [{ lines: formatConsequences(result, getTextWidth(style, WIDTH)) }]),
+    createSection(isFailed ? 'details' : 'notes', summary, ['', '  Run summary']),
+    createSection('faults', faults, ['', '  Injected faults']),
+    createSection('notes', notes, ['']),
+    createSection('verdicts', formatOpenVerdicts(result, reported, style)),
+    ...tables,
+  ];
+}
+
+/** Formats what the run did and measured. */
+function formatRunSummary(
+  result: RunResult,
+  outcome: RunOutcome,
+  style: Style,
+  verbose: boolean,
+): string[] {
+  const { properties, notes } = result;
+  const isPass = outcome === 'passed';
+  const lines = [
+    ...(isPass
       ? [...formatEvidence(result, style), ...formatKeyEvents(result, style, verbose)]
       : formatResponseLines(result, style)),
     ...formatRunRoutes(result, style, verbose),
     ...formatPrimaries(getPrimaryTimeline(result), style),
     ...(verbose ? [] : formatUncheckedProperties(properties, style)),
-    ...(outcome === 'passed' ? formatOmittedExperiments(result, style) : []),
-    ...formatNotes(
-      result.notes
-        .filter(({ kind }) => verbose || story === null || !NOTES_FOR_PASSES.includes(kind))
-        .map(({ message }) => message),
-      style,
-    ),
-    ...measured,
-    ...(verbose ? [] : metrics),
+    ...(isPass
+      ? [
+          ...formatOmittedExperiments(result, style),
+          ...formatNotes(
+            notes.map(({ message }) => message),
+            style,
+          ),
+        ]
+      : []),
+    ...formatStoreMetrics(result, isPass),
+    ...(verbose ? [] : formatMetrics(result, style, false)),
     ...formatCharts(result, style),
-    ...formatCutShort(result, style),
+    ...(isPass ? formatCutShort(result, style, '    ') : []),
   ];
-  if (outcome === 'passed')
-    lines.push(...context, ...(verbose ? [] : formatDeclaredProperties(result, style)));
-  const reported = selectReportedProperties(properties, outcome);
-  const [main, ...others] = reported;
-  // The full tables come last, because a reader first wants to know what went wrong.
-  const table = verbose
-    ? [
-        ...(metrics.length > 0 ? ['', ...metrics] : []),
-        '',
-        ...formatPropertyTable(properties, style),
-      ]
-    : [];
-  if (main === undefined) {
-    const names = verbose ? '' : listNames(passed);
-    if (names !== '')
-      lines.push(...wrapAfterLabel('    checked: ', names, getTextWidth(style, WIDTH)));
-    return { body: [...lines, ...table], reproduceLines: [] };
-  }
-  const shown = others.filter(
-    ({ name }, index) =>
-      verbose || index < MAX_OTHERS || result.scenario.declared[name] === 'holds',
+  if (verbose) return lines;
+  const passed = properties.filter((one) => getVerdictLabel(one) === 'holds' && !isFailure(one));
+  if (!isPass) return [...lines, ...formatOthersPassed(passed, style)];
+  const names = properties.some(({ verdict }) => verdict === 'violated') ? '' : listNames(passed);
+  return [
+    ...lines,
+    ...formatDeclaredProperties(result, style),
+    ...(names === '' ? [] : wrapAfterLabel('    checked: ', names, getTextWidth(style, WIDTH))),
+  ];
+}
+
+/** Names the violations and the undecided properties that the headline does not. */
+function formatOpenVerdicts(
+  result: RunResult,
+  reported: readonly PropertyResult[],
+  style: Style,
+): string[] {
+  const repeated = reported.flatMap(({ name, further = [] }) =>
+    further.length === 0
+      ? []
+      : `${displayName(name)} in ${formatCount(further.length, 'other place')}`,
   );
-  const tail = shown.flatMap((other) => ['', ...formatPropertyBriefly(result, other, style)]);
-  if (others.length > shown.length)
-    tail.push(`  (and ${others.length - shown.length} more: -v lists them)`);
-  for (const further of reported.flatMap((property) => property.further ?? []))
-    tail.push(...formatProperty(result, further, style, verbose ? Infinity : MAX_LINES));
-  if (outcome !== 'passed') {
-    const declared = outcome === 'failed' ? formatDeclaredProperties(result, style, '  ') : [];
-    if (declared.length > 0) tail.push('', ...declared);
-    tail.push(...formatConsequences(result, getTextWidth(style, WIDTH)));
-    if (!verbose) context.push(...formatOthersPassed(passed, style));
-    if (context.length > 0) tail.push('', '  Run summary', ...context);
-    const faults = formatFaults(result, findCutoff(result, reported), style, verbose, past?.faults);
-    if (faults.length > 0) tail.push('', '  Injected faults', ...faults);
-    tail.push(...table, '');
-  } else tail.push(...table);
-  const reproduceLines = outcome === 'passed' ? [] : [`  Reproduce   ${reproduce}`];
-  const room =
-    verbose || result.experiment !== undefined
-      ? Infinity
-      : MAX_LINES - lines.length - tail.length - reproduceLines.length;
-  const violation =
-    story === null
-      ? formatProperty(result, main, style, room)
-      : formatStory(
-          story,
-          style,
-          verbose,
-          verbose || main.operations.length > 2 ? formatWitness(result, main, verbose) : [],
-        );
-  return {
-    body: [...lines, ...violation, ...(past === undefined ? [] : formatPast(past, style)), ...tail],
-    reproduceLines,
-  };
+  const open =
+    getOutcome(result.properties) === 'failed'
+      ? result.properties.filter(
+          (one) => isUndecided(one) || (one.notJudged !== undefined && one.procedure === 'none'),
+        )
+      : [];
+  const rows = [
+    ['  Also violated: ', repeated],
+    ['  Excused: ', open.filter(({ excused }) => excused).map(formatPropertyName)],
+    ['  Not checked: ', open.filter(({ excused }) => !excused).map(formatPropertyName)],
+  ] as const;
+  return [
+    ...rows.flatMap(([label, names]) =>
+      names.length === 0 ? [] : wrapAfterLabel(label, names.join(', '), getTextWidth(style, WIDTH)),
+    ),
+    ...formatCutShort(result, style, '  '),
+  ];
 }
 
 /**
@@ -281,7 +350,11 @@ function listNames(properties: readonly PropertyResult[]): string {
   return properties.map(formatPropertyName).join(', ');
 }
 
-function formatCutShort({ properties, world, scenario }: RunResult, style: Style): string[] {
+function formatCutShort(
+  { properties, world, scenario }: RunResult,
+  style: Style,
+  margin: string,
+): string[] {
   const open = properties.filter(({ cutShort }) => cutShort);
   if (open.length === 0) return [];
   const count = formatCount(open.length, 'property was', 'properties were');
@@ -292,7 +365,7 @@ function formatCutShort({ properties, world, scenario }: RunResult, style: Style
   const text = isAvoidable
     ? `${count} cut short when the run stopped: \`${setting}\` decides ${open.length === 1 ? 'it' : 'them'}`
     : `${count} cut short${names === '' ? '' : ` (${names})`}: ${open[0]!.sentence}`;
-  return wrap(text, getTextWidth(style, WIDTH) - 4, '  ').map((line) => `    ${line}`);
+  return wrap(text, getTextWidth(style, WIDTH) - 4, '  ').map((line) => margin + line);
 }
 
 function formatOthersPassed(passed: readonly PropertyResult[], style: Style): string[] {
@@ -312,7 +385,7 @@ function formatUncheckedProperties(properties: readonly PropertyResult[], style:
     notJudged === undefined || procedure !== 'none'
       ? []
       : wrap(
-          `${displayName(name).replace(/izable$/, 'izability')} ${formatUnchecked({ procedure, excused })}: ${notJudged}`,
+          `${NOUNS[name] ?? displayName(name)} ${formatUnchecked({ procedure, excused })}: ${notJudged}`,
           getTextWidth(style, WIDTH) - 4,
           '',
         ).map((line) => `    ${line}`),

@@ -11,6 +11,7 @@ import {
   wrapMessage,
   type Style,
 } from './format.ts';
+import { createMessage, createSection, type Item, type Section } from './screen.ts';
 
 const WIDTH = 100;
 /** The lifelines may take this many columns, which leaves the rest for the text. */
@@ -21,7 +22,6 @@ const MIN_TEXT_WIDTH = 20;
 const MIN_RESULT_WIDTH = 18;
 export const MAX_DIAGRAM_LINES = 25;
 const MAX_QUERY_LINES = 4;
-const MAX_EVIDENCE_LINES = 6;
 
 const UNICODE = {
   up: '│',
@@ -58,42 +58,59 @@ const ASCII: Symbols = {
 };
 
 /**
- * Formats the headline of a story, its explanation, its sequence diagram and its source lines.
+ * Lists the headline of a story, its explanation, its sequence diagram and its source lines.
  * `operations` is the table of the history's operations, which the evidence refers to.
  */
-export function formatStory(
+export function listStorySections(
   story: FailureStory,
   style: Style,
-  verbose = false,
-  operations: readonly string[] = [],
-): string[] {
+  operations: readonly Item[] = [],
+): Section[] {
   const width = getTextWidth(style, WIDTH);
   const indent = (text: string, margin: string): string[] =>
-    wrapText(text, width - margin.length).map((line) => `${margin}${line}`.trimEnd());
-  const evidence = story.evidence.flatMap((text) =>
-    wrap(`- ${visible(text)}`, width - 4, '  ').map((line) => `    ${line}`),
-  );
-  const isCut = !verbose && evidence.length > MAX_EVIDENCE_LINES;
-  const hidden = evidence.length - MAX_EVIDENCE_LINES + 1;
-  const sections = [
-    indent(story.headline, '  ').map((line) => paint(style, 'bold', line)),
-    story.error.flatMap((text) => indent(text, '    ')),
-    story.why.flatMap((text) => indent(text, '  ')),
-    formatDiagram(story, style, width, verbose ? Infinity : MAX_DIAGRAM_LINES),
-    formatSources(story, style, width),
-    [
-      ...operations,
-      ...(isCut
-        ? [...evidence.slice(0, -hidden), `    (and ${hidden} more lines: -v shows them)`]
-        : evidence),
-    ],
+    wrapMessage(escapeLines(text), width - margin.length).map((line) =>
+      `${margin}${line}`.trimEnd(),
+    );
+  const evidence = story.evidence.map((text) => ({
+    lines: wrap(`- ${visible(text)}`, width - 4, '  ').map((line) => `    ${line}`),
+  }));
+  return [
+    createMessage(escapeLines(story.headline), style),
+    createSection(
+      'message',
+      story.error.flatMap((text) => indent(text, '    ')),
+      [''],
+    ),
+    createSection(
+      'cause',
+      story.why.flatMap((text) => indent(text, '  ')),
+      [''],
+    ),
+    { role: 'diagram', format: (maxLines) => ['', ...fitDiagram(story, style, maxLines - 1)] },
+    createSection('evidence', formatSources(story, style, width), ['']),
+    // The diagram has the operations of a short proof.
+    createSection('proof', [...(operations.length > 2 ? operations : []), ...evidence], ['']),
   ];
-  return sections.filter((lines) => lines.length > 0).flatMap((lines) => ['', ...lines]);
 }
 
-/** Wraps a text with its own line breaks, and escapes all other control characters. */
-function wrapText(text: string, width: number): string[] {
-  return wrapMessage(text.split(/\r?\n/).map(visible).join('\n'), width);
+/** Escapes the control characters of a text, except for its line breaks. */
+function escapeLines(text: string): string {
+  return text.split(/\r?\n/).map(visible).join('\n');
+}
+
+/** Leaves out the earliest of the least relevant steps until the diagram fits. */
+function fitDiagram(story: Diagram, style: Style, maxLines: number): string[] {
+  const lines = formatDiagram(story, style, getTextWidth(style, WIDTH), maxLines);
+  if (lines.length <= maxLines || story.steps.length <= 1) return lines;
+  const weights = story.steps
+    .slice(0, -1)
+    .map(({ kind, problem, operation, text, result = '' }) => {
+      if (kind === 'fault' || problem !== undefined) return 3;
+      if (kind === 'process' || operation !== undefined) return 2;
+      return Number(story.values.some((value) => text.includes(value) || result.includes(value)));
+    });
+  const steps = story.steps.toSpliced(weights.indexOf(Math.min(...weights)), 1);
+  return fitDiagram({ ...story, steps }, style, maxLines);
 }
 
 function formatSources({ sources }: FailureStory, style: Style, width: number): string[] {

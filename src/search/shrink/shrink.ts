@@ -47,6 +47,7 @@ import { shrinkServices } from './services/shrink-services.ts';
 import { shrinkProtocol } from './shrink-protocol.ts';
 import { MAX_EVENTS, MAX_RUNS, Trials, type Trial, type TrialLimits } from './trials.ts';
 import { findNearestPassingRun, type NearestPassingRun } from './nearest-passing-run.ts';
+import type { Operation } from '../../history/index.ts';
 
 export interface ShrinkOptions {
   readonly subject: Subject;
@@ -96,6 +97,10 @@ export interface ShrinkFindings {
   readonly document: ScenarioDocument;
   /** The evidence for the failure in the shrunk run. */
   readonly because?: readonly string[];
+  /** The operations that the evidence refers to. @internal */
+  readonly witness?: readonly Operation[];
+  /** The other properties that the shrunk run violates unexpectedly. @internal */
+  readonly alsoViolated?: readonly string[];
   /** The scenario of the original run, unless it is the same. @internal */
   readonly original?: Snapshot;
   /** The trace hash of the original run. */
@@ -337,7 +342,7 @@ function collectFindings(
     failure: failure ?? trials.best.failure!,
     document,
     changedSettings: trials.bug.listChangedSettings(document),
-    because: result.properties.find(({ name }) => name === failure?.property)?.because ?? [],
+    ...collectEvidence(result, failure?.property),
     hash: result.hash,
     before,
     after: measureSize(document, result),
@@ -356,5 +361,19 @@ function measureSize(document: ScenarioDocument, result: RunResult | null): Shri
     servers: expandNames(topology.servers, 'n').length,
     durationUs: parseDurationUs(duration),
     events: result?.events ?? 0,
+  };
+}
+
+function collectEvidence(
+  { properties, history }: RunResult,
+  property: string | undefined,
+): Pick<ShrinkFindings, 'because' | 'witness' | 'alsoViolated'> {
+  const main = properties.find(({ name }) => name === property);
+  return {
+    because: main?.because ?? [],
+    witness: main?.operations.map((index) => history.operation(index)) ?? [],
+    alsoViolated: properties
+      .filter((one) => one !== main && one.verdict === 'violated' && one.declared === 'holds')
+      .map(({ name }) => name),
   };
 }

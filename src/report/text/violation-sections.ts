@@ -1,0 +1,46 @@
+import { splitExplanation, type Explanation } from '../explanation.ts';
+import { drawExperiment } from './experiment-table.ts';
+import { getTextWidth, wrapMessage, type Style } from './format.ts';
+import { formatPast } from './past-lines.ts';
+import { listReasons, type Violation } from './property-text.ts';
+import { createMessage, createSection, type Item, type Section } from './screen.ts';
+import { listStorySections } from './story-lines.ts';
+
+/** Lists what broke, the evidence and the steps, in the same way for every command. */
+export function listViolationSections(
+  violation: Violation,
+  explanation: Explanation | null,
+  style: Style,
+): Section[] {
+  const { story, past } = splitExplanation(explanation);
+  const witness = (violation.witness ?? []).map((row) => ({
+    lines: wrapMessage(row, getTextWidth(style), '    '),
+  }));
+  if (story !== undefined) return listStorySections(story, style, witness);
+  const message = createMessage(violation.sentence, style);
+  const experiment = drawExperiment(violation);
+  if (experiment !== null)
+    return [
+      message,
+      createSection('diagram', experiment.calls.map(indent), ['']),
+      createSection('cause', indent({ lines: experiment.differences }).lines, ['']),
+      createSection('evidence', listReasons({ because: [], ...experiment }, style), ['']),
+    ];
+  const reasons = listReasons(violation, style);
+  const [first, ...rest] = reasons;
+  const why = first && { lines: ['  Why no valid order exists:', ...first.lines] };
+  return [
+    message,
+    witness.length === 0
+      ? createSection('evidence', reasons, [''])
+      : createSection('proof', [...witness, ...(why === undefined ? [] : [why]), ...rest], ['']),
+    {
+      role: 'steps',
+      format: (maxLines) => (past === undefined ? [] : formatPast(past, style, maxLines)),
+    },
+  ];
+}
+
+function indent(item: Item): Item {
+  return { ...item, lines: item.lines.map((line) => `    ${line}`.trimEnd()) };
+}
