@@ -1,8 +1,9 @@
 import { beforeAll, expect, test } from 'vitest';
 
 import { PLAIN } from '../../src/report/text/format.ts';
-import { countDiagramLines, formatStory } from '../../src/report/text/story-lines.ts';
+import { countDiagramLines } from '../../src/report/text/story-lines.ts';
 import { splitbrain } from '../examples/splitbrain.ts';
+import { formatStory } from '../report/story/format-story.ts';
 
 let runs;
 beforeAll(() => {

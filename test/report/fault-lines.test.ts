@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 
 import { describeFault, describeFaultExactly } from '../../src/report/text/describe-fault.ts';
-import { formatFaults } from '../../src/report/text/fault-lines.ts';
+import { listFaults } from '../../src/report/text/fault-lines.ts';
 import { PLAIN } from '../../src/report/text/format.ts';
 import { runToy, toyScenario, WORKLOAD } from '../scenario/run-toy.ts';
 import { matchMessage } from '../message.ts';
@@ -9,34 +9,36 @@ import { matchMessage } from '../message.ts';
 const NO_CUTOFF = { timeUs: Infinity, event: Infinity };
 const IDLE = '{ id: idle, kind: isolate, target: n2, at: 10ms, for: 10ms, mayMiss: true }';
 
-function listFaults(faults: readonly string[], verbose = false, cutoff = NO_CUTOFF): string {
+function formatList(faults: readonly string[], verbose = false, cutoff = NO_CUTOFF): string {
   const result = runToy([WORKLOAD, `faults: [${faults.join(', ')}]`]);
-  return formatFaults(result, cutoff, PLAIN, verbose).join('\n');
+  return listFaults(result, cutoff, PLAIN, verbose)
+    .flatMap(({ lines }) => lines)
+    .join('\n');
 }
 
 describe('the list of injected faults', () => {
   it('names the node that a random target hit', () => {
-    const text = listFaults(['{ id: f1, kind: kill, target: random 1, at: 10ms, for: 20ms }']);
+    const text = formatList(['{ id: f1, kind: kill, target: random 1, at: 10ms, for: 20ms }']);
     expect(text).toMatch(/^ {4}f1 {2}0\.010 s - 0\.030 s {2}killed n[12]$/);
   });
 
   it('names the receiver that a random target hit', () => {
     const fault = '{ id: f1, kind: one-way, from: clients, to: random 1, at: 10ms, for: 20ms }';
-    expect(listFaults([fault], true)).toMatch(/from clients to n[12] /);
+    expect(formatList([fault], true)).toMatch(/from clients to n[12] /);
   });
 
   it('rounds probabilities and gives effects with a unit', () => {
     const fault = '{ id: f1, kind: messages, from: clients, drop: 41.0302%, at: 0ms, for: 100ms }';
-    expect(listFaults([fault])).toMatch(/dropped 41% of messages .*: \d+ messages?\s+dropped/);
+    expect(formatList([fault])).toMatch(/dropped 41% of messages .*: \d+ messages?\s+dropped/);
   });
 
   it('counts the faults without an effect, and lists them when verbose', () => {
-    expect(listFaults([IDLE])).toEqual(matchMessage('1 fault', 'no effect', '-v'));
-    expect(listFaults([IDLE], true)).toBe('    idle  0.010 s - 0.020 s  isolate n2: no effect');
+    expect(formatList([IDLE])).toEqual(matchMessage('1 fault', 'no effect', '-v'));
+    expect(formatList([IDLE], true)).toBe('    idle  0.010 s - 0.020 s  isolate n2: no effect');
   });
 
   it('lists a kill that only delayed the restart of a node', () => {
-    const text = listFaults([
+    const text = formatList([
       '{ id: f1, kind: kill, target: n2, at: 10ms, for: 20ms }',
       '{ id: f2, kind: kill, target: n2, at: 20ms, for: 50ms, mayMiss: true }',
     ]);
@@ -47,8 +49,8 @@ describe('the list of injected faults', () => {
   it('counts the faults that started after the failure', () => {
     const late = ['{ id: f1, kind: kill, target: n2, at: 50ms, for: 20ms }'];
     const cutoff = { timeUs: 10_000, event: Infinity };
-    expect(listFaults(late, false, cutoff)).toEqual(matchMessage('1 fault', 'after the failure'));
-    expect(listFaults(late, true, cutoff)).toContain('killed n2');
+    expect(formatList(late, false, cutoff)).toEqual(matchMessage('1 fault', 'after the failure'));
+    expect(formatList(late, true, cutoff)).toContain('killed n2');
   });
 });
 

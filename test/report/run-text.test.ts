@@ -104,7 +104,7 @@ describe('the text of a run', () => {
     expect(lines.length).toBeLessThanOrEqual(40);
     for (const line of lines.slice(1).filter((one) => !one.startsWith('  Reproduce   ')))
       expect(line.length).toBeLessThanOrEqual(100);
-    expect(lines.join('\n')).toMatch(/more lines: -v shows them\)/);
+    expect(lines.join('\n')).toMatch(/lines left out[^]*-v shows/);
   });
 
   it('lists every property with --verbose', () => {

@@ -127,7 +127,8 @@ async function shrinkOnce(
   const timeMs = maxMs === Infinity ? null : 2 * maxMs + GRACE_MS;
   try {
     const end = await background.run('shrink', input, { timeMs, onPart });
-    if (end.ended !== 'done') return { shrunk: best, abortedBy: end.ended };
+    if (end.ended !== 'done')
+      return { shrunk: best && { ...best, stoppedBy: end.ended }, abortedBy: end.ended };
     return { shrunk: { ...end.value, subject }, abortedBy: null };
   } catch (error) {
     if (error instanceof HeapExhaustedError && best !== null)

@@ -83,24 +83,25 @@ export function listShrunkSections(
 
 type FlagPrefix = '--' | '--shrink-';
 
-function describeEffort(
-  { runs, elapsedMs, minimal, explained }: ShrunkRun,
-  flagPrefix: FlagPrefix,
-): string {
+function describeEffort(shrunk: ShrunkRun, flagPrefix: FlagPrefix): string {
+  const { runs, elapsedMs, minimal, explained } = shrunk;
   const unfinished =
-    minimal && !explained
-      ? `, stopped before every fault was analysed (raise the limit with ${flagPrefix}time)`
-      : '';
+    minimal && !explained ? `; the analysis of the faults ${describeStop(shrunk, flagPrefix)}` : '';
   return `  ${formatCount(runs, 'run')} in ${(elapsedMs / 1_000).toFixed(1)} s${unfinished}`;
 }
 
-function describeEarlyStop({ reachedMaxRuns }: ShrunkRun, flagPrefix?: FlagPrefix): string {
-  const [when, flag] =
-    reachedMaxRuns === undefined
-      ? ['early', 'time']
-      : [`at its limit of ${formatCount(reachedMaxRuns, 'run')}`, 'runs'];
-  const advice = flagPrefix === undefined ? '' : ` (raise ${flagPrefix}${flag})`;
-  return `Shrinking stopped ${when}, so a smaller run may exist${advice}.`;
+function describeStop({ stoppedBy, reachedMaxRuns }: ShrunkRun, flagPrefix?: FlagPrefix): string {
+  if (stoppedBy === undefined) return 'stopped early';
+  if (stoppedBy === 'interrupted') return 'was interrupted';
+  const limit =
+    stoppedBy === 'runs' && reachedMaxRuns !== undefined
+      ? `of ${formatCount(reachedMaxRuns, 'run')}`
+      : `on ${stoppedBy}`;
+  const advice =
+    flagPrefix === undefined
+      ? ''
+      : ` (raise ${flagPrefix}${stoppedBy === 'time' ? 'time' : 'runs'})`;
+  return `hit its limit ${limit}${advice}`;
 }
 
 /** Lists the faults and settings that remain. `isVerbose` adds whether each fault is required. */
@@ -110,7 +111,9 @@ export function listFindings(
   isVerbose: boolean,
   flagPrefix?: FlagPrefix,
 ): Section[] {
-  const { before, after, subject, necessity, twin, minimal, reports = [] } = shrunk;
+  const { before, subject, necessity, twin, minimal, reports = [] } = shrunk;
+  const after = { ...shrunk.after, events: shrunk.after.activeEvents ?? shrunk.after.events };
+  const idle = after.events < shrunk.after.events ? ' without idle time' : '';
   const width = getTextWidth(style);
   const indent = (texts: readonly string[], columns: number): string[] =>
     texts
@@ -149,12 +152,20 @@ export function listFindings(
   return [
     createSection(
       'faults',
-      [{ lines: indent([`Shrunk run   ${sizes.join(', ')}`], 2) }, ...items],
+      [{ lines: indent([`Shrunk run   ${sizes.join(', ')}${idle}`], 2) }, ...items],
       [''],
     ),
     createSection('settings', indent(describeRemainingSettings(shrunk), 4)),
     createSection('details', indent(describeSettings(shrunk), 4)),
-    createSection('verdicts', indent(minimal ? [] : [describeEarlyStop(shrunk, flagPrefix)], 2)),
+    createSection(
+      'verdicts',
+      indent(
+        minimal
+          ? []
+          : [`Shrinking ${describeStop(shrunk, flagPrefix)}, so a smaller run may exist.`],
+        2,
+      ),
+    ),
     createSection('details', nearest, ['']),
   ];
 }
@@ -292,6 +303,7 @@ export function serializeShrinkResult(
     passesWithCorrectCode: shrunk.passesWithCorrectCode,
     minimal: shrunk.minimal,
     explained: shrunk.explained,
+    stoppedBy: shrunk.stoppedBy,
     faults: shrunk.necessity,
     twin: shrunk.twin,
     runs: shrunk.runs,

@@ -28,7 +28,7 @@ export function listViolationSections(
     ];
   const reasons = listReasons(violation, style);
   const [first, ...rest] = reasons;
-  const why = first && { lines: ['  Why no valid order exists:', ...first.lines] };
+  const why = first && { lines: ['', '  Why no valid order exists:', ...first.lines] };
   return [
     message,
     witness.length === 0

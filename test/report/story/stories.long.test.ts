@@ -7,7 +7,7 @@ import { replayStory, toFailedRun } from '../../../src/report/story/replay-story
 import type { FailureStory } from '../../../src/report/story/story.ts';
 import { PLAIN } from '../../../src/report/text/format.ts';
 import { formatRun } from '../../../src/report/text/run-text.ts';
-import { formatStory } from '../../../src/report/text/story-lines.ts';
+import { formatStory } from './format-story.ts';
 import type { RunResult } from '../../../src/scenario/run/run-result.ts';
 import type { Service } from '../../../src/project/service.ts';
 import { onNextMacrotask } from '../../../src/sim/engine/promise-jobs.ts';

@@ -7,7 +7,7 @@ import type { IndexedRow } from '../../../src/report/story/run-record.ts';
 import type { FailureStory } from '../../../src/report/story/story.ts';
 import { excerpt } from '../../../src/report/text/excerpt.ts';
 import { PLAIN } from '../../../src/report/text/format.ts';
-import { formatStory } from '../../../src/report/text/story-lines.ts';
+import { formatStory } from './format-story.ts';
 import { measureWidest } from '../../../src/util/text/table.ts';
 
 describe('extractClues', () => {

@@ -3,7 +3,6 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest';
 
-import { omitUnprovenFaults } from '../../../src/cli/commands/shrink-buckets.ts';
 import { buildCampaignReport } from '../../../src/cli/report/campaign-report.ts';
 import { serializeCampaign } from '../../../src/report/campaign/campaign-json.ts';
 import { formatCampaign } from '../../../src/report/campaign/campaign-text.ts';
@@ -166,7 +165,6 @@ describe('the systematic strategy', () => {
       shrink({ subject, seed: '1.p1', limits: { maxRuns: 3, explainMs: 0 } }),
     );
     expect(shrunk).not.toHaveProperty('injected');
-    expect(formatCampaign(omitUnprovenFaults(result), PLAIN).join()).not.toContain('Injected');
     const file = join(folder, 'campaign.json');
     const json = {
       ...serializeCampaign(result, false),

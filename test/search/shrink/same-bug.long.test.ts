@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, it, vi } from 'vitest';
 
-import { formatShrunkRun } from '../../../src/report/campaign/shrink-text.ts';
+import { listFindings } from '../../../src/report/campaign/shrink-text.ts';
 import { replayStory, shrunkToFailedRun } from '../../../src/report/story/replay-story.ts';
 import { splitExplanation } from '../../../src/report/explanation.ts';
 import { getOutcome, runScenario } from '../../../src/scenario/index.ts';
@@ -16,6 +16,8 @@ import {
 } from '../../../src/search/index.ts';
 import { factText, omit } from '../../../src/util/index.ts';
 import { sample } from '../../support/sample.ts';
+import { formatInFull } from '../../../src/report/text/screen.ts';
+import { PLAIN } from '../../../src/report/text/format.ts';
 
 function shrinkFirstFailure(name: string, bug: string) {
   const file = new URL(`../../../scenarios/core/${name}.yaml`, import.meta.url);
@@ -52,7 +54,7 @@ describe('a shrunk failure of a standard suite', () => {
       seed,
     });
     expect(getOutcome(fixed.properties)).toBe('passed');
-    expect(formatShrunkRun(shrunk).join('\n')).toMatch(
+    expect(formatInFull(listFindings(shrunk, PLAIN, true)).join('\n')).toMatch(
       /Changed settings:[^]*network\.[^]*correct code passes/,
     );
 

@@ -2,7 +2,7 @@ import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 
 import { redis } from '../../../../src/api/services.ts';
-import { formatShrinkResult } from '../../../../src/report/campaign/shrink-text.ts';
+import { listShrinkSections } from '../../../../src/report/campaign/shrink-text.ts';
 import { PLAIN } from '../../../../src/report/text/format.ts';
 import { listViolations } from '../../../../src/search/campaign/signature.ts';
 import { readSubject } from '../../../../src/search/documents/document.ts';
@@ -17,6 +17,7 @@ import { define, runSeed } from '../../../scenario/lifecycle/support.ts';
 import type { Definition } from '../../../scenario/service-runs.ts';
 import { ALL_QUEUED, defineOrders } from '../../../scenario/systematic/support.ts';
 import { createProject } from '../../../services/runtime/modules/temporary-project.ts';
+import { formatInFull } from '../../../../src/report/text/screen.ts';
 
 type Faults = Extract<Definition['faults'], readonly unknown[]>;
 
@@ -91,7 +92,9 @@ describe('shrinking a failure of services', () => {
     const definition = { ...RECONNECTS, faults: await createTimedFaults() };
     const shrunk = await shrinkSeed(definition, { limits: { maxRuns: 3 } });
     expect(shrunk).toMatchObject({ minimal: false, reachedMaxRuns: 3 });
-    expect(formatShrinkResult(shrunk, PLAIN, null).at(-1)).toMatch(/limit of 3 runs.*--runs/);
+    expect(formatInFull(listShrinkSections(shrunk, null, PLAIN, false)).join('\n')).toMatch(
+      /limit of 3 runs.*--runs/,
+    );
     await expectReproducible(shrunk);
   });
 
