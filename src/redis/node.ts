@@ -344,6 +344,8 @@ export class RedisNode implements NodeProgram {
 
   #onChange(effect: Effect, before: StoredValue | undefined): void {
     const isCommand = effect.op === 'set' || (effect.why !== 'expired' && effect.why !== 'evicted');
+    if (effect.op === 'del' && effect.why === 'expired')
+      this.#env.tell?.(() => fact`expires key ${effect.key}`);
     this.#snapshots?.changed(effect, before);
     this.#memory.changed(effect.key, before?.value, effect.op === 'set' ? effect.value : undefined);
     // An expiry or eviction gets its own AOF record, separate from the command that triggered it.

@@ -216,3 +216,6 @@ export { KEEP_ALIVE_DEFAULTS, LIBUV_PROBES, type KeepAlive } from './tcp/tcp-opt
 export type { AimOptions } from './faults/aimed/strikes.ts';
 export { DISK_CHANGES } from './engine/ports.ts';
 export { dropTornTail, readDamageAsTorn, readUndamaged, recoverLog } from './storage/recovery.ts';
+export type { UnhashedAct } from './engine/unhashed-act.ts';
+export { CRASH_CAUSES } from './engine/node-host.ts';
+export type { FileChange } from './files/file-change.ts';

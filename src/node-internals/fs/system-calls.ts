@@ -90,9 +90,18 @@ export class SystemCalls {
     this.files.beforeChange(this.env, [change, short.join(' -> ')].join(' ').trimEnd());
   }
 
-  #beforeFileChange(change: string, { location: { folder, name, mount } }: OpenFile): void {
+  #beforeFileChange(change: string, { inode, location: { folder, name, mount } }: OpenFile): void {
     const parent = getAbsolutePath(folder, mount) ?? '';
-    this.beforeChange(change, `${parent === '/' ? '' : parent}/${name}`);
+    const path = shortenPath(`${parent === '/' ? '' : parent}/${name}`, this.user.cwd());
+    const [current = name] =
+      folder.entries.get(name) === inode
+        ? []
+        : ([...folder.entries].find(([, one]) => one === inode) ?? []);
+    this.files.beforeChange(
+      this.env,
+      `${change} ${path}`.trimEnd(),
+      `${change} ${inode.kind === 'folder' ? 'directory' : current}`,
+    );
   }
 
   /**

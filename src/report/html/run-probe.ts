@@ -1,6 +1,6 @@
 import type { LaneReader, LaneState } from '../../protocols/index.ts';
 import type { World } from '../../scenario/index.ts';
-import { Kind } from '../../sim/index.ts';
+import { CallLog, type UnhashedAct, Kind } from '../../sim/index.ts';
 import type { ClockPoint, LaneAppearance, StateColumns, TimerPoint } from './report-data.ts';
 import { StationProbe } from '../load/station-probe.ts';
 import { TiersProbe } from '../load/tiers-probe.ts';
@@ -21,6 +21,8 @@ export class RunProbe {
   readonly looks: LaneAppearance[] = [];
   /** The on-demand marks, which the trace lacks. */
   readonly marks: RecordedMark[] = [];
+  /** `row` is the trace row before the act. */
+  readonly acts: { readonly row: number; readonly node: number; readonly act: UnhashedAct }[] = [];
   readonly stations = new StationProbe();
   tiers: TiersProbe | null = null;
   readonly #appearanceIndexes = new Map<string, number>();
@@ -56,6 +58,7 @@ export class RunProbe {
       this.#recordClock(id);
       if (this.#recordsTimers) this.electionTimers[id] = [];
     }
+    if (scenario.subject.adapter !== undefined) CallLog.of(simulation, { sites: true });
     const { trace } = simulation;
     world.onStepMark = (node, name, detail) => {
       if (trace.events <= MAX_PAST_EVENTS)
@@ -70,6 +73,13 @@ export class RunProbe {
     const observer = simulation.observer ?? {};
     simulation.observer = {
       ...observer,
+      onAct: (node, act) => {
+        if (
+          trace.events <= MAX_PAST_EVENTS &&
+          (act.kind === 'told' || scenario.subject.adapter === undefined)
+        )
+          this.acts.push({ row: trace.rows - 1, node, act });
+      },
       onEvent: (event) => {
         this.#recordChanges();
         this.tiers?.onEvent();

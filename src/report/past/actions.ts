@@ -1,15 +1,19 @@
+import type { RunResult } from '../../scenario/index.ts';
 import {
   getFaultDefinition,
   Kind,
+  Segment,
   type FaultBegun,
   type Trace,
   type TraceRow,
+  type UnhashedAct,
 } from '../../sim/index.ts';
 import { getOrCreate } from '../../util/index.ts';
 import type { RunProbe } from '../html/run-probe.ts';
 import type { Causes } from '../trace/causes.ts';
-import type { RecordedMark } from './causal-past.ts';
-import type { LightCone } from './light-cone.ts';
+import type { Note, RecordedMark } from './causal-past.ts';
+import { listAffectedNodes } from './light-cone.ts';
+import { listSocketNotes } from './socket-notes.ts';
 import { visitStateChanges, type StateChange } from './state-changes.ts';
 
 /** The work of one node in one event, or a fault, or a lost message. */
@@ -17,69 +21,141 @@ export interface Action {
   /** The index of `trigger`. */
   readonly row: number;
   readonly trigger: TraceRow;
+  /** Its last row, which is in a later event if the process was blocked in between. */
+  end: TraceRow;
   readonly nodes: readonly number[];
-  /** The sends, invocations, completions and crashes. */
+  /** The sends, invocations, completions, crashes and changes of files. */
   readonly effects: TraceRow[];
   readonly marks: RecordedMark[];
+  readonly notes: Note[];
+  /** Its timers and disk operations, which are shown only where the correct code differs. */
+  readonly acts: Exclude<UnhashedAct, { kind: 'told' }>[];
   readonly changes: StateChange[];
   /** The history indexes of the operations that it works for. */
   readonly operations: Set<number>;
   /** The action that sent its message, or set its timer. */
-  readonly cause: Action | undefined;
+  cause: Action | undefined;
   /** Set if its message arrived late, or had arrived before. */
   irregular?: { readonly sentUs: number; readonly isCopy: boolean };
 }
 
 /** A message is late if it takes this many times as long as most do. */
 const LATE_FACTOR = 5;
+const MIN_USUAL_US = 1_000;
 
-/** Lists the actions in the cone, in the order of the trace. */
-export function listActions(
-  trace: Trace,
-  probe: RunProbe,
-  causes: Causes,
-  cone: LightCone,
-): Action[] {
-  const byKey = new Map<string, Action>();
-  const byRow: Action[] = [];
+/** Lists the actions of a run, in the order of the trace. */
+export function listActions(result: RunResult, probe: RunProbe, causes: Causes): Action[] {
+  const { trace } = result;
+  const byKey = groupRows(result, causes);
   const find = (row: number, node: number): Action | undefined =>
     byKey.get(`${trace.row(row).event} ${node}`);
+  // On-demand marks tell an action in full, so they replace its other marks.
+  for (const { row, node } of probe.marks) find(row, node)?.marks.splice(0);
+  for (const mark of probe.marks) find(mark.row, mark.node)?.marks.push(mark);
+  for (const { row, node, act } of probe.acts)
+    if (act.kind !== 'told') find(row, node)?.acts.push(act);
+    else
+      find(row, node)?.notes.push({
+        row,
+        node,
+        role: 'told',
+        text: act.text,
+        shape: act.text.template,
+        data: act.text.parameters,
+      });
+  // The state of an adapter's node only repeats its marks.
+  if (result.scenario.subject.adapter === undefined)
+    visitStateChanges(probe.states(), (row, node, changes) =>
+      find(row, node)?.changes.push(...changes),
+    );
+  const actions = [...new Set(byKey.values())];
+  const lateUs = markIrregularDeliveries(actions, trace, causes);
+  for (const note of listSocketNotes(result, lateUs)) find(note.row, note.node)?.notes.push(note);
+  const isHidden = (action: Action): boolean =>
+    isRuntimeDetail(action.trigger, result) && isEmpty(action);
+  for (const action of actions)
+    if (action.cause !== undefined && isHidden(action.cause)) action.cause = action.cause.cause;
+  return actions.filter((action) => !isHidden(action));
+}
+
+/** Returns the actions by event and node. */
+function groupRows({ trace, scenario }: RunResult, causes: Causes): Map<string, Action> {
+  const names = [...scenario.servers, ...scenario.clients];
+  const byKey = new Map<string, Action>();
+  const byRow: Action[] = [];
+  const latest: (Action | undefined)[] = [];
   for (let index = 0; index < trace.rows; index += 1) {
     const row = trace.row(index);
     const isSeparate = row.kind === Kind.DROP || row.kind === Kind.FAULT_START;
+    if (isSeparate ? isShownByItsEffects(row) : row.node < 0) continue;
     const key = isSeparate ? `${index}` : `${row.event} ${row.node}`;
-    if (!byKey.has(key) && (!cone.has(index) || isShownByItsEffects(row))) continue;
-    const action = getOrCreate(byKey, key, (): Action => ({
-      row: index,
-      trigger: row,
-      nodes: cone.listNodes(index),
-      effects: [],
-      marks: [],
-      changes: [],
-      operations: new Set(),
-      cause: byRow[causes.findCause(index)],
-    }));
+    const action = getOrCreate(
+      byKey,
+      key,
+      (): Action =>
+        findContinued(row, latest[row.node]) ?? {
+          row: index,
+          trigger: row,
+          end: row,
+          nodes: listAffectedNodes(row, names),
+          effects: [],
+          marks: [],
+          notes: [],
+          acts: [],
+          changes: [],
+          operations: new Set(),
+          cause: byRow[causes.findCause(index)],
+        },
+    );
     byRow[index] = action;
     const operation = causes.findOperation(index);
     if (operation >= 0) action.operations.add(operation);
+    if (isSeparate) continue;
+    // The kernel handles packets even while the process is blocked.
+    const { payload, kind } = action.trigger;
+    if (kind !== Kind.TCP_TIMER && !(payload instanceof Segment && payload.length === 0))
+      latest[row.node] = action;
+    action.end = row;
     if (row.kind === Kind.MARK)
       action.marks.push({ ...(row.payload as RecordedMark), row: index, node: row.node });
-    else if (!isSeparate && row.kind >= Kind.FIRST_INNER_KIND) action.effects.push(row);
+    else if (row.kind >= Kind.FIRST_INNER_KIND && !(row.payload instanceof Segment))
+      action.effects.push(row);
   }
-  // On-demand marks tell an action in full, so they replace its other marks and its state.
-  const told = new Set(probe.marks.map(({ row, node }) => find(row, node)));
-  for (const action of told) action?.marks.splice(0);
-  for (const mark of probe.marks) find(mark.row, mark.node)?.marks.push(mark);
-  visitStateChanges(probe.states(), (row, node, changes) => {
-    const action = find(row, node);
-    if (action?.trigger.kind === Kind.START || !told.has(action)) action?.changes.push(...changes);
-  });
-  const actions = [...byKey.values()];
-  markIrregularDeliveries(actions, trace, causes);
-  return actions.filter((action) => !isFirstStart(action) && !repeatsFault(action));
+  return byKey;
 }
 
-function markIrregularDeliveries(actions: readonly Action[], trace: Trace, causes: Causes): void {
+/** A process continues its action after a blocking call, and when it reads what has just arrived. */
+function findContinued({ kind, timeUs }: TraceRow, latest: Action | undefined): Action | undefined {
+  const isRead =
+    kind === Kind.SOCKET &&
+    latest?.trigger.payload instanceof Segment &&
+    latest.trigger.timeUs === timeUs;
+  return kind === Kind.BUSY || isRead ? latest : undefined;
+}
+
+/** Whether it is a TCP packet, or the wake-up of a Node.js process. Only its effects make a step. */
+export function isRuntimeDetail({ kind, payload }: TraceRow, { scenario }: RunResult): boolean {
+  if (
+    payload instanceof Segment ||
+    [Kind.SOCKET, Kind.TCP_TIMER, Kind.FILE, Kind.BUSY].includes(kind)
+  )
+    return true;
+  const isWakeUp =
+    kind === Kind.TIMER || kind === Kind.WAKE || (kind === Kind.SYNCED && payload === null);
+  return isWakeUp && scenario.subject.adapter !== undefined;
+}
+
+export function isEmpty({ marks, notes, changes, effects }: Action): boolean {
+  return marks.length + notes.length + changes.length + effects.length === 0;
+}
+
+/** Whether the scenario, or the step of a fault, already says it. */
+export function isImplied(action: Action): boolean {
+  return isFirstStart(action) || repeatsFault(action);
+}
+
+/** Returns the time in transit beyond which a message is late. */
+function markIrregularDeliveries(actions: readonly Action[], trace: Trace, causes: Causes): number {
   const deliveries = actions
     .filter(({ trigger }) => trigger.kind === Kind.DELIVER)
     .map((action) => {
@@ -87,15 +163,16 @@ function markIrregularDeliveries(actions: readonly Action[], trace: Trace, cause
       const sentUs = trace.row(send).timeUs;
       return { action, send, sentUs, transitUs: action.trigger.timeUs - sentUs };
     });
-  const usualUs = deliveries.map(({ transitUs }) => transitUs).sort((a, b) => a - b)[
-    deliveries.length >> 1
-  ]!;
+  const transitsUs = deliveries.map(({ transitUs }) => transitUs).sort((a, b) => a - b);
+  const lateUs = LATE_FACTOR * Math.max(MIN_USUAL_US, transitsUs[deliveries.length >> 1] ?? 0);
   const delivered = new Set<number>();
   for (const { action, send, sentUs, transitUs } of deliveries) {
+    if (action.trigger.payload instanceof Segment) continue;
     const isCopy = delivered.has(send);
-    if (isCopy || transitUs > LATE_FACTOR * usualUs) action.irregular = { sentUs, isCopy };
+    if (isCopy || transitUs > lateUs) action.irregular = { sentUs, isCopy };
     delivered.add(send);
   }
+  return lateUs;
 }
 
 function isShownByItsEffects({ kind, payload }: TraceRow): boolean {
@@ -105,7 +182,11 @@ function isShownByItsEffects({ kind, payload }: TraceRow): boolean {
 }
 
 function isFirstStart({ trigger, effects }: Action): boolean {
-  return trigger.kind === Kind.START && trigger.a <= 1 && effects.length === 0;
+  return (
+    trigger.kind === Kind.START &&
+    trigger.a <= 1 &&
+    effects.every(({ kind }) => kind === Kind.FILE_CHANGE)
+  );
 }
 
 function repeatsFault({ trigger: { kind }, effects }: Action): boolean {

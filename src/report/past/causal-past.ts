@@ -1,6 +1,8 @@
 // Overview: Explains a violation of a protocol by the steps that led to it. `light-cone.ts` finds
 // the rows that happened before it, and `actions.ts` groups them into what each node did.
-// `select-actions.ts` chooses a few by the violation's subject, and `describe-action.ts` words them.
+// `citations.ts` finds the actions that the violation mentions, and `departure.ts` the one in which
+// the correct code acts differently. `select-actions.ts` adds a few by the violation's subject, and
+// `describe-action.ts` words them.
 // The choice is a heuristic, but each step states only what the run recorded.
 
 import type { Fact } from '../../checker/index.ts';
@@ -25,6 +27,8 @@ export interface PastStep {
   readonly rank?: number;
   /** Set if the step is the effect of a fault. */
   readonly isFault?: true;
+  /** Set if the run leaves the correct code in this step. These are the parts of `text`. */
+  readonly departure?: { readonly shared: Fact; readonly actual: Fact; readonly correct: Fact };
 }
 
 /** A longer run gets no steps, and should be shrunk first. */
@@ -36,4 +40,23 @@ export interface RecordedMark {
   readonly node: number;
   readonly name: string;
   readonly detail: Readonly<Record<string, unknown>>;
+}
+
+/** Something that a node did, for which the trace has no row, or only TCP packets. */
+export interface Note {
+  /** A trace row of the same event. */
+  readonly row: number;
+  readonly node: number;
+  readonly role: 'input' | 'told' | 'output';
+  readonly text: Fact;
+  /** Notes of one shape differ only in their nodes and values. */
+  readonly shape: string;
+  /** The keys, ids and other values that it concerns. */
+  readonly data: unknown;
+  /** The sender of a command. */
+  readonly peer?: number;
+  /** Set for a command that can change a server's data. */
+  readonly isWrite?: boolean;
+  /** Set for a message that was late. */
+  readonly isIrregular?: boolean;
 }

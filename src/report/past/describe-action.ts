@@ -1,27 +1,39 @@
 import { describeRequest, describeResult } from '../../history/index.ts';
 import type { OperationRequest, Outcome } from '../../protocols/index.ts';
 import { formatMarkWords, type RunResult } from '../../scenario/index.ts';
-import { Kind, type FaultBegun, type TraceRow } from '../../sim/index.ts';
-import { addToGroup, fact, phrase, type Fact } from '../../util/index.ts';
+import {
+  type FileChange,
+  CRASH_CAUSES,
+  Kind,
+  type FaultBegun,
+  type TraceRow,
+} from '../../sim/index.ts';
+import { type FactOrText, addToGroup, fact, phrase, type Fact } from '../../util/index.ts';
 import { createActionFact } from '../text/describe-fault.ts';
 import { formatSeconds } from '../text/format.ts';
-import type { Action } from './actions.ts';
-import { formatChanges, formatMessage } from './format-data.ts';
+import type { Note } from './causal-past.ts';
+import { isRuntimeDetail, type Action } from './actions.ts';
+import {
+  formatChanges,
+  formatMessage,
+  shorten,
+  type Detail,
+  type ValueFormat,
+} from './format-data.ts';
 
 const MAX_VALUE_LENGTH = 40;
+const MAX_TEXT_LENGTH = 80;
+const MAX_NOTES = 3;
 const MAX_SENDS = 2;
-
-type FormatMessage = (row: TraceRow) => string;
+const MAX_FILE_CHANGES = 5;
 
 /** Describes a fault or a lost message, which has no acting node. Returns null for other actions. */
-export function describeFaultAction(
-  { trigger }: Action,
-  { faults, world }: RunResult,
-): Fact | null {
+export function describeFaultAction({ trigger }: Action, result: RunResult): Fact | null {
+  const { faults, world } = result;
   const { kind, node, peer, a, payload } = trigger;
   if (kind === Kind.DROP) {
     const [from, to] = [world.simulation.nameOf(node), world.simulation.nameOf(peer)];
-    const lost = fact`${formatMessage(trigger, 'brief')} from ${from} to ${to} is lost`;
+    const lost = fact`${formatMessage(trigger, 'brief', getValueFormat(result))} from ${from} to ${to} is lost`;
     const reason = Kind.DROP_REASONS[a]!;
     return reason === 'rule' || reason === 'loss' ? lost : fact`${lost} (${phrase(reason)})`;
   }
@@ -35,49 +47,101 @@ export function describeFaultAction(
     : fact`Fault: ${text}, until ${formatSeconds(endUs)}`;
 }
 
+export function getValueFormat({
+  scenario: { subject, servers, clients },
+}: RunResult): ValueFormat {
+  return subject.isBuiltIn || subject.basedOn !== undefined
+    ? { names: [...servers, ...clients] }
+    : {};
+}
+
 /**
- * Returns the words that follow the node's name. Marks say more than messages do, so an action
- * with marks shows its messages only if `isDecisive`.
+ * Returns the words that follow the node's name. Marks say more than messages and changes of state
+ * do, so an action with marks shows its messages only if `isDecisive`.
  */
 export function describeAction(action: Action, result: RunResult, isDecisive: boolean): Fact {
-  const { marks, effects, changes, irregular, trigger } = action;
-  const nameOf = (node: number): string => result.world.simulation.nameOf(node);
-  const { markTexts = {} } = result.scenario.subject;
-  // The last mark of each name has the state in which the action ended.
-  const latest = marks.filter((mark) => mark === marks.findLast(({ name }) => name === mark.name));
-  const told = [
-    ...latest.map(({ name, detail }) => formatMarkWords(name, detail, {}, markTexts)),
-    ...effects.flatMap(describeEffect),
-  ];
-  // A change of state says what the messages did.
-  const detail = isDecisive
-    ? 'full'
-    : changes.length > 0 && irregular === undefined
-      ? 'type'
-      : 'brief';
-  const format: FormatMessage = (row) =>
-    formatMessage(row, row.kind === Kind.SEND && told.length > 0 ? 'brief' : detail);
-  const isFull = isDecisive || told.length === 0;
+  const { marks, changes, irregular, trigger } = action;
+  const told = describeEffects(action, result);
+  // Of an adapter's library, the messages are all that is known.
+  const isFull = isDecisive || result.scenario.subject.adapter !== undefined;
+  const showsMessages = isFull || told.length === 0;
   const showsTrigger =
     trigger.kind === Kind.START
       ? marks.length === 0
-      : isFull ||
+      : showsMessages ||
         irregular !== undefined ||
         (trigger.kind === Kind.SYNCED && trigger.payload !== null);
-  const [first = fact`acts`, ...others] = [
-    ...(showsTrigger ? describeTrigger(action, nameOf, format) : []),
+  const showsChanges =
+    changes.length > 0 && (isDecisive || told.length === 0 || trigger.kind === Kind.START);
+  // An invocation or a result repeats the fields of the client's message.
+  const isOfOperation = action.effects.some(
+    ({ kind }) => kind === Kind.INVOKE || kind === Kind.COMPLETE,
+  );
+  const isTerse = !isDecisive && irregular === undefined && (showsChanges || isOfOperation);
+  const detail = isTerse ? 'type' : isFull ? 'full' : 'brief';
+  const text = joinParts([
+    ...(showsTrigger ? describeInputs(action, result, detail) : []),
     ...told,
-    ...(isFull ? describeSends(action, nameOf, format) : []),
+    ...(showsMessages
+      ? describeSends(action, result, told.length > 0 && !isTerse ? 'brief' : detail)
+      : []),
+  ]);
+  return showsChanges ? fact`${text} [${formatChanges(changes)}]` : text;
+}
+
+export function joinParts([first = fact`acts`, ...others]: readonly FactOrText[]): Fact {
+  return others.reduce<Fact>((all, part) => fact`${all}; ${part}`, fact`${first}`);
+}
+
+export function describeInputs(action: Action, result: RunResult, detail: Detail): Fact[] {
+  return [
+    ...(isRuntimeDetail(action.trigger, result) ? [] : describeTrigger(action, result, detail)),
+    ...listNotes(action, 'input'),
   ];
-  const text = others.reduce<Fact>((all, part) => fact`${all}; ${part}`, fact`${first}`);
-  if (changes.length === 0) return text;
-  return fact`${text} [${formatChanges(changes)}]`;
+}
+
+/** Describes everything that the node did, apart from its messages and its state. */
+export function describeEffects(action: Action, result: RunResult): FactOrText[] {
+  const { marks, effects } = action;
+  const { markTexts = {} } = result.scenario.subject;
+  // The last mark of each name has the state in which the action ended.
+  const latest = marks.filter((mark) => mark === marks.findLast(({ name }) => name === mark.name));
+  const printed = effects.find(({ kind }) => kind === Kind.PRINT);
+  return [
+    ...describeFileChanges(action, result),
+    ...latest.map(({ name, detail }) => formatMarkWords(name, detail, {}, markTexts)),
+    ...listNotes(action, 'told').map(shortenValues),
+    ...(printed === undefined ? [] : [shortenValues(fact`prints "${String(printed.payload)}"`)]),
+    ...effects.flatMap((row) => describeEffect(row, result)),
+  ];
+}
+
+function listNotes({ notes }: Action, role: Note['role']): Fact[] {
+  const texts = notes.filter((note) => note.role === role).map(({ text }) => text);
+  return texts.length <= MAX_NOTES ? texts : [fact`${'...'}`, ...texts.slice(1 - MAX_NOTES)];
+}
+
+function shortenValues(text: Fact): Fact {
+  const parameters = text.parameters.map((value) =>
+    typeof value === 'string' ? shorten(value, MAX_TEXT_LENGTH) : value,
+  );
+  return { ...text, parameters };
+}
+
+/** A missing fsync shows only here. In a run without a crash, files explain nothing. */
+function describeFileChanges({ effects, trigger }: Action, { world }: RunResult): Fact[] {
+  if (trigger.kind === Kind.START || world.simulation.hosts[trigger.node]!.boots < 2) return [];
+  const all = effects
+    .filter(({ kind }) => kind === Kind.FILE_CHANGE)
+    .map(({ payload }) => (payload as FileChange).brief);
+  const shown = all.length > MAX_FILE_CHANGES ? ['...', ...all.slice(-MAX_FILE_CHANGES)] : all;
+  return all.length === 0 ? [] : [fact`files: ${shown}`];
 }
 
 function describeTrigger(
   { trigger, irregular }: Action,
-  nameOf: (node: number) => string,
-  format: FormatMessage,
+  result: RunResult,
+  detail: Detail,
 ): Fact[] {
   const { kind, peer, payload, a } = trigger;
   switch (kind) {
@@ -90,7 +154,7 @@ function describeTrigger(
     case Kind.SYNCED:
       return [payload === null ? fact`completes an fsync` : fact`gets an error from fsync`];
     case Kind.DELIVER: {
-      const received = fact`receives ${format(trigger)} from ${nameOf(peer)}`;
+      const received = fact`receives ${formatMessage(trigger, detail, getValueFormat(result))} from ${result.world.simulation.nameOf(peer)}`;
       if (irregular === undefined) return [received];
       const sent = formatSeconds(irregular.sentUs);
       return [
@@ -104,11 +168,12 @@ function describeTrigger(
   }
 }
 
-function describeEffect({ kind, payload, a }: TraceRow): Fact[] {
+function describeEffect(row: TraceRow, result: RunResult): Fact[] {
+  const { kind, payload, a } = row;
   const describe = ({ f, key, value }: OperationRequest): Fact =>
     describeRequest({ f, key, input: value }, MAX_VALUE_LENGTH);
   if (kind === Kind.INVOKE) return [fact`invokes ${describe(payload as OperationRequest)}`];
-  if (kind === Kind.CRASH) return [fact`goes down`];
+  if (kind === Kind.CRASH) return [shortenValues(describeCrash(row, result))];
   if (kind === Kind.POWER_LOSS && a > 0)
     return [a === 1 ? fact`loses an unsynced write` : fact`loses ${a} unsynced writes`];
   if (kind !== Kind.COMPLETE) return [];
@@ -123,17 +188,25 @@ function describeEffect({ kind, payload, a }: TraceRow): Fact[] {
   return [fact`completes ${describe(operation)}: ${describeResult(completed, MAX_VALUE_LENGTH)}`];
 }
 
-function describeSends(
-  { effects }: Action,
-  nameOf: (node: number) => string,
-  format: FormatMessage,
-): Fact[] {
+function describeCrash({ node, event, a, payload }: TraceRow, { failures }: RunResult): Fact {
+  const error = failures.find((failure) => failure.node === node && failure.event === event)?.error;
+  if (error !== undefined) return fact`crashes (${`${error.name}: ${error.message}`})`;
+  return CRASH_CAUSES[a] === 'exit' ? fact`exits (${String(payload)})` : fact`goes down`;
+}
+
+export function describeSends(action: Action, result: RunResult, detail: Detail): Fact[] {
   const receivers = new Map<string, string[]>();
-  for (const row of effects)
-    if (row.kind === Kind.SEND) addToGroup(receivers, format(row), nameOf(row.peer));
+  for (const row of action.effects)
+    if (row.kind === Kind.SEND)
+      addToGroup(
+        receivers,
+        formatMessage(row, detail, getValueFormat(result)),
+        result.world.simulation.nameOf(row.peer),
+      );
   const sends = [...receivers].map(
     ([message, names]) => fact`sends ${message} to ${[...new Set(names)]}`,
   );
+  sends.push(...listNotes(action, 'output'));
   return sends.length <= MAX_SENDS
     ? sends
     : [...sends.slice(0, MAX_SENDS), fact`sends more messages`];

@@ -1,57 +1,114 @@
 import { Kind, type Message, type TraceRow } from '../../sim/index.ts';
-import { isMapping } from '../../util/index.ts';
-import { summarizeSegment } from '../text/segment-text.ts';
+import { isMapping, omit } from '../../util/index.ts';
 import type { StateChange } from './state-changes.ts';
 
 /** The room for the fields of a message. */
-const FIELD_LENGTHS = { type: 0, brief: 45, full: 100 };
-const MAX_VALUE_LENGTH = 60;
+const FIELD_LENGTHS = { type: 0, brief: 45, full: 110 };
+const MAX_VALUE_LENGTH = 70;
 const MAX_CHANGES = 3;
+
+/** The fields in which the messages and records of the built-in protocols have numbers of nodes. */
+export const NODE_FIELDS: ReadonlySet<string> = new Set(
+  'ask candidateId keepFor leader leaderId learners members origin outgoing participants peers producer target votedFor voters votes'.split(
+    ' ',
+  ),
+);
+
+type Fields = Readonly<Record<string, unknown>>;
+
+export interface ValueFormat {
+  /** The names for {@link NODE_FIELDS}. In a user's message, a number may mean anything. */
+  readonly names?: readonly string[] | undefined;
+  readonly maxLength?: number;
+}
+
+export type Detail = keyof typeof FIELD_LENGTHS;
+
+/** Returns the fields of a message. Those of an adapter travel in an envelope. */
+export function getFields(message: unknown): Fields {
+  if (!isMapping(message)) return {};
+  const { body, attempt } = message;
+  if (!isMapping(body)) return message;
+  if (attempt === undefined || !('f' in body)) return body;
+  // The type of a request to a participant names the call, which leaves only its branch.
+  if (body['f'] === 'participant') return getFields(getFields(body['value'])['branch']);
+  return body['value'] === null ? omit(body, 'value') : body;
+}
 
 /** Formats the message of a row with the fields that fit: `Vote(gid=n1.1.2 vote=yes)`. */
 export function formatMessage(
   { kind, node, peer, payload }: TraceRow,
-  detail: keyof typeof FIELD_LENGTHS,
+  detail: Detail,
+  format: ValueFormat,
 ): string {
-  const segment = summarizeSegment(payload);
-  if (segment !== null) return segment;
-  const { type, ...outer } = payload as Message & Record<string, unknown>;
-  // An adapter's message travels in an envelope.
-  const fields = isMapping(outer['body']) ? outer['body'] : outer;
+  const { type } = payload as Message;
   const sender = kind === Kind.DELIVER ? peer : node;
-  const all = Object.entries(fields).filter(
+  const all = Object.entries(getFields(payload)).filter(
     ([name, value]) => value !== type && !(name.endsWith('Id') && value === sender),
   );
   let room = FIELD_LENGTHS[detail];
-  const shown = formatFields(all).filter((field) => {
+  const fields = formatFields(all, format);
+  const shown = fields.filter((field) => {
     const fits = field.length <= room;
     if (fits) room -= field.length + 1;
     return fits;
   });
-  return shown.length === 0 ? type : `${type}(${shown.join(' ')})`;
+  if (shown.length === 0) return type;
+  return `${type}(${shown.join(' ')}${shown.length < fields.length ? ' ...' : ''})`;
 }
 
 /** Formats changes as `term: 1 -> 2, +x: 5, -y`, where a sign marks an added or removed value. */
 export function formatChanges(changes: readonly StateChange[]): string {
   const format = ({ path, before, after }: StateChange): string => {
     if (after == null) return `-${path.join('.')}`;
-    if (before == null) return `+${path.join('.')}: ${formatValue(after)}`;
+    if (before == null || before === '') return `+${path.join('.')}: ${formatValue(after)}`;
     return `${path.join('.')}: ${formatValue(before)} -> ${formatValue(after)}`;
   };
   return changes.slice(0, MAX_CHANGES).map(format).join(', ');
 }
 
-function formatFields(fields: readonly (readonly [string, unknown])[]): string[] {
+function formatFields(
+  fields: readonly (readonly [string, unknown])[],
+  format: ValueFormat,
+): string[] {
+  const toNames = (value: unknown): unknown =>
+    Array.isArray(value)
+      ? value.map(toNames)
+      : typeof value === 'number'
+        ? (format.names?.[value] ?? value)
+        : value;
   return fields
     .filter(([, value]) => value !== undefined && value !== '')
-    .map(([name, value]) => `${name}=${formatValue(value)}`);
+    .map(
+      ([name, value]) =>
+        `${name}=${formatValue(NODE_FIELDS.has(name) ? toNames(value) : value, format)}`,
+    );
 }
 
-function formatValue(value: unknown): string {
-  const text = Array.isArray(value)
-    ? `[${value.map(formatValue).join(', ')}]`
-    : isMapping(value)
-      ? `{${formatFields(Object.entries(value)).join(' ')}}`
-      : String(value).replace(/^([\da-f]{6})[\da-f]{18,}$/, '$1...');
-  return text.length <= MAX_VALUE_LENGTH ? text : `${text.slice(0, MAX_VALUE_LENGTH - 3)}...`;
+export function formatValue(value: unknown, format: ValueFormat = {}): string {
+  const { maxLength = MAX_VALUE_LENGTH } = format;
+  if (!Array.isArray(value))
+    return shorten(
+      isMapping(value)
+        ? `{${formatFields(Object.entries(value), format).join(' ')}}`
+        : String(value),
+      maxLength,
+    );
+  let room = maxLength;
+  const items = value
+    .map((item) => formatValue(item, format))
+    .filter((item, index) => (room -= item.length + 2) >= 0 || index === 0);
+  const rest = items.length < value.length ? [`+${value.length - items.length} more`] : [];
+  return `[${[...items, ...rest].join(', ')}]`;
+}
+
+/** Also cuts random ids down to their start, which is enough to tell them apart. */
+export function shorten(text: string, maxLength: number): string {
+  const line = text
+    .replaceAll(/\s+/g, ' ')
+    .replaceAll(
+      /\b(?:([\da-f]{6})[\da-f]{18,}|(0\.\d{4})\d{8,}|([\da-f]{8})(?:-[\da-f]{4}){3}-[\da-f]{12})\b/g,
+      '$1$2$3...',
+    );
+  return line.length <= maxLength ? line : `${line.slice(0, maxLength - 3)}...`;
 }

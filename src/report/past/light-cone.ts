@@ -1,4 +1,4 @@
-import { Kind, type FaultBegun, type Trace } from '../../sim/index.ts';
+import { type TraceRow, Kind, type FaultBegun, type Trace } from '../../sim/index.ts';
 import type { Causes } from '../trace/causes.ts';
 
 /**
@@ -34,15 +34,18 @@ export class LightCone {
   }
 
   has(index: number): boolean {
-    return this.listNodes(index).some((node) => index <= this.#lastRows[node]!);
+    return listAffectedNodes(this.#trace.row(index), this.#names).some(
+      (node) => index <= this.#lastRows[node]!,
+    );
   }
+}
 
-  /** Returns the nodes that a row affects. */
-  listNodes(index: number): number[] {
-    const { kind, node, peer, payload } = this.#trace.row(index);
-    if (kind === Kind.DROP) return [node, peer];
-    if (kind !== Kind.FAULT_START) return node < 0 ? [] : [node];
-    const { targets, links } = payload as FaultBegun;
-    return [...new Set([...targets.map((name) => this.#names.indexOf(name)), ...links.flat()])];
-  }
+export function listAffectedNodes(
+  { kind, node, peer, payload }: TraceRow,
+  names: readonly string[],
+): number[] {
+  if (kind === Kind.DROP) return [node, peer];
+  if (kind !== Kind.FAULT_START) return node < 0 ? [] : [node];
+  const { targets, links } = payload as FaultBegun;
+  return [...new Set([...targets.map((name) => names.indexOf(name)), ...links.flat()])];
 }

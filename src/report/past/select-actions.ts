@@ -2,12 +2,13 @@ import type { History } from '../../history/index.ts';
 import type { ViolationSubject } from '../../protocols/index.ts';
 import { Kind, type FaultBegun, type Message } from '../../sim/index.ts';
 import { addToGroup, isMapping } from '../../util/index.ts';
-import type { Action } from './actions.ts';
+import { isEmpty, type Action } from './actions.ts';
+import { getFields } from './format-data.ts';
 import type { StateChange } from './state-changes.ts';
 
 export interface Focus {
   readonly subject: ViolationSubject | undefined;
-  /** Without a subject, the values that a user's own message quotes. */
+  /** The ids that the violation's sentence contains. */
   readonly quoted: readonly string[];
   readonly nodes: readonly number[];
   /** The action in which the violation occurred, unless it is a failure to act. */
@@ -21,18 +22,22 @@ const MAX_ALIKE = 5;
 
 /**
  * Orders the actions by how much they say about the violation. An action counts for more if it is
- * about the subject, leads directly to the violation, is a fault, or is rare in this run.
+ * about the subject, leads directly to the violation or to a cited action, is a fault, or is rare in this run.
  */
-export function rankActions(actions: readonly Action[], focus: Focus, history: History): Action[] {
-  const { subject, quoted, nodes, last } = focus;
-  const about = new Set(
-    actions.filter((action) => mentions(action, subject) || carries(action, quoted)),
-  );
+export function rankActions(
+  actions: readonly Action[],
+  focus: Focus,
+  cited: readonly Action[],
+  history: History,
+): Action[] {
+  const { subject, nodes, last } = focus;
+  const about = new Set(actions.filter((action) => isAbout(action, focus)));
   const operations = findOperations(about, subject, history);
   const chain: Action[] = [];
   for (let link = last; link !== undefined && chain.length <= NEAR_CAUSES; link = link.cause)
     chain.push(link);
   for (const link of chain) for (const index of link.operations) operations.add(index);
+  const causes = new Set(cited.flatMap(({ cause }) => [cause, cause?.cause]));
   const scored = actions.flatMap((action, position) => {
     const worksForIt = [...action.operations].some((index) => operations.has(index));
     if (
@@ -42,13 +47,12 @@ export function rankActions(actions: readonly Action[], focus: Focus, history: H
       isAboutAnother(action, subject)
     )
       return [];
-    const isIdle = action.marks.length + action.changes.length + action.effects.length === 0;
     const isRoutine = [Kind.SYNCED, Kind.TIMER, Kind.WAKE].includes(action.trigger.kind);
-    if (isIdle && isRoutine && action !== last && !isFault(action)) return [];
+    if (isEmpty(action) && isRoutine && action !== last && !isFault(action)) return [];
     const relevance =
       1 +
       (about.has(action) ? 4 : isFault(action) || worksForIt ? 3 : 0) +
-      (chain.includes(action) ? 6 - chain.indexOf(action) : 0) +
+      (chain.includes(action) ? 6 - chain.indexOf(action) : causes.has(action) ? 4 : 0) +
       (action.nodes.some((node) => nodes.includes(node)) && subject?.kind !== 'operations' ? 2 : 0);
     const recency = 1 + position / actions.length;
     return [{ action, score: action === last ? Infinity : relevance * weigh(action) * recency }];
@@ -73,28 +77,46 @@ function byScore(a: { readonly score: number }, b: { readonly score: number }): 
 }
 
 /** Whether it is a fault, or the fate of one message, and not just a consequence of an outage. */
-export function isFault({ trigger: { kind, a, payload }, irregular }: Action): boolean {
+export function isFault({ trigger: { kind, a, payload }, irregular, notes }: Action): boolean {
+  if (notes.some(({ isIrregular }) => isIrregular === true)) return true;
   if (kind === Kind.DROP)
     return ['loss', 'burst loss', 'rule', 'corrupt'].includes(Kind.DROP_REASONS[a]!);
   if (kind === Kind.SYNCED) return payload !== null;
   return [Kind.FAULT_START, Kind.CRASH, Kind.POWER_LOSS].includes(kind) || irregular !== undefined;
 }
 
+/** Whether the node does more than pass messages. */
+export function isNotable({ marks, notes, effects }: Action): boolean {
+  return (
+    marks.length > 0 ||
+    notes.some(({ role }) => role === 'told') ||
+    effects.some(({ kind }) => kind === Kind.INVOKE || kind === Kind.COMPLETE)
+  );
+}
+
 function weigh(action: Action): number {
-  const { trigger, marks, changes, effects } = action;
+  const { trigger, notes, changes, effects } = action;
   if (trigger.kind === Kind.START) return trigger.a > 1 ? 6 : 1;
   if (trigger.kind === Kind.FAULT_START) return 4;
+  if (effects.some(({ kind }) => kind === Kind.CRASH)) return 6;
+  if (isNotable(action) || notes.some(({ isWrite }) => isWrite === true)) return 3;
   if (
-    marks.length > 0 ||
-    effects.some(({ kind }) => kind === Kind.INVOKE || kind === Kind.COMPLETE)
+    changes.length > 0 ||
+    isFault(action) ||
+    effects.some(({ kind }) => kind === Kind.FILE_CHANGE)
   )
-    return 3;
-  if (changes.length > 0 || isFault(action)) return 2;
+    return 2;
   return trigger.kind === Kind.DELIVER ? 1.5 : 1;
 }
 
 /** Actions of one shape differ only in their nodes and values. */
-function getShape({ trigger: { kind, payload }, marks, effects, changes }: Action): string {
+export function getShape({
+  trigger: { kind, payload },
+  marks,
+  notes,
+  effects,
+  changes,
+}: Action): string {
   const getType = (message: unknown): unknown => (message as Message | null | undefined)?.type;
   if (kind === Kind.FAULT_START) return (payload as FaultBegun).fault.action.kind;
   const types = new Set(effects.map((row) => getType(row.payload) ?? row.kind));
@@ -102,6 +124,7 @@ function getShape({ trigger: { kind, payload }, marks, effects, changes }: Actio
     kind,
     getType(payload),
     marks.map(({ name }) => name),
+    notes.map(({ shape }) => shape),
     [...types],
     changes.length > 0,
   ]);
@@ -135,31 +158,49 @@ export function selectChanges(
   return [...own, ...changes.filter((change) => !own.includes(change))];
 }
 
-function listValues({ trigger, effects, marks }: Action, field: string): unknown[] {
+function listData({ trigger, effects, marks, notes }: Action): unknown[] {
   return [
     ...marks.map(({ detail }) => detail),
-    ...[trigger, ...effects].map(({ payload }) => payload),
-  ]
+    ...notes.map(({ data }) => data),
+    ...[trigger, ...effects].map(({ payload }) => getFields(payload)),
+  ];
+}
+
+function listValues(action: Action, field: string): unknown[] {
+  return listData(action)
     .map((fields) => (fields as Record<string, unknown> | null | undefined)?.[field])
     .filter((value) => value !== undefined);
 }
 
-function mentions(action: Action, subject: ViolationSubject | undefined): boolean {
+/** A number counts only in the subject's own field. A key or an id counts wherever it occurs. */
+export function isAbout(
+  action: Action,
+  { subject, quoted }: Pick<Focus, 'subject' | 'quoted'>,
+): boolean {
   const [field, value] = identify(subject) ?? [];
-  if (field === undefined) return false;
-  return (
-    listValues(action, field).includes(value) ||
-    action.changes.some(({ path }) => path.includes(value as string))
-  );
+  if (field !== undefined && listValues(action, field).includes(value)) return true;
+  const ids: readonly unknown[] = typeof value === 'string' ? [value, ...quoted] : quoted;
+  const contains = (data: unknown): boolean =>
+    ids.includes(data) ||
+    ((isMapping(data) || Array.isArray(data)) && Object.values(data).some(contains));
+  return ids.length > 0 && contains([listData(action), action.changes.map(({ path }) => path)]);
 }
 
-function carries({ trigger, effects, marks }: Action, values: readonly unknown[]): boolean {
-  const contains = (data: unknown): boolean =>
-    values.includes(data) ||
-    ((isMapping(data) || Array.isArray(data)) && Object.values(data).some(contains));
-  return (
-    values.length > 0 && contains([marks, [trigger, ...effects].map(({ payload }) => payload)])
+/** Returns a test for the actions that work only on another lock or transaction. */
+export function createUnrelatedTest(
+  actions: readonly Action[],
+  focus: Focus,
+  history: History,
+): (action: Action) => boolean {
+  const operations = findOperations(
+    new Set(actions.filter((action) => isAbout(action, focus))),
+    focus.subject,
+    history,
   );
+  return (action) =>
+    isAboutAnother(action, focus.subject) &&
+    !isAbout(action, focus) &&
+    ![...action.operations].some((index) => operations.has(index));
 }
 
 /** Locks and transactions are mostly independent of each other, unlike entries and elections. */

@@ -40,7 +40,8 @@ export function visitStateChanges(
 
 function compare(path: readonly string[], before: unknown, after: unknown): StateChange[] {
   const [old, now] = [before ?? {}, after ?? {}];
-  if (isMapping(old) && isMapping(now))
+  const isWhole = path.length > 1 && (before == null || after == null);
+  if (isMapping(old) && isMapping(now) && !isWhole)
     return Object.keys({ ...old, ...now }).flatMap((key) =>
       compare([...path, key], old[key], now[key]),
     );

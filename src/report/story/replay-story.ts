@@ -17,6 +17,7 @@ import { findCausalPast } from '../past/find-past.ts';
 import { selectReportedProperties } from '../text/run-text.ts';
 import { buildStory } from './build-story.ts';
 import type { FailureStory } from './story.ts';
+import { describeFirstDifference } from './first-difference.ts';
 
 /** The full trace of a longer run could exhaust the heap. */
 const MAX_STORY_EVENTS = 500_000;
@@ -29,13 +30,18 @@ interface FailedRun {
   readonly events: number;
   /** The violated property to explain. */
   readonly property: string;
+  /** With it, the replay need not check the history again. */
+  readonly violation?: PropertyResult;
 }
 
 /** Returns the story of a run with a full trace and {@link recordCallSites}, or null if it has none. */
 export function findStory(result: RunResult, name?: string): FailureStory | null {
   const property = findViolation(result, name);
   const hasServices = result.scenario.subject.kind === 'services';
-  return property === undefined || !hasServices ? null : buildStory(result, property);
+  const story = property === undefined || !hasServices ? null : buildStory(result, property);
+  return (
+    story && { ...story, why: [...describeFirstDifference(result, story.property), ...story.why] }
+  );
 }
 
 function findViolation(result: RunResult, name?: string): PropertyResult | undefined {
@@ -54,8 +60,10 @@ function findViolation(result: RunResult, name?: string): PropertyResult | undef
 /** Returns what a replay needs, or null if the run has no unexpected violation. */
 export function toFailedRun(result: RunResult, options: RunOptions): FailedRun | null {
   const { scenario, hash, events } = result;
-  const property = findViolation(result)?.name;
-  return property === undefined ? null : { scenario, options, hash, events, property };
+  const violation = findViolation(result);
+  return violation === undefined
+    ? null
+    : { scenario, options, hash, events, property: violation.name, violation };
 }
 
 export function shrunkToFailedRun(shrunk: ShrunkRun): FailedRun {
@@ -70,9 +78,16 @@ export function replayStory(run: FailedRun | null): Explanation | null {
   const probe = run.scenario.subject.kind === 'services' ? null : new RunProbe();
   if (run.events > (probe === null ? MAX_STORY_EVENTS : MAX_PAST_EVENTS)) return null;
   const prepare = probe?.attach ?? recordCallSites;
-  const replay = runScenario(run.scenario, { ...run.options, trace: 'full', prepare });
+  const checks =
+    probe === null
+      ? {}
+      : { onlyLevels: run.violation === undefined ? [run.property] : [], judgeBug: false };
+  const replay = runScenario(run.scenario, { ...run.options, ...checks, trace: 'full', prepare });
   if (replay.hash !== run.hash) return null;
   if (probe === null) return findStory(replay, run.property);
-  const property = replay.properties.find(({ name }) => name === run.property);
+  const property =
+    replay.properties.find(
+      ({ name, verdict }) => name === run.property && verdict === 'violated',
+    ) ?? run.violation;
   return property === undefined ? null : findCausalPast(replay, probe, property);
 }

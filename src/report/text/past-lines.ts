@@ -1,5 +1,5 @@
-import { factText, measureWidest } from '../../util/index.ts';
-import type { CausalPast } from '../past/causal-past.ts';
+import { type Fact, factText, measureWidest } from '../../util/index.ts';
+import type { CausalPast, PastStep } from '../past/causal-past.ts';
 import {
   formatSeconds,
   getTextWidth,
@@ -16,13 +16,9 @@ const HEADING = ['', '  Steps that led to it'];
 /** Formats the steps that led to a violation. The least relevant ones give way to `maxLines`. */
 export function formatPast({ steps }: CausalPast, style: Style, maxLines = Infinity): string[] {
   const timeWidth = measureWidest(steps.map(({ timeUs }) => formatSeconds(timeUs)));
-  const blocks = steps.map(({ timeUs, text, isFault, rank = 0 }) => ({
-    rank,
-    lines: wrapAfterLabel(
-      `    ${formatSeconds(timeUs).padStart(timeWidth)}  `,
-      visible(factText(text)),
-      getTextWidth(style, WIDTH),
-    ).map((line) => (isFault === true ? paint(style, 'yellow', line) : line)),
+  const blocks = steps.map((step) => ({
+    rank: step.rank ?? 0,
+    lines: formatStep(step, timeWidth, style),
   }));
   let room = maxLines - HEADING.length;
   const shown = blocks
@@ -30,4 +26,24 @@ export function formatPast({ steps }: CausalPast, style: Style, maxLines = Infin
     .filter(({ lines }) => (room -= lines.length) >= 0);
   const lines = blocks.flatMap((block) => (shown.includes(block) ? block.lines : []));
   return lines.length === 0 ? [] : [...HEADING, ...lines];
+}
+
+function formatStep(
+  { timeUs, text, isFault, departure }: PastStep,
+  timeWidth: number,
+  style: Style,
+): string[] {
+  const time = `    ${formatSeconds(timeUs).padStart(timeWidth)}  `;
+  const wrap = (label: string, words: Fact): string[] =>
+    wrapAfterLabel(label, visible(factText(words)), getTextWidth(style, WIDTH));
+  if (departure === undefined)
+    return wrap(time, text).map((line) => (isFault === true ? paint(style, 'yellow', line) : line));
+  const indent = ' '.repeat(time.length);
+  return [
+    ...wrap(time, departure.shared),
+    ...wrap(`${indent}> This code:    `, departure.actual).map((line) => paint(style, 'red', line)),
+    ...wrap(`${indent}> Correct code: `, departure.correct).map((line) =>
+      paint(style, 'green', line),
+    ),
+  ];
 }

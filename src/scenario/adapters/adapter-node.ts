@@ -16,7 +16,7 @@ import {
   type NodeId,
   type Simulation,
 } from '../../sim/index.ts';
-import { describeValue, toError } from '../../util/index.ts';
+import { fact, describeValue, toError } from '../../util/index.ts';
 import { getKernel, runtime } from '../services/lifecycle/service-runtime.ts';
 import { SetupError } from '../run/setup-error.ts';
 import type { AdapterConfig, Contract, Perform } from './contract.ts';
@@ -197,6 +197,7 @@ export class AdapterNode<Monitor = unknown> implements ClientProgram {
     // The code must not carry on with a write that may be lost.
     if (isDiskError(error)) this.env.exit(DISK_FAILED);
     this.env.log(() => `${member}() threw ${String(error)}`);
+    this.env.tell?.(() => fact`gets "${String(error)}" from ${member}()`);
     return error.message;
   }
 

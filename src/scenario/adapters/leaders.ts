@@ -118,7 +118,10 @@ export async function startReplica<Server extends MessageReceiver>(
       );
     if (term === replica.term) return;
     replica.term = term;
-    if (term === null) return;
+    if (term === null) {
+      env.tell?.(() => fact`steps down`);
+      return;
+    }
     env.mark('leader', { term });
     node.monitor?.onLeader(env.id, term);
   };

@@ -12,6 +12,7 @@ export interface RequestMeaning extends Partial<CallMeaning> {
 
 /** The facts that a decoder knows about a call. See {@link Call} for the fields. */
 export interface CallDescription extends RequestMeaning {
+  readonly brief?: string | undefined;
   readonly protocol: CallProtocol;
   readonly text: string;
   readonly pattern: string;

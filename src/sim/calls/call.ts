@@ -57,6 +57,8 @@ export interface Call extends CallMeaning {
   readonly kind: CallKind;
   /** The call for display, shortened if necessary: `POST /orders/17`, `SET lock 1 NX`. */
   readonly text: string;
+  /** `text` without the source of a script. */
+  readonly brief?: string | undefined;
   /** A second text that triggers match, such as the whole SQL statement without its parameters. */
   readonly command: string;
   /** The call without its arguments, which is also a trigger pattern for it: `POST /orders/*`. */

@@ -111,6 +111,7 @@ export class ConnectionCalls implements CallSink {
       protocol,
       kind,
       text: limitText(text, MAX_TEXT_LENGTH),
+      brief: description.brief,
       command: command.slice(0, MAX_COMMAND_LENGTH),
       pattern,
       body: description.body ?? null,

@@ -1,4 +1,5 @@
 import type { RandomStream } from './random.ts';
+import type { Fact } from '../../util/index.ts';
 
 /** The index of a node in the topology, from 0. `env.nameOf()` returns its name. */
 export type NodeId = number;
@@ -234,4 +235,6 @@ export interface NodeEnv {
    * when a full trace is recorded.
    */
   log(text: () => string): void;
+  /** Says what the node does, for the steps of a failure. It does not affect the run. @internal */
+  tell?(text: () => Fact): void;
 }

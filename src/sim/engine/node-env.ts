@@ -1,4 +1,4 @@
-import { toFact, factText } from '../../util/index.ts';
+import { type Fact, toFact, factText } from '../../util/index.ts';
 import type { CallResult, Disk, Message, NodeEnv, NodeId, Task } from './env.ts';
 import { MARK } from './event-kind.ts';
 import type { NodeHost } from './node-host.ts';
@@ -78,12 +78,18 @@ export class IncarnationEnv implements NodeEnv {
 
   setTimer(name: string, delayUs: number): void {
     const host = this.#host;
-    if (host.env === this) host.timers.set(name, delayUs);
+    if (host.env !== this) return;
+    host.timers.set(name, delayUs);
+    host.simulation.observer?.onAct?.(this.id, { kind: 'timer', name, delayUs });
   }
 
   cancelTimer(name: string): void {
     const host = this.#host;
-    if (host.env === this) host.timers.cancel(name);
+    if (host.env !== this) return;
+    const { observer } = host.simulation;
+    if (observer?.onAct !== undefined && host.timers.getRemainingUs(name) < Infinity)
+      observer.onAct(this.id, { kind: 'timer', name, delayUs: null });
+    host.timers.cancel(name);
   }
 
   spawn(task: Task<unknown>): void {
@@ -145,6 +151,12 @@ export class IncarnationEnv implements NodeEnv {
         : { name, detail, text: factText(toFact(text)), fact: toFact(text) },
     );
     simulation.observer?.onMark?.(host.id, name, detail);
+  }
+
+  tell(text: () => Fact): void {
+    const host = this.#host;
+    if (host.env === this)
+      host.simulation.observer?.onAct?.(this.id, { kind: 'told', text: text() });
   }
 
   log(text: () => string): void {

@@ -464,4 +464,9 @@ export class NodeHost {
   }
 }
 
-const CRASH_CAUSES: readonly CrashCause[] = ['process-kill', 'power-loss', 'exception', 'exit'];
+export const CRASH_CAUSES: readonly CrashCause[] = [
+  'process-kill',
+  'power-loss',
+  'exception',
+  'exit',
+];

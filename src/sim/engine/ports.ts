@@ -1,6 +1,7 @@
 import type { FactOrText } from '../../util/index.ts';
 import type { Disk, DiskError, Message, NodeId } from './env.ts';
 import type { Simulation } from './simulation.ts';
+import type { UnhashedAct } from './unhashed-act.ts';
 
 /** Carries messages between nodes. `Network` implements it. */
 export interface Transport {
@@ -156,4 +157,6 @@ export interface SimulationObserver {
   onFailure?(failure: NodeFailure): void;
   /** Called for each `env.log()` line, but only at trace level `full`. */
   onLog?(node: NodeId, text: string): void;
+  /** @internal */
+  onAct?(node: NodeId, act: UnhashedAct): void;
 }

@@ -232,6 +232,10 @@ export class TaskRunner {
 
   #begin(task: RunningTask, step: TaskStep): void {
     const host = this.#host;
+    host.simulation.observer?.onAct?.(host.id, {
+      kind: step.kind,
+      delayUs: step.kind === 'sleep' ? step.delayUs : step.timeoutUs,
+    });
     if (step.kind === 'sleep') {
       this.#wait(task, step.delayUs);
     } else {

@@ -8,9 +8,17 @@ export class FileChange {
   /** This is private so that it does not appear in exported traces. */
   #lastUs: number;
 
-  constructor(change: string, atUs: number) {
+  readonly #brief: string;
+
+  constructor(change: string, atUs: number, brief = change) {
+    this.#brief = brief;
     this.change = change;
     this.#lastUs = atUs;
+  }
+
+  /** The change without directories, and with the current name of a file that was renamed. */
+  get brief(): string {
+    return this.#brief;
   }
 
   get lastUs(): number {

@@ -9,6 +9,9 @@ import type { DiskArray } from '../storage/disk-array.ts';
 import { FileChange } from './file-change.ts';
 import { FileSystem, type FileSystemOptions } from './file-system.ts';
 import type { Inode } from './inode.ts';
+import { fact } from '../../util/index.ts';
+
+const FSYNC_FAILS = fact`gets an error from fsync`;
 
 /**
  * The latency range of a call that hits the page cache, including the round trip through the thread
@@ -70,14 +73,14 @@ export class MachineFiles {
    * Records a change such as `rename a -> b`. Call this before making it, because a fault may kill
    * the process here.
    */
-  beforeChange(by: NodeEnv, change: string): void {
+  beforeChange(by: NodeEnv, change: string, brief?: string): void {
     this.#world.disks.changes(this.host.id, change);
     this.assertRunning(by);
-    this.#recordChange(change);
+    this.#recordChange(change, brief);
   }
 
   /** Records a change in the trace. Consecutive identical changes share one row. */
-  #recordChange(change: string): void {
+  #recordChange(change: string, brief?: string): void {
     const { simulation } = this.#world;
     const { nowUs } = this.host;
     const last = this.#lastChange;
@@ -86,7 +89,7 @@ export class MachineFiles {
       last.lastUs = nowUs;
       return;
     }
-    this.#lastChange = new FileChange(change, nowUs);
+    this.#lastChange = new FileChange(change, nowUs, brief ?? withoutDirectories(change));
     const digest = simulation.digester.ofString(withoutDirectories(change));
     simulation.record(FILE_CHANGE, this.host.id, -1, 0, digest, this.#lastChange);
   }
@@ -134,6 +137,7 @@ export class MachineFiles {
       this.scheduleCall(
         name,
         () => {
+          host.env?.tell?.(() => (fails ? FSYNC_FAILS : fact`completes an fsync`));
           onDone(fails);
         },
         0,
@@ -146,6 +150,7 @@ export class MachineFiles {
     const { fails, latencyUs } = this.#world.disks.syncVolumeNow(this.host.id);
     this.host.compute(latencyUs);
     this.system.endSync(this.system.beginSync(inode), fails);
+    if (fails) this.host.env?.tell?.(() => FSYNC_FAILS);
     return fails;
   }
 }

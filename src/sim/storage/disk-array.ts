@@ -146,8 +146,9 @@ export class DiskArray implements DiskProvider {
       (token) => {
         this.#beginSync(node, unit, token, incarnation);
       },
-      (change, file) => {
+      (change, file, argument) => {
         this.#simulation.observer?.onDiskChange?.(node, change, file);
+        this.#simulation.observer?.onAct?.(node, { kind: change, file, argument });
         if (unit.triggers.length === 0) return;
         this.changes(node, `${change} ${file}`.trimEnd());
         // The rest of a protocol's handler would report steps to its monitor that never happened.

@@ -263,14 +263,14 @@ export class IncarnationDisk implements Disk {
   readonly #disk: NodeDisk;
   readonly #isCurrent: () => boolean;
   readonly #sync: (token: number) => void;
-  readonly #beforeChange: (change: DiskChange, file: string) => void;
+  readonly #beforeChange: (change: DiskChange, file: string, argument: unknown) => void;
 
   /** `beforeChange` is called before each change, and may kill the process. */
   constructor(
     disk: NodeDisk,
     isCurrent: () => boolean,
     sync: (token: number) => void,
-    beforeChange: (change: DiskChange, file: string) => void,
+    beforeChange: (change: DiskChange, file: string, argument: unknown) => void,
   ) {
     this.#disk = disk;
     this.#isCurrent = isCurrent;
@@ -278,9 +278,9 @@ export class IncarnationDisk implements Disk {
     this.#beforeChange = beforeChange;
   }
 
-  #mayChange(change: DiskChange, file: string): boolean {
+  #mayChange(change: DiskChange, file: string, argument?: unknown): boolean {
     if (!this.#isCurrent()) return false;
-    this.#beforeChange(change, file);
+    this.#beforeChange(change, file, argument);
     return this.#isCurrent();
   }
 
@@ -293,7 +293,7 @@ export class IncarnationDisk implements Disk {
   }
 
   append(file: string, record: unknown): void {
-    if (this.#mayChange('append', file)) this.#disk.write('append', file, record, 0);
+    if (this.#mayChange('append', file, record)) this.#disk.write('append', file, record, 0);
   }
 
   truncate(file: string, length: number): void {
@@ -301,11 +301,12 @@ export class IncarnationDisk implements Disk {
       throw new RangeError(
         `truncate('${file}', ${length}): expected the number of records to keep, an integer of 0 or more`,
       );
-    if (this.#mayChange('truncate', file)) this.#disk.write('truncate', file, undefined, length);
+    if (this.#mayChange('truncate', file, length))
+      this.#disk.write('truncate', file, undefined, length);
   }
 
   put(file: string, record: unknown): void {
-    if (this.#mayChange('put', file)) this.#disk.write('put', file, record, 0);
+    if (this.#mayChange('put', file, record)) this.#disk.write('put', file, record, 0);
   }
 
   remove(file: string): void {

@@ -16,6 +16,14 @@ export interface Fact {
   readonly parameters: readonly Parameter[];
   /** By index, the message behind each string parameter that a translation may replace. */
   readonly words?: Readonly<Record<number, Fact>>;
+  /** The event that these words refer to. See {@link cite}. @internal */
+  readonly citation?: Citation;
+}
+
+/** The work of a node at one time. Without a node, it is the work of any. @internal */
+export interface Citation {
+  readonly node?: number;
+  readonly atUs: number;
 }
 
 /** A structured message or a plain string. */
@@ -48,6 +56,19 @@ const INLINE = 'inline';
 /** Makes a message a string when it is a parameter of another. It stays translatable. */
 export function inline(message: FactOrText): Fact {
   return { ...toFact(message), kind: INLINE };
+}
+
+/** Ties words of a violation to the event that they mention, which makes that event a step. @internal */
+export function cite(words: Fact, citation: Citation): Fact {
+  return { ...words, citation };
+}
+
+/** @internal */
+export function listCitations(parameter: Parameter): Citation[] {
+  if (typeof parameter !== 'object' || parameter === null) return [];
+  if (!('template' in parameter)) return parameter.flatMap(listCitations);
+  const { parameters, words = {}, citation } = parameter;
+  return [citation ?? [], listCitations([...parameters, ...Object.values(words)])].flat();
 }
 
 function isWord(value: Parameter): value is Fact {

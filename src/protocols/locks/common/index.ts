@@ -12,7 +12,7 @@ export {
   validateEnsembleSize,
 } from './ensemble.ts';
 export { lockInvariants } from './invariants.ts';
-export { excludes, formatMs, LockChecker } from './lock-checker.ts';
+export { excludes, citeTime, formatMs, LockChecker } from './lock-checker.ts';
 export type { Grant } from './lock-checker.ts';
 export type { LockUsage } from './lock-usage.ts';
 

@@ -1,7 +1,7 @@
 import { aboutLock } from '../../kit/violation-subject.ts';
 import type { NodeId } from '../../../sim/index.ts';
 import { fact, type FactOrText } from '../../../checker/index.ts';
-import { getOrCreate } from '../../../util/index.ts';
+import { inline, type Fact, cite, getOrCreate } from '../../../util/index.ts';
 import { createViolation, withBrokenAssumption } from '../../kit/violations.ts';
 import type { ArrivedWrite, HeldLockSpan, LockTimeline } from '../../kit/lock-timeline.ts';
 import type { ReportViolation } from '../../kit/protocol.ts';
@@ -54,7 +54,7 @@ interface KeyState {
   readonly readers: TrackedGrant[];
   grants: number;
   lastToken: number;
-  readonly grantsByToken: Map<number, Grant>;
+  readonly grantsByToken: Map<number, TrackedGrant>;
   /** The writes that the resource has applied, apart from those that it lost in a crash. */
   readonly applied: { readonly writer: TrackedGrant; readonly value: number }[];
   value: number;
@@ -161,8 +161,8 @@ export class LockChecker {
         fact`${this.#name(tracked)} acquired lock ${tracked.key} while ${this.#name(other)} still believed it held the lock.`,
       ),
       [
-        fact`${this.#name(other)} acquired it at ${formatMs(other.sinceUs)} and has not learned that it lost it.`,
-        fact`${this.#name(tracked)} acquired it at ${formatMs(tracked.sinceUs)}.`,
+        fact`${this.#name(other)} acquired it at ${citeTime(other.sinceUs, other.client)} and has not learned that it lost it.`,
+        fact`${this.#name(tracked)} acquired it at ${citeTime(tracked.sinceUs, tracked.client)}.`,
       ],
     );
     const cause = this.#explainBelief(other) ?? this.#explainBelief(tracked);
@@ -176,12 +176,15 @@ export class LockChecker {
   /** Nothing excuses a token that is issued twice. */
   #reportToken(grant: Grant, token: number, { lastToken, grantsByToken }: KeyState): void {
     const highest = grantsByToken.get(lastToken);
+    const message = fact`lock ${grant.key} was granted with fencing token ${token} after token ${lastToken}.`;
     const violation = createViolation(
       'token-monotone',
       [grant.client],
       aboutLock(
         grant.key,
-        fact`lock ${grant.key} was granted with fencing token ${token} after token ${lastToken}.`,
+        highest === undefined
+          ? message
+          : cite(message, { node: highest.client, atUs: highest.sinceUs }),
       ),
       [
         token === lastToken
@@ -251,8 +254,8 @@ export class LockChecker {
               fact`${this.#name(tracked)} believed it held lock ${tracked.key} for ${formatMs(overrunUs)} after the service had ended the grant.`,
             ),
             [
-              fact`It acquired the lock at ${formatMs(tracked.sinceUs)}.`,
-              fact`The service ended the grant at ${formatMs(supportEndUs)}.`,
+              fact`It acquired the lock at ${citeTime(tracked.sinceUs, tracked.client)}.`,
+              fact`The service ended the grant at ${citeTime(supportEndUs)}.`,
               ...(tracked.span.beliefEndUs === null
                 ? [fact`The client still believed it held the lock when the run ended.`]
                 : []),
@@ -279,8 +282,8 @@ export class LockChecker {
           fact`${this.#name(tracked)} wrote ${tracked.key} and downgraded to a read lock, but ${this.#name(lastWriter)} wrote it in between.`,
         ),
         [
-          fact`${this.#name(tracked)} acquired the write lock at ${formatMs(from.sinceUs)} and the read lock at ${formatMs(tracked.sinceUs)}.`,
-          fact`${this.#name(lastWriter)} acquired the write lock at ${formatMs(lastWriter.sinceUs)}.`,
+          fact`${this.#name(tracked)} acquired the write lock at ${citeTime(from.sinceUs, from.client)} and the read lock at ${citeTime(tracked.sinceUs, tracked.client)}.`,
+          fact`${this.#name(lastWriter)} acquired the write lock at ${citeTime(lastWriter.sinceUs, lastWriter.client)}.`,
         ],
       ),
     );
@@ -363,8 +366,8 @@ export class LockChecker {
             fact`the resource applied ${this.#name(tracked)}'s write to ${key} after ${this.#name(lastWriter)} had written it during ${this.#name(tracked)}'s critical section.`,
           ),
           [
-            fact`${this.#name(tracked)} acquired the lock at ${formatMs(tracked.sinceUs)}${formatToken(token)}.`,
-            fact`${this.#name(lastWriter)} acquired it at ${formatMs(lastWriter.sinceUs)}${formatToken(lastWriter.token)}.`,
+            fact`${this.#name(tracked)} acquired the lock at ${citeTime(tracked.sinceUs, tracked.client)}${formatToken(token)}.`,
+            fact`${this.#name(lastWriter)} acquired it at ${citeTime(lastWriter.sinceUs, lastWriter.client)}${formatToken(lastWriter.token)}.`,
           ],
         ),
       );
@@ -417,4 +420,9 @@ function formatToken(token: number | null): FactOrText {
 /** Formats µs as milliseconds: 10,204,500 gives `10204.5 ms`. */
 export function formatMs(us: number): string {
   return `${Math.round(us / 100) / 10} ms`;
+}
+
+/** Formats the time of an event that a violation mentions. */
+export function citeTime(atUs: number, node?: NodeId): Fact {
+  return cite(inline(formatMs(atUs)), { atUs, ...(node !== undefined && { node }) });
 }

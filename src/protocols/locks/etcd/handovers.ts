@@ -2,7 +2,7 @@ import { aboutLock } from '../../kit/violation-subject.ts';
 import type { NodeId } from '../../../sim/index.ts';
 import { fact } from '../../../checker/index.ts';
 import { createViolation } from '../../kit/violations.ts';
-import { formatMs, type Grant } from '../common/index.ts';
+import { citeTime, formatMs, type Grant } from '../common/index.ts';
 import type { ReportViolation } from '../../kit/protocol.ts';
 import { getLockPrefix, type KeyValue } from './store.ts';
 
@@ -92,7 +92,7 @@ export class Handovers {
             fact`${this.#nameOf(client)} acquired lock ${key} with ${path} ${formatMs(passedUs)} after the lease of ${end.key.key} had expired.`,
           ),
           [
-            fact`The previous holder had not released it, so a lock-delay of ${formatMs(this.#lockDelayUs)} began at ${formatMs(end.atUs)}.`,
+            fact`The previous holder had not released it, so a lock-delay of ${formatMs(this.#lockDelayUs)} began at ${citeTime(end.atUs)}.`,
           ],
         ),
       );

@@ -11,6 +11,7 @@ import type { EtcdConfig } from './config.ts';
 import type { EtcdMessage, EtcdReply, ForwardProposal } from './messages.ts';
 import type { EtcdMonitor } from './monitor.ts';
 import { EtcdStore, type Change, type LoggedChange, type Outcome } from './store.ts';
+import { fact } from '../../../util/index.ts';
 
 class Replica extends ServiceReplica<LoggedChange, Outcome, EtcdStore> {
   protected override createState(): EtcdStore {
@@ -159,6 +160,7 @@ export class EtcdServer implements NodeProgram, ReplicaListener<LoggedChange, Ou
     times.forEach((endUs, lease) => {
       if (this.env.monotonicUs() < endUs) return;
       times.delete(lease);
+      if (times === this.#deadlines) this.env.tell?.(() => fact`expires lease ${lease}`);
       this.replica.submit({ ticket: '', change: { op, lease } });
     });
   }

@@ -3,7 +3,7 @@ import type { NodeId } from '../../../sim/index.ts';
 import { fact } from '../../../checker/index.ts';
 import { getOrCreate } from '../../../util/index.ts';
 import { createViolation } from '../../kit/violations.ts';
-import { formatMs } from '../common/index.ts';
+import { citeTime, formatMs } from '../common/index.ts';
 import type { ReportViolation } from '../../kit/protocol.ts';
 import type { Reply } from '../../../redis/index.ts';
 import { isDurable, type RedlockConfig } from './config.ts';
@@ -186,7 +186,7 @@ export class FairOrder {
           fact`the server granted lock ${winner.key} to ${this.#nameOf(winner.client)} while ${overtaken}, which arrived earlier, was still waiting and retrying.`,
         ),
         [
-          fact`${overtaken} had been queued since ${formatMs(other.queuedUs)}, before the first request of ${this.#nameOf(winner.client)}.`,
+          fact`${overtaken} had been queued since ${citeTime(other.queuedUs)}, before the first request of ${this.#nameOf(winner.client)}.`,
           fact`Its last request was ${formatMs(this.#nowUs() - other.lastRequestUs)} earlier; a waiter may be dropped only after ${formatMs(this.#silenceUs)} without one.`,
         ],
       ),

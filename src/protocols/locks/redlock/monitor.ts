@@ -3,7 +3,14 @@ import type { NodeChange, NodeId } from '../../../sim/index.ts';
 import { fact, type Fact } from '../../../checker/index.ts';
 import { addToGroup, getOrCreate } from '../../../util/index.ts';
 import { createViolation, withBrokenAssumption } from '../../kit/violations.ts';
-import { ClientTime, FeatureLog, formatMs, LockChecker, type Grant } from '../common/index.ts';
+import {
+  ClientTime,
+  FeatureLog,
+  citeTime,
+  formatMs,
+  LockChecker,
+  type Grant,
+} from '../common/index.ts';
 import type {
   MessageObserver,
   MissedBound,
@@ -227,7 +234,7 @@ export class RedlockMonitor implements RedisObserver {
         : fact`it counted ${votes} of ${this.#nodes.length} votes`;
     return aboutLock(
       keys[0]!,
-      fact`${this.#nameOf(client)} last asked for lock ${keys} at ${formatMs(beganUs)}: ${state}.`,
+      fact`${this.#nameOf(client)} last asked for lock ${keys} at ${citeTime(beganUs, client)}: ${state}.`,
     );
   }
 
@@ -490,7 +497,7 @@ export class RedlockMonitor implements RedisObserver {
           [node, client],
           aboutLock(
             key,
-            fact`lock ${key} stayed on ${this.#nameOf(node)} until it expired, although ${this.#nameOf(client)} was done with it at ${formatMs(ended.atUs)}.`,
+            fact`lock ${key} stayed on ${this.#nameOf(node)} until it expired, although ${this.#nameOf(client)} was done with it at ${citeTime(ended.atUs, client)}.`,
           ),
           [fact`The client never sent a release that ${this.#nameOf(node)} could execute.`],
         ),

@@ -68,7 +68,11 @@ export function createLockContract({
     report: {
       view: REPLICA_VIEW,
       createLaneReader: () => readLane,
-      markTexts: loadLocks().lockMarkTexts,
+      markTexts: {
+        ...loadLocks().lockMarkTexts,
+        acquired: ['acquires a lock', 'acquires lock {key}[ with token {token}]'],
+        released: ['releases a lock', 'finishes its work under lock {key}'],
+      },
       lockTimeline: ({ checker }) => checker.timeline,
     },
     search: {

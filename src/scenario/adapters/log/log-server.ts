@@ -1,4 +1,4 @@
-import { describeValue } from '../../../util/index.ts';
+import { fact, describeValue } from '../../../util/index.ts';
 import type { AdapterNode } from '../adapter-node.ts';
 import { startReplica, type MessageReceiver, type ReplicaContext } from '../leaders.ts';
 import type { Reply, Request } from '../transport.ts';
@@ -45,6 +45,7 @@ export async function startLogServer(node: AdapterNode<LogMonitor>): Promise<voi
       throw new TypeError(`apply() got ${describeValue(command)}, which no client proposed`);
     const outcome = machine.apply(request);
     replica.applied = machine.applied;
+    env.tell?.(() => fact`applies ${command} as command ${machine.applied}`);
     monitor?.onApply(env.id, machine.applied, command);
     waiting.get(request.id)?.(outcome);
     if (waiting.delete(request.id)) monitor?.responders.add(env.id);

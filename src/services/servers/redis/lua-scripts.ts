@@ -201,6 +201,7 @@ export class LuaScripts implements ScriptCommands {
         const killedReply = this.#failure('Script killed by user with SCRIPT KILL...', hash);
         this.#cost = { durationUs, hasWritten: this.#running.hasWritten, killedReply };
       }
+      this.#running = null;
     }
   }
 
@@ -208,6 +209,10 @@ export class LuaScripts implements ScriptCommands {
     const { calls, clockReadings } = this.#running!;
     const waitedUs = Math.max(0, clockReadings - MAX_QUICK_CLOCK_READINGS) * 1_000;
     return Math.floor(this.#lua.operators.iterations * ITERATION_US) + calls * CALL_US + waitedUs;
+  }
+
+  get isRunning(): boolean {
+    return this.#running !== null;
   }
 
   /** Adds the script's running time to the reply of `TIME`. */

@@ -23,7 +23,7 @@ import {
   type Reply,
   type StoredValue,
 } from '../../../redis/index.ts';
-import { hashWithSeed } from '../../../util/index.ts';
+import { type Fact, fact, hashWithSeed } from '../../../util/index.ts';
 import { findCluster } from '../cluster.ts';
 import { Connection } from '../connection.ts';
 import { rejectPort } from '../unsupported.ts';
@@ -164,6 +164,8 @@ export class RedisServer implements NodeProgram {
           this.#onChange(scoped, before);
           if (effect.op === 'del' && effect.why === 'expired')
             this.#announceExpiry(database, effect.key);
+          else if (this.scripts.isRunning && (effect.op === 'set' || effect.why === 'deleted'))
+            env.tell?.(() => describeScriptEffect(effect));
         },
         (channel, text) => this.publish(channel, text),
         {
@@ -377,6 +379,7 @@ export class RedisServer implements NodeProgram {
 
   /** Keyspace notifications stay on the node that they concern. */
   #announceExpiry(database: number, key: string): void {
+    this.env.tell?.(() => fact`expires key ${key}`);
     const flags = this.parameters.get('notify-keyspace-events');
     if (!flags.includes('x')) return;
     if (flags.includes('K')) this.channels.publish(`__keyspace@${database}__:${key}`, 'expired');
@@ -565,4 +568,12 @@ function checkArity(
   { length }: readonly string[],
 ): ErrorReply | null {
   return length < minArgs || length > maxArgs ? wrongArity(name.toLowerCase()) : null;
+}
+
+/** The text of a call does not show what its script changes. */
+function describeScriptEffect(effect: Effect): Fact {
+  if (effect.op === 'del') return fact`deletes ${effect.key}`;
+  const { key, value, deadlineMs } = effect;
+  const sets = typeof value === 'string' ? fact`sets ${key} to ${value}` : fact`changes ${key}`;
+  return deadlineMs === null ? sets : fact`${sets} with a TTL`;
 }

@@ -114,11 +114,13 @@ function describeCommand([first, ...args]: readonly Buffer[]): CallDescription {
   const words = args.slice(0, MAX_ARGUMENTS).map((arg) => formatBytes(arg) || '""');
   if (args.length > MAX_ARGUMENTS) words.push('...');
   let pattern = args.length === 0 ? name : `${name} *`;
+  let brief: string | undefined;
   if (args.length > 0 && name.startsWith('EVAL')) {
     const isHash = name.startsWith('EVALSHA');
     const hash = isHash ? words[0]! : createHash('sha1').update(args[0]!).digest('hex');
     const id = hash.slice(0, SCRIPT_ID_LENGTH);
     pattern = `${name} ${id}*`;
+    brief = [name, id, ...words.slice(1)].join(' ');
     words[0] = isHash ? id : `${id} "${shorten(words[0]!, 40)}"`;
   } else if (args.length > 0 && CONTAINERS.test(name)) {
     pattern = `${name} ${words[0]!.toUpperCase()}${args.length > 1 ? ' *' : ''}`;
@@ -134,7 +136,7 @@ function describeCommand([first, ...args]: readonly Buffer[]): CallDescription {
   const text = [name, ...words].join(' ');
   const values = args.map(String);
   const command = [name, ...values].join(' ');
-  return { protocol: 'redis', text, pattern, command, ...findRedisMeaning(name, values) };
+  return { protocol: 'redis', text, brief, pattern, command, ...findRedisMeaning(name, values) };
 }
 
 function formatValue(value: Value): string {

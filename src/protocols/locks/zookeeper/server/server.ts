@@ -1,7 +1,7 @@
 // Overview: The ZooKeeper server: a znode tree that is replicated as a state machine, with sessions
 // that the leader expires and watches that each server keeps locally.
 
-import { getOrCreate, withFields } from '../../../../util/index.ts';
+import { fact, getOrCreate, withFields } from '../../../../util/index.ts';
 import type {
   DiskError,
   Message,
@@ -234,6 +234,7 @@ export class ZookeeperServer implements NodeProgram, ReplicaListener<Txn, TxnOut
    * Expiry is an ordinary transaction, so all servers delete the session's znodes at the same zxid.
    */
   protected expire(session: number): void {
+    this.env.tell?.(() => fact`expires session ${session}`);
     this.replica.submit({ ticket: '', change: { op: 'closeSession', session } });
   }
 

@@ -1,0 +1,89 @@
+import type { RunResult } from '../../scenario/index.ts';
+import { compareText, fact, factText, getOrCreate } from '../../util/index.ts';
+import type { Action } from './actions.ts';
+import type { PastStep } from './causal-past.ts';
+import type { Departure } from './departure.ts';
+import { describeAction, describeFaultAction } from './describe-action.ts';
+import { describeDeparture } from './describe-departure.ts';
+import { isFault, isNotable, selectChanges, type Focus } from './select-actions.ts';
+
+const MAX_STEPS = 12;
+/** An adapter's library has no marks and no correct version, so its messages must show the cause. */
+const MAX_ADAPTER_STEPS = 18;
+/** A run that is not shrunk has enough faults to fill every step. */
+const MAX_FAULT_STEPS = 5;
+const MAX_CANDIDATES = 300;
+
+interface Candidates {
+  /** Each of these becomes a step. */
+  readonly cited: readonly Action[];
+  /** These fill the remaining room. */
+  readonly ranked: readonly Action[];
+  readonly departure: Departure | undefined;
+}
+
+interface Group {
+  readonly step: PastStep;
+  readonly nodes: Set<string>;
+}
+
+/** Returns the steps in the order of the trace. */
+export function createSteps(
+  { cited, ranked, departure }: Candidates,
+  { subject, last }: Focus,
+  result: RunResult,
+): PastStep[] {
+  const { scenario, world } = result;
+  const maxSteps = scenario.subject.adapter === undefined ? MAX_STEPS : MAX_ADAPTER_STEPS;
+  const firstActions = new Map<string, Action>();
+  const groups = new Map<string, Group>();
+  let faultSteps = 0;
+  for (const action of new Set([...cited, ...ranked.slice(0, MAX_CANDIDATES)])) {
+    const { row, trigger, cause } = action;
+    const nodes = action.nodes.map((node) => world.simulation.nameOf(node));
+    const isDecisive = action === last || action === last?.cause;
+    // The state of a client repeats its marks and operations.
+    const changes =
+      trigger.node < scenario.servers.length ? selectChanges(action.changes, subject) : [];
+    const fault = describeFaultAction(action, result);
+    const words = fault ?? describeAction({ ...action, changes }, result, isDecisive);
+    // The receivers of a broadcast share a step if they react alike.
+    const key =
+      action === departure?.action ? '' : `${cause?.row ?? `at ${row}`} ${factText(words)}`;
+    if (groups.get(key)?.nodes.add(nodes[0]!) !== undefined) continue;
+    // Heartbeats recur, and replicas make the same change one after the other.
+    const content =
+      changes.length > 0 ? JSON.stringify(changes) : `${trigger.node} ${factText(words)}`;
+    const isRepeat = getOrCreate(firstActions, content, () => action) !== action;
+    if (!cited.includes(action)) {
+      if (groups.size >= maxSteps) continue;
+      if (
+        isFault(action)
+          ? (faultSteps += 1) > MAX_FAULT_STEPS
+          : isRepeat && !isDecisive && !isNotable(action)
+      )
+        continue;
+    }
+    const step = {
+      row,
+      timeUs: trigger.timeUs,
+      nodes,
+      text: fault ?? fact`${nodes[0]!} ${words}`,
+      rank: groups.size,
+      ...(isFault(action) && { isFault: true as const }),
+      ...(action === departure?.action && describeDeparture(departure, result)),
+    };
+    groups.set(key, { step, nodes: new Set(nodes.slice(0, 1)) });
+  }
+  return [...groups.values()].map(mergeGroup).sort((a, b) => a.row - b.row);
+}
+
+function mergeGroup({ step, nodes }: Group): PastStep {
+  const others = [...nodes].slice(1).sort(compareText);
+  if (others.length === 0) return step;
+  return {
+    ...step,
+    nodes: [...step.nodes, ...others],
+    text: fact`${step.text} (likewise ${others})`,
+  };
+}
