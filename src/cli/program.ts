@@ -270,7 +270,7 @@ function addList(program: Command): void {
       '[pattern]',
       'a name, a pattern, or search terms in English or Chinese; with an option, a name or a protocol',
     )
-    .option('--protocols', 'list protocols with their config keys and operations')
+    .option('--protocols', 'list protocols, or the config keys of those that match')
     .option('--bugs', 'list planted bugs')
     .option('--properties', 'list the properties that a scenario can check')
     .option('--metrics', 'list the metrics that runs measure, for `require: metrics:`')

@@ -110,7 +110,7 @@ export {
 } from './text/format.ts';
 export { drawLockTimeline } from './text/lock-picture.ts';
 export { listCampaignNotes } from './text/note-lines.ts';
-export { formatMetricUnit, formatProtocol } from './text/protocol-text.ts';
+export { formatMetricUnit, formatProtocol, formatProtocolList } from './text/protocol-text.ts';
 export { formatRun, listRunSections } from './text/run-text.ts';
 export { createCommands, createSection, formatScreen, type Section } from './text/screen.ts';
 export { formatSwarmConfiguration } from './text/swarm-configuration.ts';

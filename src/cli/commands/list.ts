@@ -14,7 +14,7 @@ import {
   PROTOCOLS,
   STORE_METRICS,
 } from '../../scenario/index.ts';
-import { formatMetricUnit, formatProtocol } from '../../report/index.ts';
+import { formatMetricUnit, formatProtocol, formatProtocolList } from '../../report/index.ts';
 import { AUTO_PROFILE, NEMESIS_GENERATORS, NEMESIS_PROFILES } from '../../sim/index.ts';
 import { CommandError, EXIT } from '../io/exit-codes.ts';
 import { print, printLines } from '../io/output.ts';
@@ -118,7 +118,9 @@ function listProtocols(pattern: string | undefined, json: boolean): void {
     );
     return;
   }
-  for (const protocol of protocols) printLines(formatProtocol(protocol));
+  printLines(
+    pattern === undefined ? formatProtocolList(protocols) : protocols.flatMap(formatProtocol),
+  );
 }
 
 function listBugs(pattern: string | undefined, json: boolean): void {

@@ -147,11 +147,11 @@ function isColorForced(): boolean {
 }
 
 /**
- * Returns the requested width (0 means unlimited) or the terminal's. Piped output is not truncated.
+ * Returns the requested width (0 means unlimited) or the terminal's. Piped output is not wrapped.
  */
 export function getStdoutWidth(requested: number | undefined): number {
   if (requested !== undefined) return requested === 0 ? Infinity : requested;
-  return process.stdout.isTTY ? process.stdout.columns : Infinity;
+  return getTerminalColumns() ?? Infinity;
 }
 
 /**
@@ -175,7 +175,7 @@ export function getStdoutStyle(options: { color?: boolean; ascii?: boolean }): S
  * pager.
  */
 function getTerminalColumns(): number | undefined {
-  if (process.stdout.isTTY) return process.stdout.columns;
+  if (process.stdout.isTTY && process.stdout.columns > 0) return process.stdout.columns;
   const columns = Number(process.env['COLUMNS'] ?? '');
   return Number.isInteger(columns) && columns > 0 ? columns : undefined;
 }

@@ -58,7 +58,7 @@ function addShow(program: Command, setExit: SetExit): void {
     .option('--full', 'do not abbreviate message fields')
     .option(
       '--width <columns>',
-      "truncate lines at this width; 0 disables it (default: the terminal's width)",
+      "wrap lines at this width; 0 disables it (default: the terminal's width)",
       parseWholeNumber,
     )
     .option('--no-color', 'disable colours')
@@ -97,7 +97,7 @@ function addDiff(program: Command, setExit: SetExit): void {
     )
     .option(
       '--width <columns>',
-      "truncate lines at this width (default: the terminal's width, or 200)",
+      "wrap lines at this width (default: the terminal's width, or 200)",
       parseWholeNumber,
     )
     .addOption(jsonOption())

@@ -1,7 +1,7 @@
 import type { MutantResult, MutationTestResult, SearchSummary } from '../../search/index.ts';
 import type { RunOutcome } from '../../scenario/index.ts';
-import { paint, getVerdictSign, type Style } from '../text/format.ts';
-import { displayName, formatTable } from '../../util/index.ts';
+import { paint, wrapEntries, getVerdictSign, type Style } from '../text/format.ts';
+import { measureWidest, displayName, formatTable } from '../../util/index.ts';
 
 /** Returns whether a search or the bug's dedicated scenario detected it. */
 function isFound(bug: MutantResult): boolean {
@@ -31,10 +31,13 @@ export function formatKillTable(result: MutationTestResult, style: Style): strin
     'history only',
     'dedicated scenario',
   ];
-  const lines = formatTable([head, ...rows]).map((line, index) => {
-    if (index === 0) return paint(style, 'dim', line);
-    return isFound(result.bugs[index - 1]!) ? line : paint(style, 'yellow', line);
-  });
+  const [header = '', ...table] = formatTable([head, ...rows]);
+  const { width = Infinity } = style;
+  const isTable = measureWidest([header, ...table]) <= width;
+  const lines = isTable ? [paint(style, 'dim', header)] : [];
+  for (const [index, row] of rows.entries())
+    for (const line of isTable ? [table[index]!] : formatAsList(head, row, width))
+      lines.push(isFound(result.bugs[index]!) ? line : paint(style, 'yellow', line));
   const { correct } = result;
   const found = result.bugs.filter(isFound).length;
   lines.push('', `${found} of ${result.bugs.length} bugs found`);
@@ -60,6 +63,16 @@ export function formatKillTable(result: MutationTestResult, style: Style): strin
     ...correct.errors.slice(0, 10).map((error) => `  not checked: ${error}`),
   );
   return lines;
+}
+
+/** Formats a row for a terminal that is too narrow for the table. */
+function formatAsList(
+  [, , ...head]: readonly string[],
+  [sign, id, ...cells]: readonly string[],
+  width: number,
+): string[] {
+  const entries = cells.flatMap((cell, column) => (cell === '' ? [] : `${head[column]!} ${cell}`));
+  return [`${sign!} ${id!}`, ...wrapEntries(entries, width - 4).map((line) => `    ${line}`)];
 }
 
 function formatHeader({ strategy }: SearchSummary): string {

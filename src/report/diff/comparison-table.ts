@@ -8,7 +8,7 @@ import {
 } from '../../scenario/index.ts';
 import { displayName, formatTable, isMapping, measureWidest } from '../../util/index.ts';
 import type { SettingDifference } from '../../search/index.ts';
-import { clip, formatNumber, getTextWidth, visible, type Style } from '../text/format.ts';
+import { wrapStrictly, formatNumber, getTextWidth, visible, type Style } from '../text/format.ts';
 import { formatVerdict } from '../text/verdict-text.ts';
 
 /** More runs than this are a suite, and their columns would not fit. */
@@ -51,11 +51,12 @@ export function formatComparison(
     Math.floor((width - labelWidth - 2) / results.length) - 3,
   );
   const { header, legend } = nameColumns(results, cellWidth);
-  const clipped = settingRows.map(([label, ...cells]) => [
-    label!,
-    ...cells.map((cell) => clip(cell, cellWidth, style)),
-  ]);
-  const rows = [clipped, expected, rest]
+  const wrapped = settingRows.flatMap(([label, ...cells]) => {
+    const columns = [[label!], ...cells.map((cell) => wrapStrictly(cell, cellWidth, ''))];
+    const length = Math.max(...columns.map((lines) => lines.length));
+    return Array.from({ length }, (_, at) => columns.map((lines) => lines[at] ?? ''));
+  });
+  const rows = [wrapped, expected, rest]
     .filter((group) => group.length > 0)
     .flatMap((group, index) => (index === 0 ? group : [[], ...group]));
   return [

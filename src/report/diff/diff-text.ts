@@ -1,7 +1,7 @@
 import { alignLeft, displayName, getOrCreate } from '../../util/index.ts';
 import { describeRow } from '../text/describe-row.ts';
 import {
-  clip,
+  wrapStrictly,
   formatCount,
   formatDuration,
   formatNumber,
@@ -127,40 +127,40 @@ class SideBySide {
     const from = Math.max(0, start - CONTEXT_ROWS);
     yield '';
     yield `Identical up to event ${formatNumber(equalEvents)}. First difference:`;
-    for (let index = from; index < start; index += 1) yield this.#line({ a: index, b: index }, ' ');
+    for (let index = from; index < start; index += 1)
+      yield* this.#line({ a: index, b: index }, ' ');
     let left = this.#options.lines;
     for (const stretch of stretches) {
       for (const pair of pairRows(stretch)) {
         if (left === 0) break;
         left -= 1;
         const sign = pair.a < 0 ? '>' : pair.b < 0 ? '<' : stretch.equal ? '=' : '|';
-        yield this.#line(pair, sign);
+        yield* this.#line(pair, sign);
       }
     }
     if (left === 0)
-      yield `  (${formatCount(this.#options.lines, 'line')} shown: --lines shows more)`;
+      yield `  (${formatCount(this.#options.lines, 'row')} shown: --lines shows more)`;
     if (firstActing === null || (firstActing.a === first.a && firstActing.b === first.b)) return;
     yield 'First difference in the behaviour of a node:';
-    yield this.#line(firstActing, '|');
+    yield* this.#line(firstActing, '|');
   }
 
-  #line({ a, b }: RowPair, sign: string): string {
+  *#line({ a, b }: RowPair, sign: string): Generator<string> {
     const [left, right] = [this.#cell(this.#a, a), this.#cell(this.#b, b)];
     const { style } = this.#options;
-    const line = `${alignLeft(left, this.#column)} ${sign} ${right}`.trimEnd();
-    return sign === '|' || sign === '<' || sign === '>' ? paint(style, 'yellow', line) : line;
+    for (let at = 0; at < Math.max(left.length, right.length); at += 1) {
+      const line =
+        `${alignLeft(left[at] ?? '', this.#column)} ${at === 0 ? sign : ' '} ${right[at] ?? ''}`.trimEnd();
+      yield sign === '|' || sign === '<' || sign === '>' ? paint(style, 'yellow', line) : line;
+    }
   }
 
-  #cell(run: RecordedRun, index: number): string {
-    if (index < 0) return '';
+  #cell(run: RecordedRun, index: number): string[] {
+    if (index < 0) return [];
     const row = run.result.trace.row(index);
     const text = visible(describeRow(row, run.names, this.#getContext(run)));
     const time = (row.timeUs / 1_000_000).toFixed(6);
-    return clip(
-      `${String(row.event).padStart(6)} ${time} ${text}`,
-      this.#column,
-      this.#options.style,
-    );
+    return wrapStrictly(`${String(row.event).padStart(6)} ${time} ${text}`, this.#column);
   }
 
   readonly #contexts = new Map<RecordedRun, ReturnType<typeof createRowContext>>();

@@ -5,7 +5,7 @@
 import { Kind, type TraceRow } from '../../sim/index.ts';
 import { describeRow, type RowContext } from '../text/describe-row.ts';
 import {
-  clip,
+  wrapStrictly,
   formatCount,
   formatDuration,
   formatNumber,
@@ -89,7 +89,6 @@ class Listing {
   readonly #folded: ReadonlySet<number>;
   #shown = 0;
   #shownStates = 0;
-  #cut = 0;
   #hidden = new Map<string, number>();
 
   constructor(run: RecordedRun, filter: ShowFilter, options: ShowOptions) {
@@ -202,15 +201,11 @@ class Listing {
     const time = (timeUs / 1_000_000).toFixed(6);
     const before = `${String(event).padStart(7)}  ${time.padStart(9)} s  `;
     const textColumn = before.length + measureWidth(this.#board.heads()) + 2;
-    // The timeline wraps its text. If the lanes leave too little room, the text goes below them.
-    const isBelow = this.#filter.timeline && width - textColumn < MIN_TEXT_WIDTH;
+    // If the lanes leave too little room, the text goes below them.
+    const isBelow = width - textColumn < MIN_TEXT_WIDTH;
     const left = isBelow ? before.length : textColumn;
     const room = Math.max(width - left, MIN_TEXT_WIDTH);
-    const text = visible(description);
-    const indent = ' '.repeat(text.length - text.trimStart().length);
-    const lines = this.#filter.timeline ? wrapAfterLabel(indent, text.trimStart(), room) : [text];
-    const shown = lines.map((line) => clip(line, room, style));
-    if (shown.some((line, at) => line !== lines[at])) this.#cut += 1;
+    const shown = wrapStrictly(visible(description), room, '');
     if (isBelow) yield `${before}${columns}`.trimEnd();
     for (const [at, line] of shown.entries()) {
       const painted = color === null ? line : paint(style, color, line);
@@ -254,8 +249,6 @@ class Listing {
         : [`${formatNumber(this.#shownStates)} of ${formatCount(states, 'state')}`]),
     ];
     yield `shown: ${parts.join(', ')}${chosen}`;
-    if (this.#cut > 0)
-      yield `${formatCount(this.#cut, 'line')} truncated at ${this.#options.width} columns: --width 0 prints them in full`;
   }
 }
 

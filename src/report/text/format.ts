@@ -118,6 +118,19 @@ export function wrap(text: string, width: number, indent: string): string[] {
   return lines;
 }
 
+/** Like {@link wrap}, but keeps the first line's margin, and also breaks a word that is too long. */
+export function wrapStrictly(text: string, width: number, indent = '  '): string[] {
+  return wrapMessage(text, width, indent).flatMap((line) => {
+    const parts: string[] = [];
+    let rest = line;
+    while (measureWidth(rest) > width) {
+      parts.push(truncateToWidth(rest, width));
+      rest = rest.slice(parts.at(-1)!.length);
+    }
+    return [...parts, rest];
+  });
+}
+
 /** Like {@link wrap}, but keeps the line breaks and indentation of a multi-line message. */
 export function wrapMessage(text: string, width: number, indent = ''): string[] {
   return text

@@ -5,14 +5,36 @@ import {
   type ProtocolDefinition,
 } from '../../protocols/index.ts';
 import { listMetricDefinitions } from '../../scenario/index.ts';
-import { alignLeft, displayConfigKeys, displayName } from '../../util/index.ts';
-import { wrap } from './format.ts';
+import {
+  formatTable,
+  alignLeft,
+  displayConfigKeys,
+  displayName,
+  measureWidest,
+} from '../../util/index.ts';
+import { wrap, wrapAfterLabel } from './format.ts';
 
 const WIDTH = 80;
 const LABELS = 17;
 
+/** Lists each protocol with its model and operations. */
+export function formatProtocolList(protocols: readonly ProtocolDefinition[]): string[] {
+  const labels = formatTable([
+    ['protocol', 'checked with'],
+    ...protocols.map((one) => [one.name, getModelName(one) ?? 'invariants']),
+  ]);
+  const texts = ['operations', ...protocols.map(({ operations }) => operations.join(', '))];
+  return [
+    ...labels.flatMap((label, index) =>
+      wrapAfterLabel(alignLeft(label, measureWidest(labels) + 2), texts[index]!, WIDTH),
+    ),
+    '',
+    '`splitbrain list --protocols NAME` shows its config keys, marks and metrics.',
+  ];
+}
+
 /**
- * Describes a protocol for `list --protocols`: its operations, marks, message types, config keys
+ * Describes a protocol for `list --protocols NAME`: its operations, marks, message types, config keys
  * and metrics.
  */
 export function formatProtocol(protocol: ProtocolDefinition): readonly string[] {

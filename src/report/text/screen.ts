@@ -1,8 +1,15 @@
 // Fits a failure on one screen. A command lists the sections that it could print, and this file
 // alone decides how much of each appears without `-v`.
 
-import { measureWidth, truncateToWidth } from '../../util/index.ts';
-import { formatCount, getTextWidth, paint, wrapMessage, type Style } from './format.ts';
+import { measureWidth } from '../../util/index.ts';
+import {
+  formatCount,
+  getTextWidth,
+  paint,
+  wrapMessage,
+  wrapStrictly,
+  type Style,
+} from './format.ts';
 
 const SCREEN_COLUMNS = 100;
 /** A screen has 40 rows. One is for the hint about `-v`, and a command ends with up to two. */
@@ -76,14 +83,10 @@ export function createSection(
 /** Creates the section that says what broke. */
 export function createMessage(text: string, style: Style): Section {
   const width = getTextWidth(style) - 2;
-  const lines = wrapMessage(text, width).flatMap((line) => {
-    // A word that is longer than the section could not appear at all. A shorter one may be a path.
-    if (measureWidth(line) <= 2 * width) return line;
-    const parts: string[] = [];
-    for (let rest = line; rest !== ''; rest = rest.slice(parts.at(-1)!.length))
-      parts.push(truncateToWidth(rest, width));
-    return parts;
-  });
+  // A word that is longer than the section could not appear at all. A shorter one may be a path.
+  const lines = wrapMessage(text, width).flatMap((line) =>
+    measureWidth(line) <= 2 * width ? line : wrapStrictly(line, width),
+  );
   const painted = lines.map((line) => paint(style, 'bold', `  ${line}`.trimEnd()));
   return createSection('message', painted, ['']);
 }
@@ -108,7 +111,8 @@ export function formatScreen(
 ): string[] {
   if (isVerbose) return formatInFull(sections);
   const columns = getTextWidth(style);
-  const scale = Math.max(1, SCREEN_COLUMNS / columns);
+  // A line that is only a little too long takes two rows.
+  const scale = Math.max(1, SCREEN_COLUMNS / columns) ** 2;
   const shown = sections.map((): readonly string[] => []);
   for (const [role, maxRows] of GRANTS)
     for (const [index, section] of sections.entries()) {

@@ -9,6 +9,7 @@ import {
   visible,
   wrap,
   wrapMessage,
+  wrapStrictly,
   type Style,
 } from './format.ts';
 import { createMessage, createSection, type Item, type Section } from './screen.ts';
@@ -116,11 +117,10 @@ function fitDiagram(story: Diagram, style: Style, maxLines: number): string[] {
 function formatSources({ sources }: FailureStory, style: Style, width: number): string[] {
   const labels = sources.map(({ site }, index) => `    [${index + 1}] ${visible(site)}`);
   const labelWidth = measureWidest(labels);
-  return sources.map(({ text }, index) => {
-    const label = clip(alignLeft(labels[index]!, labelWidth), width, style);
-    const room = width - labelWidth - 2;
-    if (text === '' || room < MIN_TEXT_WIDTH) return label.trimEnd();
-    return `${label}  ${paint(style, 'dim', clip(visible(text), room, style))}`;
+  const room = Math.max(width, WIDTH) - labelWidth - 2;
+  return sources.flatMap(({ text }, index) => {
+    const code = room < MIN_TEXT_WIDTH ? '' : clip(visible(text), room, style);
+    return wrapStrictly(`${alignLeft(labels[index]!, labelWidth)}  ${code}`, width, '    ');
   });
 }
 
@@ -144,9 +144,14 @@ function formatDiagram(story: Diagram, style: Style, width: number, maxLines: nu
   const diagramWidth = (participants.length - 1) * laneWidth + 1;
   const room = Math.max(MIN_TEXT_WIDTH, width - margin.length - diagramWidth - 2);
   const names = formatNames(participants, laneWidth, symbols).map((line) => margin + line);
-  const texts = steps.map((step) => formatStepText(story, step, room, symbols, false));
+  // A narrow terminal shows as much as the default width, on more lines.
+  const describe = (step: StoryStep, isWhole: boolean): string[] =>
+    formatStepText(story, step, room + Math.max(0, WIDTH - width), symbols, isWhole).flatMap(
+      (line) => wrapStrictly(line, room),
+    );
+  const texts = steps.map((step) => describe(step, false));
   for (const [index, step] of steps.entries()) {
-    const whole = formatStepText(story, step, room, symbols, step.isQuery === true);
+    const whole = describe(step, step.isQuery === true);
     if (names.length + texts.with(index, whole).flat().length <= maxLines) texts[index] = whole;
   }
   const rows = steps.flatMap((step, index) => {

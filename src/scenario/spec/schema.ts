@@ -282,7 +282,7 @@ export const scenarioSchema = z
       .describe('the nodes of the simulation'),
     config: z
       .record(z.string(), z.unknown())
-      .describe('settings of the protocol; see `splitbrain list --protocols`')
+      .describe('settings of the protocol; see `splitbrain list --protocols NAME`')
       .optional(),
     ...specShape,
     duration: duration.describe(

@@ -156,11 +156,11 @@ export const ADVICE = {
     zab: 'write zookeeper, whose servers use Raft instead of ZAB',
     outbox: 'write messaging, with config: { mode: outbox }',
     'quorum dynamo leaderless':
-      'write replication, and see its config in `splitbrain list --protocols`',
+      'write replication, and see its config in `splitbrain list --protocols replication`',
     'kafka postgres mongodb':
       'write messaging or replication for a model, or use `services:` to run your own code against this server',
     'load sharding breaker circuit-breaker rate-limit':
-      'write tiers, and see its config in `splitbrain list --protocols`',
+      'write tiers, and see its config in `splitbrain list --protocols tiers`',
   },
   keys: {
     'metrics events outcomes states': 'move it under `require`',
