@@ -3,8 +3,14 @@
 // whether or not the other operations took effect. core-anomaly.ts classifies the core (stale read,
 // lost update, ...), reasons.ts lists the facts that prove it, and this file assembles the text.
 
-import { inline } from '../../util/index.ts';
-import { canonicalJson, formatKey, type History, type Operation } from '../../history/index.ts';
+import { inline, isRecord } from '../../util/index.ts';
+import {
+  canonicalJson,
+  isQuery,
+  formatKey,
+  type History,
+  type Operation,
+} from '../../history/index.ts';
 import {
   anomaly,
   because,
@@ -119,9 +125,12 @@ export function explainViolation(
           )
         : because(
             'all tried',
-            fact`Every order of these operations was tried, with and without the other operations.`,
+            fact`Every order of these operations was tried, with and without each other operation that did not fail.`,
           ),
     );
+  // The reasons of the other models already trace a value to its failed write.
+  if (core.length === 1 && (typeof model !== 'string' || possible !== undefined))
+    facts.unshift(...nameFailedUpdates(history, core[0]!));
   if (settled !== undefined && settled.operations > 0) facts.push(describePrefix(settled));
   facts.push(...describeMinimality(core, context, minimal));
   return {
@@ -130,6 +139,34 @@ export function explainViolation(
     text: formatExplanation(wrong, lines, 'Why no valid order exists', facts),
     context,
   };
+}
+
+/** An impossible result may come from an update that took effect although it reported a failure. */
+function nameFailedUpdates(history: History, index: number): Fact[] {
+  const { key, complete } = history.operation(index);
+  const isKey = (value: unknown): boolean => canonicalJson(value ?? null) === canonicalJson(key);
+  const failed = history
+    .operations()
+    .filter(
+      (op) =>
+        op.status === 'fail' &&
+        op.index !== index &&
+        op.invoke < complete &&
+        !isQuery(op) &&
+        (key == null ||
+          [op.key ?? key, ...(isRecord(op.input) ? Object.values(op.input) : [])].some(isKey)),
+    );
+  const last = failed.at(-1);
+  if (last === undefined) return [];
+  const name = fact`${formatClient(last)}'s ${last.f} (#${last.index})`;
+  return [
+    because(
+      'failed update',
+      failed.length === 1
+        ? fact`${name} reported a failure, so it must have no effect. Check whether it had one.`
+        : fact`${failed.length} operations reported a failure, most recently ${name}. Check whether one had an effect anyway.`,
+    ),
+  ];
 }
 
 /** Returns the closing remark that says whether the counterexample is minimal. */

@@ -87,6 +87,11 @@ export function replay(arg: string, options: ReplayOptions): number {
     return EXIT.nondeterministic;
   }
   const outcome = getOutcome(result.properties);
+  const skipped = result.scenario.script.filter(({ id }) => !result.world.invokedSteps.has(id));
+  if (without !== undefined && skipped.length > 0)
+    printStderr(
+      `note: these steps of the script never ran: ${skipped.map(({ id }) => id).join(', ')}`,
+    );
   if (options.json !== true) {
     if (expected !== null) print(`  trace ${result.hash} verified: the runs are identical`);
     print(formatSummary([outcome]));

@@ -1,7 +1,8 @@
-import { formatMetric, type RunResult } from '../../scenario/index.ts';
+import { formatMetric, getVerdictLabel, type RunResult } from '../../scenario/index.ts';
 import type { Figure } from '../../protocols/index.ts';
 import { capitalizeUnlessName, displayName } from '../../util/index.ts';
 import { diffMetrics } from './metric-diff.ts';
+import { formatUnchecked } from '../text/verdict-text.ts';
 
 /** The metrics to compare after those that the scenario requires, most informative first. */
 const KEY_METRICS = [
@@ -30,7 +31,8 @@ export function summarizeDiff(a: RunResult, b: RunResult): string {
     if (property !== undefined) {
       const names = [...a.scenario.servers, ...a.scenario.clients];
       const message = capitalizeUnlessName(property.sentence.replace(/\.$/, ''), names);
-      return `${displayName(property.name)} is violated in ${run} but passes in ${other}. ${message}.`;
+      const contrast = describeContrast(property.name, run === 'A' ? [a, b] : [b, a], other);
+      return `${displayName(property.name)} is violated in ${run} but ${contrast}. ${message}.`;
     }
   const differences = findNotableMetrics(a, b).map(
     ({ name, a: inA, b: inB }) => `${displayName(name)} is ${inA} in A and ${inB} in B`,
@@ -38,6 +40,22 @@ export function summarizeDiff(a: RunResult, b: RunResult): string {
   return differences.length === 0
     ? 'No property passes in one run and fails in the other, and the main metrics are similar.'
     : `No property passes in one run and fails in the other, but ${differences.join('; ')}.`;
+}
+
+/** A run that left out the operations or the check has not passed the same test. */
+function describeContrast(
+  property: string,
+  [failing, other]: readonly [RunResult, RunResult],
+  name: string,
+): string {
+  const same = other.properties.find((one) => one.name === property)!;
+  if (getVerdictLabel(same) !== 'holds') return `${formatUnchecked(same)} in ${name}`;
+  const skipped = other.scenario.script
+    .filter(({ id }) => failing.world.invokedSteps.has(id) && !other.world.invokedSteps.has(id))
+    .map(({ id, client, f }) => `${id} (${client}'s ${f})`);
+  return skipped.length === 0
+    ? `passes in ${name}`
+    : `not in ${name}, which never ran ${skipped.join(', ')}`;
 }
 
 function findViolationOnlyIn(

@@ -31,8 +31,9 @@ export function listViolationSections(
   const why = first && { lines: ['', '  Why no valid order exists:', ...first.lines] };
   return [
     message,
-    witness.length === 0
-      ? createSection('evidence', reasons, [''])
+    // The steps show the operations of a longer proof, so it may give way to them.
+    witness.length <= 1
+      ? createSection('evidence', [...witness, ...reasons], [''])
       : createSection('proof', [...witness, ...(why === undefined ? [] : [why]), ...rest], ['']),
     {
       role: 'steps',

@@ -51,6 +51,8 @@ export class Clients implements DriverListener {
   readonly peers: RequestPeers | null;
   /** The server of each operation whose client has named it, by index. */
   readonly askedServers = new Map<number, string>();
+  /** The ids of the script's steps that were invoked. */
+  readonly invokedSteps = new Set<string>();
   readonly follower: HistoryFollower | null;
   /** The event at which `follower` found a violation, or null. */
   violationEvent: number | null = null;
@@ -215,6 +217,7 @@ export class Clients implements DriverListener {
     recordedValue: unknown,
   ): void {
     if (this.#world.scenario.subject.witness !== undefined) this.requests.push(operation);
+    if (id !== null) this.invokedSteps.add(id);
     this.peers?.onInvoke(client.id, index);
     this.follower?.invoke(process, operation, recordedValue, index);
     if (this.#isImplied) return;

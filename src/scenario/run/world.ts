@@ -342,6 +342,11 @@ export class World {
     return this.#clients.recorders;
   }
 
+  /** @internal */
+  get invokedSteps(): ReadonlySet<string> {
+    return this.#clients.invokedSteps;
+  }
+
   /** Notifies the monitor of a new phase, unless part of the cluster stays faulty. */
   enter(phase: RunPhase): void {
     if (this.monitor !== null && this.core === null)

@@ -148,7 +148,7 @@ export class Problems {
     this.add(
       path,
       `${describeExpected(issue)} (got ${got})`,
-      suggestFix(issue, value, written, this.#source.usualUnit?.(path) ?? 'ms'),
+      suggestFix(issue, value, written, this.#source.usualUnit?.(path) ?? guessUnit(path, value)),
     );
   }
 
@@ -244,6 +244,22 @@ function describeExpected(issue: z.core.$ZodIssue): string {
 function suggestName(written: string): string {
   const name = slugify(written);
   return name === '' ? 'write a name such as my-scenario' : `write ${name}`;
+}
+
+/** These keys are times on the scale of a run, unlike a latency or a protocol's timeout. */
+const RUN_TIME_KEYS: readonly unknown[] = [
+  'duration',
+  'liveness',
+  'idle',
+  'within',
+  'at',
+  'for',
+  'until',
+];
+const MAX_LIKELY_SECONDS = 60;
+
+function guessUnit(path: Path, value: unknown): string {
+  return RUN_TIME_KEYS.includes(path.at(-1)) && Number(value) <= MAX_LIKELY_SECONDS ? 's' : 'ms';
 }
 
 function suggestFix(

@@ -82,14 +82,14 @@ export class YamlSource {
 
   /**
    * Returns the unit to suggest for a number without one: for a fault or step time, the most common
-   * unit in the file.
+   * unit in the file, if it has any.
    */
-  usualUnit(path: Path): string {
-    if (!TIME_KEYS.includes(String(path.at(-1)))) return 'ms';
-    const counts = new Map([['ms', 0]]);
+  usualUnit(path: Path): string | undefined {
+    if (!TIME_KEYS.includes(String(path.at(-1)))) return undefined;
+    const counts = new Map<string, number>();
     for (const [, unit] of this.#text.matchAll(TIME_VALUES))
       counts.set(unit!, (counts.get(unit!) ?? 0) + 1);
-    return [...counts].reduce((best, one) => (one[1] > best[1] ? one : best))[0];
+    return [...counts].sort((a, b) => b[1] - a[1])[0]?.[0];
   }
 
   /**

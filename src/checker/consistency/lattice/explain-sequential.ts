@@ -52,7 +52,7 @@ export function explainSequential(
   });
   const tried = because(
     'all tried',
-    fact`No order that respects each client's program order explains these results, whether or not the other operations took effect.`,
+    fact`No order that respects each client's program order explains these results, with or without each other operation that did not fail.`,
   );
   return {
     anomaly,
