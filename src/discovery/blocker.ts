@@ -6,10 +6,12 @@ import { isLogin, isRegistration } from './learn/names.ts';
 import type { Attempt } from './learn/sender.ts';
 import { isSuccess } from './learn/solve.ts';
 import type { OperationResult } from './operation-results.ts';
+import type { StartFailure } from './generated-run.ts';
 
 export type Blocker =
   /** The simulation does not load, a service does not start, a `setup` fails, or a feature is missing. */
-  | { readonly kind: 'start' | 'setup' | 'replay' | 'unsupported'; readonly problem: string }
+  | StartFailure
+  | { readonly kind: 'replay'; readonly problem: string }
   | { readonly kind: 'registration' | 'login' | 'credentials' | 'write'; readonly attempt: Attempt }
   | { readonly kind: 'routes' };
 

@@ -7,6 +7,7 @@ import {
   compileSource,
   limitStartAttempts,
   runScenarioAsync,
+  SetupError,
   SetupHookError,
   waitForServices,
   type RunResult,
@@ -23,6 +24,7 @@ const MAX_START_ATTEMPTS = 2;
 export interface StartFailure {
   readonly kind: 'start' | 'setup' | 'unsupported';
   readonly problem: string;
+  readonly job?: SetupError['job'];
 }
 
 export interface GeneratedRun {
@@ -76,12 +78,17 @@ export async function withGenerated<Result>(
     const { scenario } = compileSource(source, file, { [protocol.name]: protocol });
     return await use(scenario);
   } catch (error) {
-    const { message } = toError(error);
-    const problem = message
-      .replaceAll(pathToFileURL(path).href, file)
-      .replaceAll(resolve(path), file)
-      .replaceAll(path, file);
-    return { kind: error instanceof SetupHookError ? 'setup' : 'start', problem };
+    const { problem = toError(error).message, job } = error instanceof SetupError ? error : {};
+    const rename = (message: string): string =>
+      message
+        .replaceAll(pathToFileURL(path).href, file)
+        .replaceAll(resolve(path), file)
+        .replaceAll(path, file);
+    return {
+      kind: error instanceof SetupHookError ? 'setup' : 'start',
+      problem: rename(problem),
+      ...(job && { job: { ...job, problem: rename(job.problem) } }),
+    };
   } finally {
     process.off('exit', remove);
     remove();

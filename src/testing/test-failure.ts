@@ -28,7 +28,7 @@ import {
   toSavedRun,
   writeRunFiles,
 } from '../report/index.ts';
-import { isError } from '../util/index.ts';
+import { displayName, isError } from '../util/index.ts';
 import { EXPECTATIONS } from './test-services.ts';
 
 const WIDTH = 100;
@@ -42,7 +42,7 @@ export type RerunTest = (name: string) => string;
  */
 export function formatCampaignFailure(failed: FailedCampaign, rerun: RerunTest): string {
   const { name, subject, result, bucket, shrunk, run } = failed;
-  const count = `${formatFailureName(bucket.signature, bucket.sentence)}: ${bucket.count} of ${result.tally.runs} runs, shortest seed ${bucket.seed}`;
+  const count = `${formatFailureName(bucket.signature, bucket)}: ${bucket.count} of ${result.tally.runs} runs, shortest seed ${bucket.seed}`;
   // A protocol that was passed as an object has no file, so the CLI could not load a saved run.
   const isKnown =
     failed.testFile !== undefined ||
@@ -158,8 +158,7 @@ function formatPlainFailure(
           `${formatDuration(result.virtualUs)} virtual`,
           `trace ${result.hash.slice(0, SHORT_HASH_DIGITS)}, reproduced twice`,
         ];
-  const rule =
-    error instanceof BrokenRule ? ` › ${formatFailureName(error.rule, error.message)}` : '';
+  const rule = error instanceof BrokenRule ? ` › ${displayName(error.rule)}` : '';
   const broken = result?.broken ?? null;
   const stack = isError(error.cause) ? listUserFrames(error.cause)[0] : undefined;
   return [

@@ -282,6 +282,7 @@ function toAssertionViolation(error: Error): InvariantViolation {
       },
       frame === undefined ? [] : [because('stack frame', fact`${frame.trim()}`)],
     ),
+    assertionSite: describeLines(frames),
     identity: {
       kind: error.name,
       place: frame === undefined ? {} : { function: nameStatements(frames) },

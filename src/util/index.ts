@@ -116,3 +116,5 @@ export {
 } from './text/fact.ts';
 export { MARK_FACT, markSummary, markText } from './text/mark-text.ts';
 export { HostProgramError } from './host-program-error.ts';
+
+export { getRequestFailure, tagRequestFailure, type RequestFailure } from './request-failure.ts';

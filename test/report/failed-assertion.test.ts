@@ -27,11 +27,11 @@ describe('isFailedAssertion', () => {
 
 describe('formatFailureName', () => {
   it.each([
-    ['no-exceptions: Error in check', 'assertion failed in c1: oversold', 'assertion failed'],
-    ['expectations: AssertionError at line 7', 'expected 1', 'assertion failed at line 7'],
-    ['no-exceptions', 'n1 crashed: TypeError', 'no-exceptions'],
-    ['requests-end', 'a request hangs', 'no-hung-requests'],
-  ])('formats the signature "%s"', (signature, message, expected) => {
-    expect(formatFailureName(signature, message)).toBe(expected);
+    ['no-exceptions: Error in check', '', 'assertion failed'],
+    ['expectations: AssertionError at line 7', ' at line 7', 'assertion failed at line 7'],
+    ['no-exceptions', undefined, 'no-exceptions'],
+    ['requests-end', undefined, 'no-hung-requests'],
+  ])('formats the signature "%s"', (signature, assertionSite, expected) => {
+    expect(formatFailureName(signature, { assertionSite })).toBe(expected);
   });
 });

@@ -53,10 +53,6 @@ function toExport(line: string): string {
   return line.replace(/^async /, 'export async function ').replace(/^\},$/, '}');
 }
 
-export function listProblemLines(problem: string): string[] {
-  return problem.split('\n').filter((line) => !line.startsWith('Set-up failed with seed'));
-}
-
 function advise(blocker: Blocker, discovery: Discovery, file: string): Advice {
   const { target, given, hasSession, setupRequests } = discovery.exploration;
   if (blocker.kind === 'routes')
@@ -126,7 +122,7 @@ function adviseOnProblem(
   service: string,
   file: string,
 ): Advice {
-  const evidence = listProblemLines(problem);
+  const evidence = problem.split('\n');
   if (kind === 'unsupported')
     return {
       heading: 'the project uses a feature that is not simulated.',

@@ -8,7 +8,7 @@ import {
 } from '../../discovery/index.ts';
 import { formatCount, wrapAfterLabel } from '../../report/index.ts';
 import { maskSecrets, visible } from '../../util/index.ts';
-import { formatBlocker, listProblemLines, type EditedFile } from './blocker-report.ts';
+import { formatBlocker, type EditedFile } from './blocker-report.ts';
 import { formatRecordings, formatReplayFailure, type Wrap } from './recording-report.ts';
 
 const MAX_WIDTH = 100;
@@ -96,9 +96,7 @@ function formatJobProblem(problem: string, isKept: boolean): string[] {
     isKept
       ? 'This job failed too. Correct it, or remove it from `services`:'
       : 'This job failed, so the simulation leaves it out. Add it again if the services need it:',
-    ...listProblemLines(problem.replace(/^\S+: /, '')).map(
-      (line) => `  ${visible(maskSecrets(line))}`,
-    ),
+    ...problem.split('\n').map((line) => `  ${visible(maskSecrets(line))}`),
     '',
   ];
 }

@@ -119,9 +119,8 @@ async function discoverWithoutFailingJobs(
   const jobProblems: string[] = [];
   for (;;) {
     const discovery = await discover();
-    const problem = discovery.blocker?.kind === 'start' ? discovery.blocker.problem : '';
-    const job = /: the job (\S+) /.exec(problem)?.[1];
-    if (job === undefined || !removeJob(job)) return { discovery, jobProblems };
-    jobProblems.push(problem);
+    const job = discovery.blocker?.kind === 'start' ? discovery.blocker.job : undefined;
+    if (job === undefined || !removeJob(job.name)) return { discovery, jobProblems };
+    jobProblems.push(job.problem);
   }
 }

@@ -86,7 +86,7 @@ export function buildCampaignReport(file: string): ReportParts {
     throw new CommandError(describeMissingCode(file, 'campaign', missing.map(getSubjectCodeFile)));
   const runs: RunData[] = [];
   const buckets = fuzz.buckets.map((bucket): CampaignData['buckets'][number] => {
-    const { signature, scenario, seed, count, reproduce } = bucket;
+    const { signature, scenario, seed, count, reproduce, assertionSite } = bucket;
     const shrunk = fuzz.shrunk?.find(
       (one) => isSameFailure(one, bucket) && one.document !== undefined,
     );
@@ -97,6 +97,7 @@ export function buildCampaignReport(file: string): ReportParts {
     if (traced?.data !== undefined) runs.push(traced.data);
     return {
       signature,
+      ...(assertionSite !== undefined && { assertionSite }),
       scenario,
       seed,
       count,

@@ -50,7 +50,7 @@ export function listBucketSections(
   isVerbose: boolean,
 ): Section[] {
   const { tally, subjects } = result;
-  const head = `${getVerdictSign(style, 'violated')} ${bucket.scenario}: ${formatFailureName(formatSignature(bucket), bucket.sentence)}`;
+  const head = `${getVerdictSign(style, 'violated')} ${bucket.scenario}: ${formatFailureName(formatSignature(bucket), bucket)}`;
   const place = formatPlace(bucket.place ?? {});
   const runs = subjects.length === 1 ? tally.runs : countRuns(tally, bucket.scenario);
   const facts = `${bucket.count} of ${runs} runs   shortest: seed ${bucket.seed}, trace ${bucket.hash.slice(0, 8)}`;
@@ -128,9 +128,9 @@ type RunSource = Pick<CampaignResult, 'subjects' | 'plan'>;
 
 /** Announces a failure while the campaign continues. */
 export function formatFoundFailure(campaign: RunSource, bucket: Bucket): string[] {
-  const { scenario, seed, sentence } = bucket;
+  const { scenario, seed } = bucket;
   return [
-    `found: ${scenario} seed ${seed}: ${formatFailureName(formatSignature(bucket), sentence)}`,
+    `found: ${scenario} seed ${seed}: ${formatFailureName(formatSignature(bucket), bucket)}`,
     `  ${formatBucketCommand(campaign, bucket)}`,
   ];
 }

@@ -6,7 +6,7 @@ import {
   type CampaignProgress,
   type Tally,
 } from '../../search/index.ts';
-import { formatDuration } from '../text/format.ts';
+import { formatCount, formatDuration } from '../text/format.ts';
 import { displayName } from '../../util/index.ts';
 
 const BAR = 14;
@@ -25,7 +25,7 @@ export function formatProgressLine({
   const kinds = Object.keys(tally.buckets).length;
   return (
     `${(elapsedMs / 1_000).toFixed(0)} s   ${done}${fraction} ${nameWorkUnits(tally)}   ${formatRate(done, elapsedMs)}/s   ` +
-    `${workers} ${workers === 1 ? 'worker' : 'workers'}   ${kinds} distinct failures in ${tally.failed} runs   ${tally.inconclusive} inconclusive${formatRemaining(remainingMs)}`
+    `${workers} ${workers === 1 ? 'worker' : 'workers'}   ${formatCount(kinds, 'distinct failure')} in ${formatCount(tally.failed, 'run')}   ${tally.inconclusive} inconclusive${formatRemaining(remainingMs)}`
   );
 }
 

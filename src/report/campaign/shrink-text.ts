@@ -40,7 +40,7 @@ export function listShrinkSections(
   isVerbose: boolean,
 ): Section[] {
   const { failure, subject, seed } = shrunk;
-  const head = `${getVerdictSign(style, 'violated')} ${subject.document.name}: ${formatFailureName(failure.signature, failure.sentence)}`;
+  const head = `${getVerdictSign(style, 'violated')} ${subject.document.name}: ${formatFailureName(failure.signature, failure)}`;
   const facts = `   seed ${seed}   trace ${shrunk.hash.slice(0, 8)}`;
   return [
     createSection('headline', [paint(style, 'red', head) + paint(style, 'dim', facts)]),

@@ -32,7 +32,7 @@ export function formatGithubAnnotations(
       subject === undefined ? null : repositoryPath(findOrigin(subject.file).file ?? subject.file);
     const fileParameter = file === null ? '' : `file=${escapeWorkflowParameter(file)},`;
     const message = `${bucket.sentence}\n${bucket.count} of ${result.tally.runs} runs\n${formatBucketCommand(result, bucket, sharedPath)}`;
-    return `::error ${fileParameter}title=${escapeWorkflowParameter(formatFailureName(bucket.signature, bucket.sentence))}::${escapeWorkflowMessage(message)}`;
+    return `::error ${fileParameter}title=${escapeWorkflowParameter(formatFailureName(bucket.signature, bucket))}::${escapeWorkflowMessage(message)}`;
   });
   if (buckets.length > shown)
     lines.push(`::error::${buckets.length - shown} more distinct failures are in the job summary`);
@@ -65,7 +65,7 @@ export function formatGithubSummary(result: CampaignResult, requireCoverage: boo
   const selected = result.selection === undefined ? [] : describeSelection(result.selection);
   const rows = listBuckets(tally).map(
     (bucket) =>
-      `| ${escapeMarkdown(formatFailureName(bucket.signature, bucket.sentence))} | ${escapeMarkdown(bucket.scenario)} | ${bucket.count} | ${escapeMarkdown(bucket.seed)} | ${formatMarkdownCode(formatBucketCommand(result, bucket, sharedPath))} |`,
+      `| ${escapeMarkdown(formatFailureName(bucket.signature, bucket))} | ${escapeMarkdown(bucket.scenario)} | ${bucket.count} | ${escapeMarkdown(bucket.seed)} | ${formatMarkdownCode(formatBucketCommand(result, bucket, sharedPath))} |`,
   );
   return [
     `### splitbrain fuzz: ${formatOutcomeCounts(result, evaluation)}`,

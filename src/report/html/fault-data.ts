@@ -35,15 +35,14 @@ export function collectFaults({ schedule, faults, trace, scenario }: RunResult):
     const shown =
       report?.hasNoRoles === true ? { ...fault, action: nameBusiestServer(fault.action) } : fault;
     const text = begun
-      ? describeStartedFault({ fault: shown, targets: report.targets })
-      : describeFault(shown);
+      ? describeStartedFault({ fault: shown, targets: report.targets }, ' · ')
+      : describeFault(shown, ' · ');
     const actionFact = createActionFact(shown.action, begun ? { resolved: report } : {});
     const effect = report?.effect ?? 0;
     return {
       id: fault.id,
       kind: fault.action.kind,
-      // The terminal separates the parts with two spaces, which HTML would collapse.
-      text: text.replaceAll('  ', ' · '),
+      text,
       action: factText(actionFact),
       actionFact,
       planned: describeFaultExactly(fault),

@@ -422,6 +422,7 @@ export interface CampaignData {
   readonly verdict: string;
   readonly buckets: readonly {
     readonly signature: string;
+    readonly assertionSite?: string;
     readonly scenario: string;
     readonly seed: string;
     readonly count: number;

@@ -1,13 +1,12 @@
 import { Kind, type FaultBegun, type Message } from '../../sim/index.ts';
 import { describeStartedFault } from '../text/describe-fault.ts';
 import { describeRow } from '../text/describe-row.ts';
-import { clip, formatCount, paint, visible } from '../text/format.ts';
+import { wrapStrictly, formatCount, paint, visible } from '../text/format.ts';
 import { collectSpans } from '../trace/fault-spans.ts';
 import type { RecordedRun } from '../trace/recorded-run.ts';
 import { findMainViolation, findViolationRow } from '../trace/violation-row.ts';
 import type { CausalChain, CausalStep } from '../trace/causal-chain.ts';
 import { isTransportDetail } from '../text/transport-detail.ts';
-import { measureWidth } from '../../util/index.ts';
 import { createRowContext } from './row-context.ts';
 import type { ShowOptions } from './show-lines.ts';
 import { formatFailureName } from '../text/verdict-text.ts';
@@ -26,8 +25,7 @@ const ENDS: Readonly<Record<CausalChain['end'], string>> = {
   scenario: 'the beginning of the scenario',
 };
 
-/** A server state is omitted if fewer columns than this remain for it. */
-const MIN_STATE_WIDTH = 24;
+const MIN_TEXT_WIDTH = 24;
 
 /**
  * Formats a causal chain, most recent step first, with each server's state and the faults that
@@ -41,12 +39,14 @@ export function* formatCausalChain(
   const { style, width, whole } = options;
   const context = createRowContext(run, collectSpans(run), whole);
   const { trace } = run.result;
-  const line = (event: number, timeUs: number, description: string, after = ''): string => {
+  const line = (event: number, timeUs: number, description: string, after = ''): string[] => {
     const time = (timeUs / 1_000_000).toFixed(6).padStart(9);
-    const text = `${String(event).padStart(7)}  ${time} s  ${visible(description)}`;
-    const room = width - measureWidth(text);
-    const state = room < MIN_STATE_WIDTH ? '' : clip(after, room, style);
-    return clip(text, width, style) + paint(style, 'dim', state);
+    const label = `${String(event).padStart(7)}  ${time} s  `;
+    const parts = wrapStrictly(
+      visible(description) + after,
+      Math.max(MIN_TEXT_WIDTH, width - label.length),
+    );
+    return parts.map((part, index) => (index === 0 ? label : ' '.repeat(label.length)) + part);
   };
   const steps = whole
     ? why.steps
@@ -64,7 +64,7 @@ export function* formatCausalChain(
       const { fault, targets, startEvent, startUs } = meanwhile.pop()!;
       yield* formatOmitted();
       left = 0;
-      yield line(startEvent, startUs, `meanwhile: ${describeStartedFault({ fault, targets })}`);
+      yield* line(startEvent, startUs, `meanwhile: ${describeStartedFault({ fault, targets })}`);
     }
     if (repeats.has(index)) {
       left += 1;
@@ -75,7 +75,7 @@ export function* formatCausalChain(
     const state = row.kind === Kind.DROP ? null : run.states.at(row.node, row.event);
     const description = describeRow(row, run.names, context).trim();
     const after = state === null ? '' : `   [${visible(state.text)}]`;
-    yield line(row.event, row.timeUs, formatStepPrefix(step, style.ascii) + description, after);
+    yield* line(row.event, row.timeUs, formatStepPrefix(step, style.ascii) + description, after);
     if (step.how === 'silence')
       yield `${' '.repeat(22)}   (one of ${formatCount(step.lost, 'message')} to or from this node that ${step.lost === 1 ? 'was' : 'were'} dropped while it waited)`;
   }
@@ -103,7 +103,7 @@ export function formatViolationHeading(
     paint(
       style,
       'bold',
-      visible(`${formatFailureName(property.name, property.sentence)}: ${property.sentence}`),
+      visible(`${formatFailureName(property.name, property)}: ${property.sentence}`),
     ),
   ];
 }

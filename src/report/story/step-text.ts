@@ -1,7 +1,7 @@
 import { isSqlStatement } from '../../scenario/index.ts';
-import type { Call } from '../../sim/index.ts';
 import { getRequestText } from './clues.ts';
 import type { IndexedRow, RunRecord } from './run-record.ts';
+import { CRASH_CAUSES, type Call } from '../../sim/index.ts';
 
 const MAX_LOST_RESPONSE_LENGTH = 20;
 const SQL_TABLE = /^(?:\w+(?: ignore)? into|update|delete from|select\b.*?\bfrom) +([\w.]+)/i;
@@ -41,16 +41,16 @@ export function describeResult(run: RunRecord, call: Call): string {
 }
 
 /** Describes how a process ended, in the past tense and without its name: `exited with code 1`. */
-export function describeExit(run: RunRecord, { node, event, payload }: IndexedRow): string {
+export function describeExit(run: RunRecord, { node, event, a: cause }: IndexedRow): string {
   const error =
     run.result.failures.find((failure) => failure.node === node && failure.event === event)
       ?.error ??
     run.activity.services.get(node)?.exits.find((exit) => exit.event === event)?.toleratedError;
   if (error !== undefined) return `crashed (${error.name}: ${error.message.split('\n')[0]!})`;
-  const reason = String(payload);
-  if (reason.includes('power')) return 'lost power';
-  if (reason.includes('kill')) return 'was killed';
-  const [, signal, code] = /^(?:(SIG\w+)\W+)?exit code (\d+)$/.exec(reason) ?? [];
+  if (CRASH_CAUSES[cause] === 'power-loss') return 'lost power';
+  if (CRASH_CAUSES[cause] === 'process-kill') return 'was killed';
+  const activity = run.activity.services.get(node) ?? run.activity.clients.get(node);
+  const { signal, code } = activity?.exitStatuses.get(event) ?? {};
   if (signal !== undefined) return `was ended by ${signal}`;
   return code === undefined ? 'exited' : `exited with code ${code}`;
 }

@@ -1,4 +1,4 @@
-import type { Figure } from '../../protocols/index.ts';
+import { SERIES, type Figure } from '../../protocols/index.ts';
 import type { RunResult } from '../../scenario/index.ts';
 import { formatTable } from '../../util/index.ts';
 import {
@@ -102,9 +102,9 @@ function listSeriesCharts({ world }: RunResult, bins: TimeBins): Chart[] {
     .filter((one) => !isCacheSeries(one))
     .map((one): Chart => {
       const values = binSeries(one, bins);
-      if (one.isRate !== true || periodUs === SECOND_US) return { ...one, values };
+      if (one.name !== SERIES.databaseReads || periodUs === SECOND_US) return { ...one, values };
       return {
-        name: one.name.replace(/ per second$/, ''),
+        name: 'database reads',
         unit: one.unit,
         values: values.map((value) => (value * periodUs) / SECOND_US),
       };

@@ -201,8 +201,8 @@ function describeTime(moment: Moment, exact: boolean): string {
 }
 
 /** Describes a planned fault in one line: `f1  at 2s  isolate the leader  for 800ms`. */
-export function describeFault(fault: Fault): string {
-  return formatFault(fault, {});
+export function describeFault(fault: Fault, separator?: string): string {
+  return formatFault(fault, {}, separator);
 }
 
 /** Like {@link describeFault}, but without rounding, so that schedules can be compared as text. */
@@ -211,23 +211,25 @@ export function describeFaultExactly(fault: Fault): string {
 }
 
 /** Like {@link describeFault}, but names the nodes that the target resolved to. */
-export function describeStartedFault({
-  fault,
-  targets,
-}: Pick<FaultBegun, 'fault' | 'targets'>): string {
-  const text = formatFault(fault, { resolved: { targets } });
-  if (targets.length === 0) return `${text}  [no matching node]`;
+export function describeStartedFault(
+  { fault, targets }: Pick<FaultBegun, 'fault' | 'targets'>,
+  separator = '  ',
+): string {
+  const text = formatFault(fault, { resolved: { targets } }, separator);
+  if (targets.length === 0) return `${text}${separator}[no matching node]`;
   return fault.action.kind === 'halves' ||
     fault.action.kind === 'bridge' ||
     fault.action.kind === 'ring'
-    ? `${text}  [${targets.join(', ')}]`
+    ? `${text}${separator}[${targets.join(', ')}]`
     : text;
 }
 
-function formatFault(fault: Fault, options: DescribeOptions): string {
+function formatFault(fault: Fault, options: DescribeOptions, separator = '  '): string {
   const { id, start, action } = fault;
   const parts = [id, describeMoment(start, options.exact), describeAction(action, options)];
-  return [...parts, describeEnd(fault, options.exact)].join('  ').trimEnd();
+  return [...parts, describeEnd(fault, options.exact)]
+    .filter((part) => part !== '')
+    .join(separator);
 }
 
 function describeEnd({ end, action }: Fault, exact = false): string {

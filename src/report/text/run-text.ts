@@ -318,10 +318,10 @@ function describeOutcome({ properties, unsupported }: RunResult, outcome: RunOut
   if (outcome === 'failed')
     return selectReportedProperties(properties, outcome)
       .filter((property) => isFailure(property))
-      .map(({ name, checked, declared, sentence }) =>
-        declared === 'holds'
-          ? formatFailureName(checked ?? name, sentence)
-          : `${displayName(name)} passed unexpectedly`,
+      .map((one) =>
+        one.declared === 'holds'
+          ? formatFailureName(one.checked ?? one.name, one)
+          : `${displayName(one.name)} passed unexpectedly`,
       )
       .join(', ');
   if (unsupported.length > 0)

@@ -1,7 +1,4 @@
-import { ASSERTION_SITE, NO_EXCEPTIONS } from '../../scenario/index.ts';
 import { displayName } from '../../util/index.ts';
-
-const ASSERTION_FAILED = 'assertion failed';
 
 /** Returns a stored verdict as text output shows it. JSON keeps the stored values. */
 export function formatVerdict(verdict: string, isCutShort = false): string {
@@ -14,11 +11,11 @@ export function formatVerdict(verdict: string, isCutShort = false): string {
  * Returns the heading of a failure, given its property name or signature. A failed assertion is
  * stored as an uncaught exception, but users know it as an assertion.
  */
-export function formatFailureName(signature: string, message: string): string {
-  const isAssertion = signature.startsWith(NO_EXCEPTIONS) && message.startsWith(ASSERTION_FAILED);
-  return isAssertion || /^expectations(?:$|: \w+ at line )/.test(signature)
-    ? ASSERTION_FAILED + (ASSERTION_SITE.exec(signature)?.[0] ?? '')
-    : displayName(signature);
+export function formatFailureName(
+  signature: string,
+  { assertionSite }: { readonly assertionSite?: string },
+): string {
+  return assertionSite === undefined ? displayName(signature) : `assertion failed${assertionSite}`;
 }
 
 /** Returns the name of what a property checked. */

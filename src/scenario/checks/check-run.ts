@@ -104,8 +104,8 @@ export function checkRun(
     [EXPECTATIONS_MET, requirements],
   ];
   const properties = toProperties(world, markUnfinished(world, all, liveness, truncated));
-  const reports = properties.map(({ sentence }) => sentence);
-  for (const note of services?.listNotes(world, reports) ?? []) world.simulation.limits.note(note);
+  for (const note of services?.listNotes(world, properties) ?? [])
+    world.simulation.limits.note(note);
   return properties;
 }
 
@@ -180,7 +180,7 @@ function checkInvariant(world: World, name: string): CheckResult {
 }
 
 function reportViolation(world: World, violation: LocatedViolation): CheckResult {
-  const { invariant: name, event, timeUs, evidence, subject, identity } = violation;
+  const { invariant: name, event, timeUs, evidence, subject, identity, assertionSite } = violation;
   const {
     anomaly = { kind: name, ...fact`${violation.sentence}` },
     reasons = violation.because.map((line) => fact`${line}`),
@@ -194,6 +194,7 @@ function reportViolation(world: World, violation: LocatedViolation): CheckResult
     ...renderViolation(anomaly, [...reasons, seen]),
     nodes: violation.nodes.map((node) => world.simulation.nameOf(node)),
     event,
+    ...(assertionSite !== undefined && { assertionSite }),
     ...(identity !== undefined && { identity }),
     ...(subject !== undefined && { subject }),
     ...(evidence !== undefined && { evidence }),

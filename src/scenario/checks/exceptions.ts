@@ -2,7 +2,7 @@
 
 import { because, fact, renderViolation, type Fact } from '../../checker/index.ts';
 import type { NodeFailure } from '../../sim/index.ts';
-import { groupBy, isInternalFrame } from '../../util/index.ts';
+import { getRequestFailure, groupBy, isInternalFrame } from '../../util/index.ts';
 import { STACK_FRAME } from '../run/run-result.ts';
 import { formatDuration } from '../spec/units.ts';
 import { combineViolations, type CheckResult } from './check-result.ts';
@@ -96,6 +96,7 @@ function reportException(
       because('thrown at', fact`At event ${event}, ${formatDuration(timeUs)} into the run.`),
       ...adviseOnConnection(error),
     ]),
+    ...(isAssertion && { assertionSite: lines }),
     nodes: [nameOf(node)],
     event,
   };
@@ -115,9 +116,8 @@ export function listCauses(error: Error): string[] {
   return causes;
 }
 
-/** @guess Chooses the advice. */
 function adviseOnConnection(error: Error): Fact[] {
-  const isPeerGone = error.message.includes(' and was not restarted.');
+  const isPeerGone = [error, error.cause].map(getRequestFailure).includes('peer-exited');
   const emitter = isPeerGone ? null : findUnhandledEmitter(error);
   if (emitter !== null)
     return [

@@ -4,7 +4,7 @@ import type { ServicesSubject } from '../model/subject.ts';
 import type { Attempts } from '../run/client-driver.ts';
 import type { FollowUps, NextStep } from '../run/follow-up.ts';
 import type { RunOptions } from '../run/run-options.ts';
-import type { RunResult } from '../run/run-result.ts';
+import type { PropertyResult, RunResult } from '../run/run-result.ts';
 import type { World } from '../run/world.ts';
 import type { CheckResult, Findings } from './check-result.ts';
 
@@ -42,8 +42,8 @@ export interface ServiceChecks {
   nameService(simulation: Simulation, node: number): string;
   /** Decides whether the run tested the services. Returns null if it has none. */
   checkCoverage(world: World): CheckResult | null;
-  /** @param reports The messages of the run's properties, which the notes do not repeat. */
-  listNotes(world: World, reports: readonly string[]): RunNote[];
+  /** @param reports The run's properties, which the notes do not repeat. */
+  listNotes(world: World, reports: readonly PropertyResult[]): RunNote[];
   /** Adds the verdicts of the checks that continue the run, or that compare it with others. */
   followUp(finished: RunResult, options: RunOptions): FollowUps;
 }

@@ -20,6 +20,8 @@ export interface Bucket {
   readonly afterKnown?: string;
   /** The name to show in place of `property`, if it stands for another check. */
   readonly checked?: string;
+  /** Set for a failed assertion: its lines, such as ` at line 5`, or empty. @internal */
+  readonly assertionSite?: string;
   count: number;
   /** The seed of the failing run with the fewest events. A tie goes to the smallest seed. */
   seed: string;
@@ -68,6 +70,7 @@ export function createBucket(
     place,
     isSecondary,
     checked,
+    assertionSite,
     sentence,
     states,
     assumptions,
@@ -85,6 +88,7 @@ export function createBucket(
     count: 1,
     ...run,
     ...(states !== undefined && { states }),
+    ...(assertionSite !== undefined && { assertionSite }),
     ...(checked !== undefined && { checked }),
     ...(assumptions !== undefined && { assumptions }),
     ...(injected !== null && { injected }),

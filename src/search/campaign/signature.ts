@@ -28,6 +28,8 @@ export interface Failure {
   readonly isSecondary?: true;
   /** See {@link PropertyResult.checked}. */
   readonly checked?: string;
+  /** Set for a failed assertion: its lines, such as ` at line 5`, or empty. @internal */
+  readonly assertionSite?: string;
   /**
    * For example `linearizable: stale read [read write]`, `election-safety` or
    * `no-exceptions: TypeError in Raft.append`. Secrets are masked, as in the files that store it.
@@ -72,6 +74,7 @@ function toFailures(result: RunResult, properties: RunResult['properties']): Fai
       ...identify(property),
       ...((property.event ?? Infinity) > firstEvent && { isSecondary: true }),
       ...(property.checked !== undefined && { checked: property.checked }),
+      ...(property.assertionSite !== undefined && { assertionSite: property.assertionSite }),
       signature: maskSecrets(buildSignature(result, property)),
       sentence: property.sentence,
       ...findContext(property),

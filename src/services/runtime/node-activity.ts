@@ -36,6 +36,12 @@ export interface ProcessExitRecord {
   toleratedError?: Error;
 }
 
+/** What a process is waiting for. */
+interface Wait {
+  readonly text: string;
+  readonly isEventStream?: boolean;
+}
+
 /** A SIGTERM that a process received. The times are true times. */
 export interface StopRequest {
   readonly event: number;
@@ -96,18 +102,19 @@ export class OutboundConnection implements ConnectionObserver {
   }
 
   /** Describes what is outstanding, without the identifiers that would differ between runs. */
-  describeWait(): string | null {
+  describeWait(): Wait | null {
     const { peer, route } = this.end;
     const name = this.#machine.host.simulation.nameOf(peer);
-    if (!this.isOpen) return `a connection to ${name}:${route.toPort}`;
+    if (!this.isOpen) return { text: `a connection to ${name}:${route.toPort}` };
     if (this.isOtherProtocol)
-      return this.#hasReply ? null : `a response from ${name}:${route.toPort}`;
+      return this.#hasReply ? null : { text: `a response from ${name}:${route.toPort}` };
     const call = this.#findOutstanding();
     if (call === undefined) return null;
     const type = call.http!.response?.headers['content-type'] ?? '';
-    const rest = type.startsWith('text/event-stream') ? 'event stream' : 'response to';
+    const isEventStream = call.returned !== null && type.startsWith('text/event-stream');
+    const rest = isEventStream ? 'event stream' : 'response to';
     const part = call.returned === null ? 'the response to' : `the end of the ${rest}`;
-    return `${part} ${getRoute(call)} from ${name}`;
+    return { text: `${part} ${getRoute(call)} from ${name}`, isEventStream };
   }
 
   #findOutstanding(): Call | undefined {
@@ -184,7 +191,9 @@ export class NodeActivity {
   /** The pending calls of `sql`, `redis` and `mongodb`. */
   readonly queries = new Set<{ readonly text: string; readonly sentUs: number }>();
   /** The result of {@link describeLongWait} when the client was stopped for the invariants. */
-  finalWait: string | null | undefined;
+  finalWait: Wait | null | undefined;
+  /** By event. Unlike `exits`, it includes the exits that a fault asked for. */
+  readonly exitStatuses = new Map<number, { code: number; signal: string | undefined }>();
   #isStopping = false;
   #uncaught: { readonly error: unknown } | null = null;
 
@@ -199,12 +208,12 @@ export class NodeActivity {
   }
 
   /** Describes the response that the process has been awaiting for a long time, if any. */
-  describeLongWait(): string | null {
+  describeLongWait(): Wait | null {
     if (this.finalWait !== undefined) return this.finalWait;
     const isOld = ({ sentUs }: { readonly sentUs: number }): boolean =>
       this.machine.nowUs - sentUs >= LONG_WAIT_US;
     const query = [...this.queries].findLast(isOld);
-    if (query !== undefined) return `the response to ${query.text}`;
+    if (query !== undefined) return { text: `the response to ${query.text}` };
     const open = new Set(this.machine.outgoingConnections);
     const waiting = this.connections.filter((one) => open.has(one.end) && isOld(one));
     return waiting.flatMap((connection) => connection.describeWait() ?? []).at(-1) ?? null;
@@ -250,7 +259,8 @@ export class NodeActivity {
       this.lastLogLine = stripVTControlCharacters(line).trim();
   }
 
-  recordExit(code: number): void {
+  recordExit(code: number, signal?: string): void {
+    this.exitStatuses.set(this.machine.host.simulation.trace.events, { code, signal });
     if (this.#isStopping) return;
     const { incarnation, boots, nowUs, simulation } = this.machine.host;
     const { lastLogLine } = this;

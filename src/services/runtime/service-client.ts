@@ -5,7 +5,7 @@ import {
   type NodeHost,
   type RandomStream,
 } from '../../sim/index.ts';
-import { createHttpClient, type Destination } from './http-client/http-client.ts';
+import { type PortHint, createHttpClient, type Destination } from './http-client/http-client.ts';
 import type { HttpClient } from './http-client/types.ts';
 import type { Machines } from './machines.ts';
 import { getActivity, type NodeActivity } from './node-activity.ts';
@@ -42,7 +42,7 @@ export function createFunctionProcess<Api>(
           url: new URL(path, `http://${name}:${port}`).href,
         };
       };
-      const advise = (url: string): string => getPortHint(machines, url);
+      const advise = (url: string): PortHint | null => getPortHint(machines, url);
       const abandon = (port: number | undefined): void => {
         abandonRequest(machines, activity, port);
       };
@@ -66,21 +66,24 @@ function abandonRequest({ tcp }: Machines, activity: NodeActivity, port: number 
 }
 
 /** After ECONNREFUSED, returns a hint: the service has exited, or it listens on other ports. */
-function getPortHint({ tcp }: Machines, url: string): string {
+function getPortHint({ tcp }: Machines, url: string): PortHint | null {
   const { hostname, port } = new URL(url);
   const host = tcp.simulation.hosts.find(({ name }) => name.toLowerCase() === hostname);
-  if (host === undefined) return '';
+  if (host === undefined) return null;
   const exit = getActivity(tcp.machineOf(host.id)).exits.at(-1);
   if (exit?.incarnation === host.incarnation && exit.isRestartedByPolicy !== true) {
     const log = exit.lastLogLine === null ? '' : ` Last log line: ${exit.lastLogLine}`;
-    return `: ${host.name} exited with code ${exit.code} and was not restarted.${log}`;
+    return {
+      failure: 'peer-exited',
+      hint: `: ${host.name} exited with code ${exit.code} and was not restarted.${log}`,
+    };
   }
-  if (host.program === null) return '';
+  if (host.program === null) return null;
   const { ports } = tcp.machineOf(host.id);
   const target = port === '' ? HTTP_PORT : Number(port);
-  if (ports.includes(target)) return '';
+  if (ports.includes(target)) return null;
   const where = ports.length === 0 ? 'on no port' : `on ${ports.join(', ')}`;
-  return `: ${host.name} listens ${where}, not on ${target}`;
+  return { failure: 'other', hint: `: ${host.name} listens ${where}, not on ${target}` };
 }
 
 /** Splits `service:port`. A published port on `localhost` stands for its destination. */

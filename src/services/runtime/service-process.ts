@@ -247,7 +247,7 @@ export class ServiceProcess implements NodeProgram {
         if (code > 0 && code <= 128) checkRuntimeAfterFailure(host);
         if (crash !== null) PortableStacks.restore(crash.error);
         if (this.onExit?.(lifecycle.exitCode ?? 1, crash) === true) return true;
-        activity.recordExit(lifecycle.exitCode ?? 1);
+        activity.recordExit(lifecycle.exitCode ?? 1, lifecycle.exitSignal);
         return false;
       },
     });

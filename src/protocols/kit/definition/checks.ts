@@ -139,6 +139,8 @@ export interface InvariantViolation {
   readonly subject?: ViolationSubject;
   /** `sentence` as structured data. */
   readonly anomaly?: Anomaly;
+  /** Set for a failed assertion: its lines, such as ` at line 5`, or empty. @internal */
+  readonly assertionSite?: string;
   /** A run keeps one violation of an invariant for each identity. @internal */
   readonly identity?: {
     readonly kind: string;

@@ -48,10 +48,10 @@ export class PaxosMonitor extends CommitMonitor {
     return !this.#group.has(node);
   }
 
-  override decided(node: NodeId, gid: string, outcome: Outcome, reason: string): void {
+  override decided(node: NodeId, gid: string, outcome: Outcome): void {
     const ghost = this.ghosts.get(gid);
     if (ghost === undefined || outcome === 'commit' || !this.#prepareSent.has(gid))
-      super.decided(node, gid, outcome, reason);
+      super.decided(node, gid, outcome);
     else if (ghost.hasVote('no')) this.decision(gid, 'abort');
     else this.#mustBeChosen(node, ghost, 'abort');
   }

@@ -142,7 +142,7 @@ export abstract class Decisions extends LoggedNode<CoordinatorRecord> {
   protected decide(transaction: Transaction, outcome: Outcome, reason: string): void {
     const { gid, votesRequested } = transaction;
     transaction.state = 'deciding';
-    this.observer?.decided(this.env.id, gid, outcome, reason);
+    this.observer?.decided(this.env.id, gid, outcome);
     const recipients = listRecipients(transaction);
     // No participant is prepared before Prepare is sent, so no acknowledgement is needed.
     transaction.unacked = votesRequested && this.awaitsAcks(outcome) ? recipients.slice() : [];
@@ -297,7 +297,6 @@ export abstract class Decisions extends LoggedNode<CoordinatorRecord> {
       return;
     }
     if (transaction.state === 'onePhase') {
-      this.observer?.decided(this.env.id, gid, outcome, `one phase, XA ${code}`);
       this.replyToClients(
         transaction,
         outcome,

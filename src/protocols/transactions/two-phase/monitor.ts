@@ -201,9 +201,9 @@ export class CommitMonitor implements CommitObserver {
     ghost.visibleDamage = this.#damage.sum();
   }
 
-  decided(node: NodeId, gid: string, outcome: Outcome, reason: string): void {
+  decided(node: NodeId, gid: string, outcome: Outcome): void {
     const ghost = this.ghosts.get(gid);
-    if (ghost === undefined || reason.startsWith('one phase')) return;
+    if (ghost === undefined) return;
     if (outcome === 'abort') {
       this.decision(gid, 'abort');
       return;

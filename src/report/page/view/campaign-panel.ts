@@ -102,7 +102,7 @@ function renderBucket(
 ): HTMLElement {
   const { run, signature, sentence, scenario, seed, count, injected, reproduce } = bucket;
   const story = run === null ? undefined : runs[run]?.head.story;
-  const name = formatFailureName(signature, sentence);
+  const name = formatFailureName(signature, bucket);
   const headline = story?.headline.split(/\r?\n/)[0] ?? name;
   const reasons = story === undefined || story.why.length === 0 ? [sentence] : story.why;
   return h(

@@ -2,21 +2,21 @@ import type { NodeActivity, ProcessExitRecord } from '../../../services/runtime/
 import { readText } from '../../../services/wire/index.ts';
 import { EPOCH_MS, type RunNote, type Simulation } from '../../../sim/index.ts';
 import { isPreparation, isRead } from '../../checks/request-kinds.ts';
-import type { RunResult } from '../../run/run-result.ts';
+import type { PropertyResult, RunResult } from '../../run/run-result.ts';
 import { ServiceActivity, type NodeExit, type Request } from './service-activity.ts';
 import type { World } from '../../run/world.ts';
 import { writeDate } from '../../spec/dates.ts';
-import { isInternalFrame } from '../../../util/index.ts';
+import { groupBy, isInternalFrame } from '../../../util/index.ts';
 
 const MAX_LOG_LINE_LENGTH = 200;
 
 /**
  * The notes contain no times or counts, so that a campaign can add up equal ones.
- * @param reports The messages of the run's properties. An exit that they report gets no note.
+ * @param reports The run's properties. An exit that they report gets no note.
  */
 export function listServiceNotes(
   { simulation, scenario }: World,
-  reports: readonly string[],
+  reports: readonly PropertyResult[],
 ): RunNote[] {
   const activity = ServiceActivity.find(simulation);
   if (activity === null) return [];
@@ -46,7 +46,10 @@ export function listSetupHints(simulation: Simulation): string[] {
   return [...hints];
 }
 
-function listExitNotes(activity: ServiceActivity, reports: readonly string[]): RunNote[] {
+/** The stored kinds of the violations that report the exit of a service or of a worker. */
+const EXIT_KINDS: readonly (string | undefined)[] = ['exits', 'exited'];
+
+function listExitNotes(activity: ServiceActivity, reports: readonly PropertyResult[]): RunNote[] {
   const { failures } = activity.simulation;
   // The `no-exceptions` property reports the first node that crashed in more detail.
   const reported = failures.filter(({ node }) => node === failures[0]!.node);
@@ -56,7 +59,10 @@ function listExitNotes(activity: ServiceActivity, reports: readonly string[]): R
   const lastExits = new Map(exits.map((exit) => [exit.node, exit]));
   return [...lastExits.values()]
     .filter(
-      (exit) => !reports.some((report) => ` ${report}`.includes(` ${exit.node} exited with code`)),
+      ({ node }) =>
+        !reports.some(
+          ({ identity, nodes }) => EXIT_KINDS.includes(identity?.kind) && nodes?.[0] === node,
+        ),
     )
     .map((exit) => ({ kind: 'service-exited', message: describeExit(exit) }));
 }
@@ -172,9 +178,10 @@ const MAX_NAMED_CLIENTS = 8;
 
 /** Returns one note for the clients that wait for the same request, and one for the others. */
 function listUnfinishedNotes(activity: ServiceActivity): RunNote[] {
-  const clients = listWaits(activity);
-  return [...new Set(clients.values())].map((request) => {
-    const names = [...clients.keys()].filter((name) => clients.get(name) === request);
+  const groups = groupBy([...listWaits(activity)], ([, wait]) => wait?.text);
+  return [...groups.values()].map((clients) => {
+    const names = clients.map(([name]) => name);
+    const [, request] = clients[0]!;
     const more = names.length - MAX_NAMED_CLIENTS;
     const list = names.slice(0, MAX_NAMED_CLIENTS).join(', ');
     return createNote(more > 0 ? `${list} and ${more} more` : list, request);
@@ -185,8 +192,10 @@ function listNotesByClient(activity: ServiceActivity): RunNote[] {
   return [...listWaits(activity)].map(([name, request]) => createNote(name, request));
 }
 
+type Wait = ReturnType<NodeActivity['describeLongWait']>;
+
 /** Maps each unfinished client to what it is stuck on, or to null if it was only cut off. */
-function listWaits(activity: ServiceActivity): Map<string, string | null> {
+function listWaits(activity: ServiceActivity): Map<string, Wait> {
   const unfinished = activity.listUnfinishedClients();
   return new Map(
     [...activity.clients.values()]
@@ -195,15 +204,14 @@ function listWaits(activity: ServiceActivity): Map<string, string | null> {
   );
 }
 
-/** @guess Chooses the advice. */
-function createNote(clients: string, request: string | null): RunNote {
+function createNote(clients: string, request: Wait): RunNote {
   const advice =
-    request?.startsWith('the end of the event stream') === true
+    request?.isEventStream === true
       ? 'An event stream has no end: read the events that you need with `fetch`, and then close it.'
       : 'Set a timeout on that request, or increase `duration` if it is only slow.';
   const message =
     request === null
       ? `${clients} did not finish. If a check was still to come, increase \`duration\`.`
-      : `${clients} did not finish, and waited for ${request}. ${advice}`;
+      : `${clients} did not finish, and waited for ${request.text}. ${advice}`;
   return { kind: UNFINISHED_CLIENTS, message };
 }

@@ -2,7 +2,12 @@ import { inspect, stripVTControlCharacters } from 'node:util';
 
 import { PortableStacks } from '../../../services/runtime/index.ts';
 import { AmbientAccessError, type Simulation } from '../../../sim/index.ts';
-import { ignoredAssertions, isError, isInternalFrame } from '../../../util/index.ts';
+import {
+  getRequestFailure,
+  ignoredAssertions,
+  isError,
+  isInternalFrame,
+} from '../../../util/index.ts';
 import { describeLines, isFailedAssertion } from '../../checks/failed-assertion.ts';
 import { analyzeCheck } from './check-syntax.ts';
 import { ControlRun } from './control-run.ts';
@@ -204,8 +209,7 @@ function interpretError(error: unknown): Verdict {
     site: describeLines(frames),
     origin: listUserFrames(error),
   };
-  // The errors of `http` have the caller's stack, and look like the user's own otherwise.
-  if (!isFailedAssertion(error, true) || REQUEST_ERROR.test(message))
+  if (!isFailedAssertion(error, true) || getRequestFailure(error) !== undefined)
     return { ...fault(`${error.name}: ${message}`), details: [], ...place };
   const values = formatComparison(error);
   if (values === null) return { result: 'failed', message, ...place };
@@ -226,9 +230,6 @@ function interpretError(error: unknown): Verdict {
         compared: values,
       };
 }
-
-/** @own The errors of the client's `http` */
-const REQUEST_ERROR = /^(?:GET|POST|PUT|PATCH|DELETE) \S+ \/\S*: /;
 
 function formatComparison(error: object): [actual: string, expected: string] | null {
   const source = ('matcherResult' in error ? error.matcherResult : error) as object;

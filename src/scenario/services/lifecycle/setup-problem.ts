@@ -15,6 +15,8 @@ export interface SetupProblem {
   readonly fix: string;
   /** Whether the user's `setup` function failed, and not a service or a job. */
   readonly isInHook?: boolean;
+  /** The name of the job that failed. */
+  readonly job?: string;
   /** The uncaught exception that ended the process. */
   readonly error?: Error | undefined;
   /** The last log lines of each node that is involved. */
@@ -23,12 +25,12 @@ export interface SetupProblem {
 
 /** @param notes What the simulator noticed during the run, which may be the cause. */
 export function createSetupError(
-  { place, message, fix, error, logs, isInHook = false }: SetupProblem,
+  { place, message, fix, error, logs, job, isInHook = false }: SetupProblem,
   seed: string,
   notes: readonly string[],
 ): SetupError {
-  const lines = [
-    `${place.file}${place.line > 0 ? `:${place.line}` : ''}: ${message}`,
+  const text = [
+    message,
     ...(error === undefined ? [] : formatError(error)),
     ...logs.flatMap(([node, tail]) =>
       tail.length === 0
@@ -37,9 +39,16 @@ export function createSetupError(
     ),
     ...notes.map((note) => `    note: ${note}`),
     `    fix: ${fix}`,
-    `Set-up failed with seed ${visible(seed)}, so nothing was tested.`,
-  ];
-  return new (isInHook ? SetupHookError : SetupError)(lines.join('\n'));
+  ].join('\n');
+  const problem = `${place.file}${place.line > 0 ? `:${place.line}` : ''}: ${text}`;
+  const failure = new (isInHook ? SetupHookError : SetupError)(
+    `${problem}\nSet-up failed with seed ${visible(seed)}, so nothing was tested.`,
+  );
+  // A test runner would print enumerable fields below the message.
+  return Object.defineProperties(failure, {
+    problem: { value: problem },
+    job: { value: job === undefined ? undefined : { name: job, problem: text } },
+  });
 }
 
 function formatError(error: Error): string[] {

@@ -45,7 +45,7 @@ export function describeEarlyExit(
     service.job === true
       ? `the job ${host.name} failed with exit code ${code}${attempts}`
       : `${host.name} exited with code ${code} during set-up${attempts}`;
-  return { ...context, message, fix };
+  return { ...context, message, fix, ...(service.job === true && { job: host.name }) };
 }
 
 export function describeTimeout(
@@ -67,6 +67,7 @@ export function describeTimeout(
   if (service.job === true)
     return {
       place: getPlace(service.origin, 'command'),
+      job: host.name,
       message: `the job ${host.name} did not exit within ${timeout}`,
       fix: `close its connections and timers when it is done, ${LONGER}`,
       logs,

@@ -19,6 +19,7 @@ import { CookieJar, readCookies } from './cookie-jar.ts';
 import type { HttpAnswer, HttpClient } from './types.ts';
 import { CallLog, type Exchange, type HttpMessage } from '../../../sim/index.ts';
 import { createMessage, isSuccess } from '../../wire/index.ts';
+import { tagRequestFailure, type RequestFailure } from '../../../util/index.ts';
 
 /** The zlib function for each `content-encoding`. */
 const DECOMPRESSORS = {
@@ -40,7 +41,7 @@ interface ClientContext {
   readonly load: (name: string) => unknown;
   readonly activity: NodeActivity;
   readonly resolve: (service: string, path: string) => Destination;
-  readonly advise: (url: string) => string;
+  readonly advise: (url: string) => PortHint | null;
   /** Records that the request on this local port has timed out. */
   readonly abandon: (port: number | undefined) => void;
   /** The client's clock, in ms since the Unix epoch. */
@@ -49,6 +50,11 @@ interface ClientContext {
 
 interface CallSite {
   readonly stack?: string;
+}
+
+export interface PortHint {
+  readonly hint: string;
+  readonly failure: RequestFailure;
 }
 
 type Send = (method: string, request: ParsedRequest, site: CallSite) => Promise<HttpAnswer>;
@@ -109,9 +115,9 @@ function createSender({
       const { node, url } = locate(service, path);
       const scope = [service.split(':')[0]!, new URL(url).pathname] as const;
       const headers = createHeaders(request, jar.select(...scope, nowMs()));
-      const fail = (error: Error): void => {
+      const fail = (error: Error, failure: RequestFailure = 'other'): void => {
         timers.clearTimeout(timer);
-        reject(annotate(error, `${method} ${service} ${path}`, site));
+        reject(tagRequestFailure(annotate(error, `${method} ${service} ${path}`, site), failure));
       };
       const target = http.request(url, { method, agent, headers }, (response) => {
         if (cookies !== false) jar.store(...scope, response.headers['set-cookie'] ?? [], nowMs());
@@ -159,8 +165,9 @@ function createSender({
       }, timeoutMs ?? DEFAULT_TIMEOUT_MS);
       target.on('error', (error: NodeJS.ErrnoException) => {
         if (!isConnected) activity.recordUnsent(node, method, path);
-        if (error.code === 'ECONNREFUSED') error.message += advise(url);
-        fail(error);
+        const advice = error.code === 'ECONNREFUSED' ? advise(url) : null;
+        if (advice !== null) error.message += advice.hint;
+        fail(error, advice?.failure);
       });
       target.end(request.payload);
     });

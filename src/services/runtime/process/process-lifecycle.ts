@@ -52,6 +52,7 @@ export class ProcessLifecycle {
   isLoading = false;
   /** Null while the process is running, or if it was killed. */
   exitCode: number | null = null;
+  exitSignal: string | undefined;
   readonly #deps: LifecycleDeps;
   readonly #incarnation: number;
   readonly #emit: Emit;
@@ -93,13 +94,15 @@ export class ProcessLifecycle {
         });
   }
 
-  #end(code: number, signal = ''): void {
+  #end(code: number, signal?: string): void {
     if (this.#hasEnded) return;
     const { host, threads, onEnd } = this.#deps;
     const end = (): void => {
       if (this.#hasEnded) return;
       this.exitCode = code;
-      if (!onEnd(null)) host.crash('exit', `${signal}exit code ${code}`);
+      this.exitSignal = signal;
+      if (!onEnd(null))
+        host.crash('exit', `${signal === undefined ? '' : `${signal}: `}exit code ${code}`);
     };
     if (threads === null) end();
     else threads.endProcess(end);
@@ -113,7 +116,7 @@ export class ProcessLifecycle {
       later(name, () => {
         this.#emit(name, name, number);
       });
-    else if (!IGNORED.includes(name)) this.#end(SIGNAL_CODE + number, `${name}: `);
+    else if (!IGNORED.includes(name)) this.#end(SIGNAL_CODE + number, name);
   }
 
   /**
