@@ -26,7 +26,7 @@ describe('a malformed duration', () => {
   it.each([
     ['"500"', '500ms'],
     ['1:30', '90s'],
-    ['0x10', '16ms'],
+    ['0x100', '256ms'],
     ['1e400', 'a number with'],
     ['.inf', 'a number with'],
     ['1.5.2s', ''],
@@ -115,4 +115,12 @@ describe('a malformed duration', () => {
     expect(found.places).toEqual(places);
     expect(found.texts).toEqual([matchMessage('duration:', '5s')]);
   });
+});
+
+it.each([
+  ['duration: 4', '4s'],
+  ['duration: 4000', '4000ms'],
+  ['network: { latency: 4 }', '4ms'],
+])('suggests a likely unit for %s', (line, meant) => {
+  expect(findProblems(scenarioText(line)).texts[0]).toContain(`unit: ${meant}`);
 });
