@@ -69,7 +69,7 @@ test.for(sample(CORRECT, 2))('%s raises no alarm', (name) => {
 
 test('a partial write shows the calls, the missing ones, and both serial outcomes', () => {
   expect(
-    /^ {4}experiment:[^]*?(?=\n {2}Run summary)/m.exec(run('dual-write', 1))[0],
+    /^ {4}experiment:[^]*?(?=\n {2}(?:Injected faults|Reproduce))/m.exec(run('dual-write', 1))[0],
   ).toMatchSnapshot();
 });
 

@@ -58,12 +58,12 @@ export function inline(message: FactOrText): Fact {
   return { ...toFact(message), kind: INLINE };
 }
 
-/** Ties words of a violation to the event that they mention, which makes that event a step. @internal */
+/** Ties words of a violation to the event that they mention, which makes that event a step. */
 export function cite(words: Fact, citation: Citation): Fact {
   return { ...words, citation };
 }
 
-/** @internal */
+/** */
 export function listCitations(parameter: Parameter): Citation[] {
   if (typeof parameter !== 'object' || parameter === null) return [];
   if (!('template' in parameter)) return parameter.flatMap(listCitations);
