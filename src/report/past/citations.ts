@@ -5,7 +5,7 @@ import { Kind } from '../../sim/index.ts';
 import { groupBy, listCitations, listFactValues, type Fact } from '../../util/index.ts';
 import { findOperationRows } from '../trace/operation-rows.ts';
 import { isEmpty, type Action } from './actions.ts';
-import { getShape, isAbout, isNotable, type Focus } from './select-actions.ts';
+import { getShape, isAbout, isNotable, listNearCauses, type Focus } from './select-actions.ts';
 
 /** A shorter value, such as a term or an amount, occurs in many unrelated messages. */
 const MIN_ID_LENGTH = 4;
@@ -39,9 +39,11 @@ export function listCitedActions(
   const values = listFactValues(anomaly ?? []);
   const named = result.world.simulation.hosts.filter(({ name }) => values.includes(name));
   const about = actions.filter((action) => isAbout(action, focus));
-  const ofNodes = named.flatMap(({ id }) =>
-    about.filter((action) => action.trigger.node === id && isNotable(action)).slice(-ACTS_PER_NODE),
-  );
+  const chain = listNearCauses(focus.last);
+  const ofNodes = named.flatMap(({ id }) => {
+    const isOwn = (action: Action): boolean => action.trigger.node === id && isNotable(action);
+    return [chain.find(isOwn) ?? [], about.filter(isOwn).slice(-ACTS_PER_NODE)].flat();
+  });
   const ofValues = focus.quoted.flatMap((value) => {
     const carriers = about.filter((action) =>
       isAbout(action, { subject: undefined, quoted: [value] }),

@@ -87,9 +87,10 @@ export function getValueKey(value: unknown): string {
   return formatValue(value, { maxLength: Infinity });
 }
 
-/** A mark alone has no effect on the run, so it cannot lead to a violation of the protocol. */
-function countParts({ effects, acts, changes }: Action): number {
-  return effects.length + acts.length + changes.length;
+/** A mark has no effect on the run. Nor has an initial state, until the node acts on it. */
+function countParts({ trigger, effects, acts, changes }: Action): number {
+  const isFirstStart = trigger.kind === Kind.START && trigger.a <= 1;
+  return effects.length + acts.length + (isFirstStart ? 0 : changes.length);
 }
 
 /** Returns what `action` does and `other` does not. */

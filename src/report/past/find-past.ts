@@ -11,7 +11,7 @@ import { listCitedActions, listQuoted } from './citations.ts';
 import { createSteps } from './create-steps.ts';
 import { listDepartures, type Departure } from './departure.ts';
 import { LightCone } from './light-cone.ts';
-import { createUnrelatedTest, rankActions } from './select-actions.ts';
+import { createUnrelatedTest, getShape, rankActions, withoutIdleEnd } from './select-actions.ts';
 
 /** Returns the steps and faults that led to a violation. The run needs a full trace and the probe. */
 export function findCausalPast(
@@ -55,10 +55,16 @@ export function findCausalPast(
     listDepartures(result, property.name, all),
     (action) => cone.has(action.row) && !isUnrelated(action),
   );
-  const cited = [departure?.action, last, ...listCitedActions(all, property, focus, result)].filter(
-    (action) => action !== undefined,
-  );
-  const ranked = rankActions(actions, focus, cited, history);
+  // The runs may have parted long ago. The bug then probably acted again in an action of that shape.
+  const shape = departure && getShape(departure.action);
+  const repetition = departure && last && actions.findLast((action) => getShape(action) === shape);
+  const cited = [
+    departure?.action,
+    last,
+    ...listCitedActions(all, property, focus, result),
+    repetition,
+  ].filter((action) => action !== undefined);
+  const ranked = rankActions(tip.isAct ? actions : withoutIdleEnd(actions), focus, cited, history);
   const rankedFaults = ranked.flatMap(({ trigger: { kind, payload } }) =>
     kind === Kind.FAULT_START ? [(payload as FaultBegun).fault.id] : [],
   );

@@ -1,7 +1,7 @@
 import type { History } from '../../history/index.ts';
 import type { ViolationSubject } from '../../protocols/index.ts';
 import { Kind, type FaultBegun, type Message } from '../../sim/index.ts';
-import { addToGroup, isMapping } from '../../util/index.ts';
+import { groupBy, addToGroup, isMapping } from '../../util/index.ts';
 import { isEmpty, type Action } from './actions.ts';
 import { getFields } from './format-data.ts';
 import type { StateChange } from './state-changes.ts';
@@ -33,20 +33,13 @@ export function rankActions(
   const { subject, nodes, last } = focus;
   const about = new Set(actions.filter((action) => isAbout(action, focus)));
   const operations = findOperations(about, subject, history);
-  const chain: Action[] = [];
-  for (let link = last; link !== undefined && chain.length <= NEAR_CAUSES; link = link.cause)
-    chain.push(link);
+  const chain = listNearCauses(last);
   for (const link of chain) for (const index of link.operations) operations.add(index);
   const causes = new Set(cited.flatMap(({ cause }) => [cause, cause?.cause]));
+  const isUnrelated = createUnrelatedTest(actions, focus, history);
   const scored = actions.flatMap((action, position) => {
     const worksForIt = [...action.operations].some((index) => operations.has(index));
-    if (
-      !about.has(action) &&
-      !worksForIt &&
-      !chain.includes(action) &&
-      isAboutAnother(action, subject)
-    )
-      return [];
+    if (!worksForIt && !chain.includes(action) && isUnrelated(action)) return [];
     const isRoutine = [Kind.SYNCED, Kind.TIMER, Kind.WAKE].includes(action.trigger.kind);
     if (isEmpty(action) && isRoutine && action !== last && !isFault(action)) return [];
     const relevance =
@@ -70,6 +63,21 @@ export function rankActions(
     group.filter(({ action }, rank) => rank < MAX_ALIKE || isFault(action)),
   );
   return kept.sort(byScore).map(({ action }) => action);
+}
+
+/** Returns the action, followed by its nearest direct causes. */
+export function listNearCauses(last: Action | undefined): Action[] {
+  const chain: Action[] = [];
+  for (let link = last; link !== undefined && chain.length <= NEAR_CAUSES; link = link.cause)
+    chain.push(link);
+  return chain;
+}
+
+/** While a bound runs out, nodes only repeat their messages. The first of each shape is enough. */
+export function withoutIdleEnd(actions: readonly Action[]): Action[] {
+  const end = actions.findLastIndex((action) => isNotable(action) || action.changes.length > 0) + 1;
+  const idle = groupBy(actions.slice(end), getShape);
+  return [...actions.slice(0, end), ...[...idle.values()].map(([first]) => first!)];
 }
 
 function byScore(a: { readonly score: number }, b: { readonly score: number }): number {
@@ -98,7 +106,7 @@ function weigh(action: Action): number {
   const { trigger, notes, changes, effects } = action;
   if (trigger.kind === Kind.START) return trigger.a > 1 ? 6 : 1;
   if (trigger.kind === Kind.FAULT_START) return 4;
-  if (effects.some(({ kind }) => kind === Kind.CRASH)) return 6;
+  if (trigger.kind !== Kind.CRASH && effects.some(({ kind }) => kind === Kind.CRASH)) return 6;
   if (isNotable(action) || notes.some(({ isWrite }) => isWrite === true)) return 3;
   if (
     changes.length > 0 ||

@@ -13,6 +13,7 @@ import type { Service } from '../../../src/project/service.ts';
 import { onNextMacrotask } from '../../../src/sim/engine/promise-jobs.ts';
 import { runServices } from '../../scenario/run-services.ts';
 import type { Client, Definition } from '../../scenario/service-runs.ts';
+import { runScenarioAsync } from '../../../src/scenario/index.ts';
 
 function program(name: string, env: Record<string, string> = {}): Service {
   return { entry: new URL(`programs/${name}.mjs`, import.meta.url), env };
@@ -74,6 +75,23 @@ describe('the story of a failure', () => {
   it.each(['idle', 'exit'])('says what became of a worker that chose to %s', async (choice) => {
     const faults = [{ at: '800ms', kind: 'reset-connections', target: 'worker' }] as const;
     expect(await tell({ ...createShop({ ON_ERROR: choice }), faults })).toMatchSnapshot();
+  });
+
+  it('names the first call in which a planted bug differs from the correct code', async () => {
+    const bugs = { volatile: { nodes: { cache: redis({ persistence: 'none' }) } } };
+    const faults = [{ at: '500ms', kind: 'kill', target: 'cache', for: '10ms' }] as const;
+    const invariants = {
+      'the order is kept': async ({ redis }) =>
+        assert.equal(await redis('cache', 'SISMEMBER', 'orders', 'a-1'), 1),
+    };
+    const { scenario } = await run({ client: placeOrders, bugs, faults, invariants });
+    const failed = await runScenarioAsync(
+      { ...scenario, bug: 'volatile' },
+      { seed: '1' },
+      () => true,
+    );
+    const { why } = await findStory(failed);
+    expect(why[0]).toMatch(/This code: cache .*Correct code: cache /);
   });
 
   it('shows the request that a kill interrupted, and no other', async () => {

@@ -14,6 +14,9 @@ import {
   type RunResult,
 } from '../../../src/scenario/index.ts';
 import { compileDocument, type ScenarioDocument } from '../../../src/search/documents/document.ts';
+import { replayStory, toFailedRun } from '../../../src/report/story/replay-story.ts';
+import { onNextMacrotask } from '../../../src/sim/engine/promise-jobs.ts';
+import { factText } from '../../../src/util/index.ts';
 
 const createAdapter = (variant: string): AdapterOptions => ({
   contract: 'lock',
@@ -49,6 +52,20 @@ const listViolated = ({ properties }: RunResult): string[] =>
   properties.filter(({ verdict }) => verdict === 'violated').map(({ name }) => name);
 
 describe('the contract lock', () => {
+  test('explains two holders by their grants and the commands of the server', async () => {
+    const result = await runLock('never notices', 'pause');
+    const { steps } = await onNextMacrotask(() => replayStory(toFailedRun(result, { seed: '1' })));
+    const [first, second] = result.world.lockTimeline()!.holds.slice(-2);
+    const cited = steps.filter(({ rank }) => rank < 8);
+    expect(cited.map(({ timeUs }) => timeUs)).toEqual(
+      expect.arrayContaining([first.fromUs, second.fromUs]),
+    );
+    expect(cited.map(({ text }) => factText(text)).join('\n')).toMatch(
+      /EVAL .* from c\d.*sets x[^]*expires key x[^]*sets x/,
+    );
+    expect(steps.map(({ text }) => factText(text)).join('\n')).not.toMatch(/ACK|SYN|FIN|RST|timer/);
+  });
+
   test.each(['pause', 'kill', 'isolate'] as const)(
     'passes a correct lease under %s of its holder',
     async (kind) => {

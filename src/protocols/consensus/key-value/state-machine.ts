@@ -242,7 +242,7 @@ export class KeyValueMachine implements StateMachine {
 
 export function describeCommand(command: unknown): Fact {
   const { f, key, value } = command as Command;
-  return describeRequest({ f, key, input: value });
+  return describeRequest({ f, key: key === '' ? null : key, input: value });
 }
 
 function sessionHash(id: number, sequence: number): number {

@@ -574,6 +574,8 @@ function checkArity(
 function describeScriptEffect(effect: Effect): Fact {
   if (effect.op === 'del') return fact`deletes ${effect.key}`;
   const { key, value, deadlineMs } = effect;
-  const sets = typeof value === 'string' ? fact`sets ${key} to ${value}` : fact`changes ${key}`;
-  return deadlineMs === null ? sets : fact`${sets} with a TTL`;
+  if (typeof value !== 'string') return fact`changes ${key}`;
+  return deadlineMs === null
+    ? fact`sets ${key} to ${value}`
+    : fact`sets ${key} to ${value} with a TTL`;
 }

@@ -107,7 +107,7 @@ export const OPERATIONS: Readonly<Record<string, string>> = {
   'deletes {0}': '删除 {0}',
   'sets {0} to {1}': '把 {0} 设为 {1}',
   'changes {0}': '修改 {0}',
-  '{0} with a TTL': '{0}（带过期时间）',
+  'sets {0} to {1} with a TTL': '把 {0} 设为 {1}（带过期时间）',
   'acquires lock {0}': '获得锁 {0}',
   'acquires lock {0} with token {1}': '获得锁 {0}，令牌为 {1}',
   'finishes its work under lock {0}': '完成锁 {0} 保护下的工作',
