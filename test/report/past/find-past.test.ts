@@ -79,6 +79,7 @@ network: { latency: 20ms }
 disk: { sync: 500us }
 duration: 565.443ms
 liveness: { extend: true, within: 33s }
+name: zookeeper-no-lost-wakeup-seed-7001
 title: no-lost-wakeup violated (shrunk run)
 `;
 const RETRY = `
