@@ -136,6 +136,6 @@ function describeFailure(
   }
   const timeMs = (options.timeoutMs ?? DEFAULT_TIMEOUT_MS) * SHRINK_TIME_FRACTION;
   const limits = { maxMs: timeMs * 0.6, explainMs: timeMs * 0.4 };
-  const shrunk = shrink({ subject: generated, seed, signature, limits });
+  const shrunk = shrink({ subject: generated, seed, signature, limits, explain: false });
   return format({ name, subject: generated, result, bucket, shrunk, run: shrunk.result });
 }

@@ -31,7 +31,11 @@ export function explainSeed(
     if (run.hash !== result.trace.hash() || getOutcome(run.properties) !== 'failed')
       return 'the test body awaits something other than the simulation';
     const limits = { maxMs: maxMs * 0.6, explainMs: maxMs * 0.4 };
-    return { subject, run, shrunk: maxMs === 0 ? null : shrink({ subject, seed, limits }) };
+    return {
+      subject,
+      run,
+      shrunk: maxMs === 0 ? null : shrink({ subject, seed, limits, explain: false }),
+    };
   } catch (error) {
     return (error as Error).message;
   }

@@ -59,11 +59,10 @@ async function interrupt(
 describe('a signal', () => {
   it('interrupts fuzz during shrinking, and the summary is still printed', async () => {
     const child = start('fuzz', 'buggy.yaml', '--seeds', '8', '--shrink-time', '1h');
-    let seen = '';
-    child.stdout.on('data', (data: Buffer) => (seen += data.toString()));
+    // The failing run is saved just before it is shrunk.
     const { code, stdout, stderr } = await interrupt(
       child,
-      () => seen.includes('Reproduce'),
+      () => existsSync(shop.path('.splitbrain', 'runs')),
       'SIGINT',
     );
     expect(code).toBe(130);

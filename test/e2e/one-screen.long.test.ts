@@ -9,8 +9,8 @@ afterAll(() => {
 });
 
 const ORDERS = `${join(import.meta.dirname, '../../examples/orders.sim.js')}:orders`;
-const RAFT = ['default-faults', '--set', 'bug=apply-before-commit'];
-const FUZZ = ['--workers', '0', '--no-state', '--seeds', '1'];
+const RAFT = ['default-faults', '--set', 'config.reads=leaderLocal'];
+const FUZZ = ['--workers', '0', '--no-state', '--seeds', '27..27'];
 
 function countRows(text: string, columns: number): number {
   const lines = text.trimEnd().split('\n');

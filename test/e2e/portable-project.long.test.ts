@@ -126,7 +126,7 @@ describe.each([
     project.write('fuzz.json', fuzz.stdout);
     const [{ reproduce }] = (JSON.parse(fuzz.stdout) as { buckets: [{ reproduce: string }] })
       .buckets;
-    const shrink = project.cli('shrink last-failed').stdout;
+    const shrink = project.cli('shrink last-failed -v').stdout;
     for (const text of [reproduce, shrink, project.read('junit.xml')]) {
       expect(text).not.toContain(workshop.folder);
       expect(text).not.toContain('--protocol');

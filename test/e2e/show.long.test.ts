@@ -106,13 +106,11 @@ describe('splitbrain show', () => {
     expect(stderr).toEqual(expected);
   });
 
-  it('truncates lines only with --width, and notes it', async () => {
+  it('wraps lines at --width', async () => {
     const { stdout } = await show('showcase', '--width', '100', '--to', '300');
-    const [foot, ...lines] = stdout.trimEnd().split('\n').reverse();
-    expect(foot).toEqual(matchMessage(100, '--width', 0));
-    const rows = lines.filter((line) => /^ *\d+ +\d\.\d{6} s/.test(line));
-    for (const row of rows) expect(row.length).toBeLessThanOrEqual(100);
-    expect((await show('showcase', '--to', '300')).stdout).not.toContain('--width');
+    expect(stdout).not.toMatch(/^ .{100}/m);
+    const whole = (await show('showcase', '--to', '300')).stdout;
+    expect(stdout.replaceAll(/\s/g, '')).toBe(whole.replaceAll(/\s/g, ''));
   });
 
   it('uses color only on request, and NO_COLOR overrides FORCE_COLOR', async () => {

@@ -112,24 +112,20 @@ describe('simTest', () => {
     if (heard(sim) <= 40 * sim.nodes('s').length) throw new RangeError('too little was heard');
   };
 
-  it('reports the shrunk run, its required fault, and where the nearest passing run diverges', async () => {
+  it('reports the shrunk run and its fault on one screen', async () => {
     const { message } = (await outcome(cutOff))!;
     expect(message).toEqual(matchMessage('faults 3 -> 1', 'servers 3 -> 2'));
     expect(message).toMatch(
       /\n {4}f2 {2}0\.\d+ s - 0\.\d+ s {2}isolated counter: \d+ messages dropped\n/,
     );
-    expect(message).toEqual(matchMessage(/\b0(?: of |\/)20\b/));
-    expect(message).toEqual(matchMessage('f2', /event \d+/));
-    expect(message).toMatch(/\n {4}failing: .*\n {4}passing: .*\n\n {2}Reproduce /);
+    expect(message.split('\n').length).toBeLessThanOrEqual(40);
   });
 
   it('does not shrink if shrinking is disabled or time has run out', async () => {
     const plain = (await outcome(cutOff, { shrink: false }))!.message;
     expect(plain).not.toMatch(/faults \d+ -> \d+/);
     const hasty = (await outcome(cutOff, { timeoutMs: 1 }))!.message;
-    expect(hasty).toEqual(matchMessage('stopped early'));
-    // The reruns that show whether a fault is needed were left out.
-    expect(hasty).not.toMatch(/\b0(?: of |\/)20\b/);
+    expect(hasty).toEqual(matchMessage('Shrinking', 'time'));
   });
 
   it('keeps a fault without which the body fails differently', async () => {
@@ -139,7 +135,7 @@ describe('simTest', () => {
       if (heard(sim) > 80) throw new TypeError('another failure');
       throw new RangeError('the failure');
     }))!;
-    expect(message).toContain('faults 1 -> 1');
+    expect(message).toContain('faults 1,');
   });
 
   it('reports a crashed node and a failed assertion in the body', async () => {

@@ -1,5 +1,6 @@
 import {
   findKeptExperiment,
+  getRunSubject,
   listBuckets,
   type Bucket,
   type CampaignResult,
@@ -11,7 +12,6 @@ import {
   serializeShrinkResult,
   type Explanation,
 } from '../../report/index.ts';
-import { matchExperimentName } from '../../scenario/index.ts';
 import type { Background } from '../background/background.ts';
 import {
   explainInBackground,
@@ -43,14 +43,11 @@ export async function explainBucket(
   bucket: Bucket,
   background: Background,
 ): Promise<Explanation | null> {
-  if (
-    listBuckets(tally).indexOf(bucket) >= MAX_BUCKETS ||
-    matchExperimentName(bucket.seed) !== null
-  )
+  const found = subjects.find(({ document }) => document.name === bucket.scenario)!;
+  // Setting up services in another thread takes the time that `--no-shrink` is meant to save.
+  if (listBuckets(tally).indexOf(bucket) >= MAX_BUCKETS || getRunSubject(found).kind === 'services')
     return null;
-  const subject = toSubjectData(
-    subjects.find(({ document }) => document.name === bucket.scenario)!,
-  );
+  const subject = toSubjectData(found);
   try {
     const end = await background.run('explainSeed', { ...bucket, subject, plan }, { timeMs: null });
     return end.ended === 'done' ? end.value : null;

@@ -73,7 +73,7 @@ export function formatCampaignCoverage(
     ['excused', describeExemptions(result, detailed)],
   ];
   return [
-    ...formatSuiteLines(result.tally, suites),
+    ...formatSuiteLines(result.tally, suites, width),
     ...lines.flatMap(([label, texts]) =>
       texts.flatMap((text) =>
         wrapAfterLabel(`  ${label.padEnd(LABEL_WIDTH)}`, visible(text), width),

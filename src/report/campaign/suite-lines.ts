@@ -1,10 +1,14 @@
 import { getProtocolFile } from '../../scenario/index.ts';
 import { listGoals, type ScenarioResult, type Tally } from '../../search/index.ts';
 import { formatTable } from '../../util/index.ts';
-import { formatCount, formatNumber, visible } from '../text/format.ts';
+import { formatCount, formatNumber, visible, wrapMessage } from '../text/format.ts';
 
 /** Formats one line for each suite, with its runs and what they exercised. */
-export function formatSuiteLines(tally: Tally, suites: readonly ScenarioResult[]): string[] {
+export function formatSuiteLines(
+  tally: Tally,
+  suites: readonly ScenarioResult[],
+  width: number,
+): string[] {
   if (suites.length === 0) return [];
   const rows = suites.map((suite) => {
     const { name, protocol, runs, operations = 0, faults = 0 } = suite;
@@ -24,5 +28,5 @@ export function formatSuiteLines(tally: Tally, suites: readonly ScenarioResult[]
       counts.join(', '),
     ].map((cell) => visible(cell));
   });
-  return formatTable(rows, { indent: 2 });
+  return formatTable(rows, { indent: 2 }).flatMap((line) => wrapMessage(line, width, '  '));
 }

@@ -138,11 +138,11 @@ export function listRunSections(
   const violations = [
     ...(main === undefined ? [] : explain(main)),
     ...others.map((other) => {
-      // An exception or a limit of the simulator may be the cause of the main violation.
+      // An exception, or a limit or bug of splitbrain, may be the cause of the main violation.
       const isShown =
         outcome !== 'failed' ||
         scenario.declared[other.name] === 'holds' ||
-        [NO_EXCEPTIONS, FULLY_SIMULATED].includes(other.name);
+        [NO_EXCEPTIONS, FULLY_SIMULATED, 'checkers-agree'].includes(other.name);
       return createSection(
         isShown ? 'evidence' : 'details',
         formatPropertyBriefly(result, other, style),

@@ -110,7 +110,7 @@ test('is on with auto, and names the cause and the declaration', async () => {
 
 test('reports a server that never listens before other failures, with its log', async () => {
   const result = await run({ ...serving('idles'), invariants: { 'it responds': () => false } });
-  const text = formatRun(result, PLAIN, false).join('\n');
+  const text = formatRun(result, PLAIN, true).join('\n');
   expect(text).toMatch(/api never listened[^]*no such plugin[^]*default theme[^]*returned false/);
 });
 

@@ -382,7 +382,7 @@ describe('splitbrain corpus', () => {
       'small.yaml',
     ]);
     expect(shrunk.code).toBe(1);
-    expect(shrunk.stdout).toEqual(matchMessage(/faults \d+ -> \d+/));
+    expect(shrunk.stdout).toMatch(/faults \d+ -> \d+/);
     expect((await shop.cli(['corpus', 'add', 'small.yaml', '--name', 'lost-entry'])).code).toBe(0);
     expect(readFileSync(shop.path('corpus', 'lost-entry.yaml'), 'utf8')).toContain('# Required');
     const verify = await shop.cli(['corpus', 'verify']);

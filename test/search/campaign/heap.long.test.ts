@@ -3,7 +3,6 @@ import { existsSync, mkdirSync, readdirSync } from 'node:fs';
 import { afterAll, describe, expect, it } from 'vitest';
 
 import { Workshop } from '../../e2e/cli.ts';
-import { matchMessage } from '../../message.ts';
 import { skipUnless } from '../../support/skip.ts';
 
 /**
@@ -95,7 +94,7 @@ describe('a campaign whose runs leak memory', () => {
       LEAK_MB: '20',
     });
     expect(code).toBe(1);
-    expect(stdout).toEqual(matchMessage(/faults \d+ -> \d+/));
+    expect(stdout).toMatch(/faults \d+.*events \d+/);
   });
 
   it(
