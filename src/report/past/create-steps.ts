@@ -1,7 +1,7 @@
 import type { RunResult } from '../../scenario/index.ts';
 import { compareText, fact, factText, getOrCreate } from '../../util/index.ts';
 import type { Action } from './actions.ts';
-import type { PastStep } from './causal-past.ts';
+import type { Note, PastStep } from './causal-past.ts';
 import type { Departure } from './departure.ts';
 import { describeAction, describeFaultAction } from './describe-action.ts';
 import { describeDeparture } from './describe-departure.ts';
@@ -30,7 +30,7 @@ interface Group {
 /** Returns the steps in the order of the trace. */
 export function createSteps(
   { cited, ranked, departure }: Candidates,
-  { subject, last }: Focus,
+  { subject, last, quoted }: Focus,
   result: RunResult,
 ): PastStep[] {
   const { scenario, world } = result;
@@ -46,7 +46,13 @@ export function createSteps(
     const changes =
       trigger.node < scenario.servers.length ? selectChanges(action.changes, subject) : [];
     const fault = describeFaultAction(action, result);
-    const words = fault ?? describeAction({ ...action, changes }, result, isDecisive);
+    const words =
+      fault ??
+      describeAction(
+        { ...action, changes, notes: selectNotes(action, quoted) },
+        result,
+        isDecisive,
+      );
     // The receivers of a broadcast share a step if they react alike.
     const key =
       action === departure?.action ? '' : `${cause?.row ?? `at ${row}`} ${factText(words)}`;
@@ -54,7 +60,8 @@ export function createSteps(
     // Heartbeats recur, and replicas make the same change one after the other.
     const content =
       changes.length > 0 ? JSON.stringify(changes) : `${trigger.node} ${factText(words)}`;
-    const isRepeat = getOrCreate(firstActions, content, () => action) !== action;
+    const first = getOrCreate(firstActions, content, () => action);
+    const isRepeat = changes.length > 0 ? first.trigger.node !== trigger.node : first !== action;
     if (!cited.includes(action)) {
       if (groups.size >= maxSteps) continue;
       if (
@@ -76,6 +83,16 @@ export function createSteps(
     groups.set(key, { step, nodes: new Set(nodes.slice(0, 1)) });
   }
   return [...groups.values()].map(mergeGroup).sort((a, b) => a.row - b.row);
+}
+
+/** Of a batch of like notes, such as applied commands, keeps those that the violation quotes. */
+function selectNotes({ notes }: Action, quoted: readonly string[]): Note[] {
+  const cited = notes.filter(({ text }) => quoted.some((value) => text.parameters.includes(value)));
+  return notes.filter(
+    (note) =>
+      cited.includes(note) ||
+      !cited.some(({ shape, role }) => role === 'told' && shape === note.shape),
+  );
 }
 
 function mergeGroup({ step, nodes }: Group): PastStep {

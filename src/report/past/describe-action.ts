@@ -80,12 +80,12 @@ export function describeAction(action: Action, result: RunResult, isDecisive: bo
   );
   const isTerse = !isDecisive && irregular === undefined && (showsChanges || isOfOperation);
   const detail = isTerse ? 'type' : isFull ? 'full' : 'brief';
+  const isReaction = told.length > 0 || trigger.kind === Kind.DELIVER;
+  const sendDetail = isTerse || !isReaction || (isDecisive && told.length === 0) ? detail : 'whole';
   const text = joinParts([
     ...(showsTrigger ? describeInputs(action, result, detail) : []),
     ...told,
-    ...(showsMessages
-      ? describeSends(action, result, told.length > 0 && !isTerse ? 'brief' : detail)
-      : []),
+    ...(showsMessages ? describeSends(action, result, sendDetail) : []),
   ]);
   return showsChanges ? fact`${text} [${formatChanges(changes)}]` : text;
 }
@@ -129,9 +129,10 @@ function shortenValues(text: Fact): Fact {
   return { ...text, parameters };
 }
 
-/** A missing fsync shows only here. In a run without a crash, files explain nothing. */
+/** A missing fsync shows only here. In a run without a restart, files explain nothing. */
 function describeFileChanges({ effects, trigger }: Action, { world }: RunResult): Fact[] {
-  if (trigger.kind === Kind.START || world.simulation.hosts[trigger.node]!.boots < 2) return [];
+  const hasRestart = world.servers.some((id) => world.simulation.hosts[id]!.boots > 1);
+  if (trigger.kind === Kind.START || !hasRestart) return [];
   const all = effects
     .filter(({ kind }) => kind === Kind.FILE_CHANGE)
     .map(({ payload }) => (payload as FileChange).brief);

@@ -2,8 +2,8 @@ import { Kind, type Message, type TraceRow } from '../../sim/index.ts';
 import { isMapping, omit } from '../../util/index.ts';
 import type { StateChange } from './state-changes.ts';
 
-/** The room for the fields of a message. */
-const FIELD_LENGTHS = { type: 0, brief: 45, full: 110 };
+/** The room for the fields of a message. `whole` shows all of them or none. */
+const FIELD_LENGTHS = { type: 0, whole: 50, brief: 45, full: 110 };
 const MAX_VALUE_LENGTH = 70;
 const MAX_CHANGES = 3;
 
@@ -53,7 +53,7 @@ export function formatMessage(
     if (fits) room -= field.length + 1;
     return fits;
   });
-  if (shown.length === 0) return type;
+  if (shown.length === 0 || (detail === 'whole' && shown.length < fields.length)) return type;
   return `${type}(${shown.join(' ')}${shown.length < fields.length ? ' ...' : ''})`;
 }
 
