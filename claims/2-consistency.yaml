@@ -128,6 +128,33 @@ sections:
         scenarios: [paxos-validity]
         subject:
           properties: [validity]
+        isExcerpt: true
+        events:
+          - kind: sent
+            name: Accept
+            node: n5
+            where: { slots.0: 1 }
+            text:
+              en: 'The new leader n5 invents no value for slot 1: it proposes the one that n1 proposed in ballot {values.0.madeIn}.'
+              zh: 新领导者 n5 没有为槽位 1 另造新值，而是沿用 n1 在提案编号 {values.0.madeIn} 中提议的值。
+          - kind: sent
+            name: Accept
+            node: n5
+            where: { values.0.command.f: write }
+            text:
+              en: 'For the free slot {slots.0}, n5 proposes a write that a client has requested: x = {values.0.command.value}.'
+              zh: 对空闲的槽位 {slots.0}，n5 提议客户端请求的写入 x = {values.0.command.value}。
+          - kind: completed
+            name: write
+            where: { status: ok }
+            text:
+              en: The chosen value is the one that {node} requested, x = {input}, so {node} gets its acknowledgement.
+              zh: 被选定的正是 {node} 请求的 x = {input}，{node} 因此收到确认。
+          - kind: picture
+            name: end
+            text:
+              en: After many faults and leaders, each chosen slot still holds a request of a client or a no-op.
+              zh: 历经多次故障和领导者更替，每个已选定的槽位里仍然只有客户端的请求或空操作。
       - id: 30
         text:
           en: After two cinemas each sell 1,000 of 10,000 tickets, both read 8,000, even though the leader crashes.

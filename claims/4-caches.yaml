@@ -200,11 +200,17 @@ sections:
         scenarios: [degradation-levels]
         subject:
           metrics: [cart-availability]
+        isExcerpt: true
         events:
+          - kind: fault
+            name: blip
           - kind: mark
             name: level
             node: shop
             where: { to: notice }
+            text:
+              en: One call times out. shop goes to level "notice" and sheds recommendations, but raises no alarm.
+              zh: 一次调用超时。shop 进入“一般”级别，舍弃推荐功能，但不告警。
       - id: 66
         text:
           en: 'Level 2: a success rate between 95% and 100% degrades the service and raises an alarm.'
@@ -215,7 +221,10 @@ sections:
         scenarios: [degradation-levels]
         subject:
           metrics: [cart-availability]
+        isExcerpt: true
         events:
+          - kind: fault
+            name: lossy
           - kind: mark
             name: level
             node: shop
@@ -234,6 +243,7 @@ sections:
         scenarios: [degradation-levels, degradation-pool-full, degradation-peak-load]
         subject:
           metrics: [cart-availability]
+        isExcerpt: true
         events:
           - kind: mark
             name: level

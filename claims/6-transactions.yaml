@@ -223,6 +223,12 @@ sections:
               en: n2 rejects its Try, because x does not have 300.
               zh: x 的余额不足 300，n2 拒绝了 Try。
           - kind: mark
+            name: reserved
+            node: n3
+            text:
+              en: "n3's Try succeeds: it freezes a credit of 300 for y, which y cannot use yet."
+              zh: n3 的 Try 成功：为 y 冻结一笔 300 的入账，y 暂时还不能动用。
+          - kind: mark
             name: decided
             node: n1
             where: { outcome: cancel }
@@ -452,11 +458,11 @@ sections:
     claims:
       - id: 93
         text:
-          en: If the half message cannot be stored, A does not run its local transaction.
-          zh: 半消息未能存入消息队列时，A 不执行本地事务。
+          en: If the half message cannot be stored, the sender does not run its local transaction.
+          zh: 半消息未能存入消息队列时，发送方不执行本地事务。
         reason:
-          en: Without a stored half message, nothing could tell B about the debit, so A does not make it.
-          zh: 半消息没有存下，扣款就无从通知 B，所以 A 干脆不执行。
+          en: Without a stored half message, nothing could tell the receiver about the debit, so the sender does not make it.
+          zh: 半消息没有存下，扣款就无从通知接收方，所以发送方干脆不执行。
         scenarios: [mq-half-lost]
         subject:
           focus: { kind: transaction, id: c1/1 }
@@ -473,8 +479,8 @@ sections:
             where: { status: fail }
       - id: 94
         text:
-          en: A's local transaction decides whether the half message is committed or rolled back.
-          zh: 半消息是提交还是回滚，取决于 A 的本地事务结果。
+          en: The sender's local transaction decides whether the half message is committed or rolled back.
+          zh: 半消息是提交还是回滚，取决于发送方的本地事务结果。
         reason:
           en: Consumers cannot see a half message, so the broker can still discard it when the local transaction fails.
           zh: 消费者看不到半消息，本地事务失败时，消息队列还来得及丢弃它。
@@ -487,11 +493,11 @@ sections:
             node: mq
       - id: 95
         text:
-          en: Once the message is committed, B receives it and runs its own local transaction.
-          zh: 消息提交后，B 收到消息并执行自己的本地事务。
+          en: Once the message is committed, the receiver gets it and runs its own local transaction.
+          zh: 消息提交后，接收方收到消息并执行自己的本地事务。
         reason:
-          en: The message becomes visible only after A has committed, so B credits only what A has debited.
-          zh: A 提交之后消息才可见，所以 B 入账的一定是 A 已扣除的款项。
+          en: The message becomes visible only after the sender has committed, so the receiver credits only what the sender has debited.
+          zh: 发送方提交之后消息才可见，所以接收方入账的一定是发送方已扣除的款项。
         scenarios: [mq-transfer]
         subject:
           focus: { kind: transaction, id: c1/1 }
@@ -504,11 +510,11 @@ sections:
             node: b
       - id: 96
         text:
-          en: The broker checks back with A about a half message whose outcome it never received.
-          zh: 半消息迟迟没有结果时，消息队列会向 A 回查。
+          en: The broker checks back with the sender about a half message whose outcome it never received.
+          zh: 半消息迟迟没有结果时，消息队列会向发送方回查。
         reason:
-          en: A's database records the outcome of the local transaction, so the broker can ask for it later.
-          zh: 本地事务的结果记录在 A 的数据库里，消息队列事后可以回查。
+          en: The sender's database records the outcome of the local transaction, so the broker can ask for it later.
+          zh: 本地事务的结果记录在发送方的数据库里，消息队列事后可以回查。
         scenarios: [mq-end-lost]
         subject:
           focus: { kind: transaction, id: c1/1 }
@@ -517,18 +523,18 @@ sections:
             name: CheckTx
             node: mq
             text:
-              en: The broker has received no outcome, so it asks A.
-              zh: 消息队列迟迟等不到结果，于是向 A 回查。
+              en: The broker has received no outcome, so it asks the sender.
+              zh: 消息队列迟迟等不到结果，于是向发送方回查。
           - kind: mark
             name: half-committed
             node: mq
       - id: 97
         text:
-          en: If B fails to process a message, the broker delivers it again.
-          zh: B 处理消息失败时，消息队列会重新投递。
+          en: If the receiver fails to process a message, the broker delivers it again.
+          zh: 接收方处理消息失败时，消息队列会重新投递。
         reason:
-          en: The broker keeps a message until B has processed it or the attempts are used up.
-          zh: 消息队列会一直保留消息，直到 B 处理成功或重试次数用尽。
+          en: The broker keeps a message until the receiver has processed it or the attempts are used up.
+          zh: 消息队列会一直保留消息，直到接收方处理成功或重试次数用尽。
         scenarios: [mq-poison-alarm]
         subject:
           metrics: [redeliveries]
@@ -539,8 +545,8 @@ sections:
             where: { attempt: 4 }
       - id: 98
         text:
-          en: If B keeps failing, an operator is alerted or A reverses its transaction.
-          zh: B 持续失败时，要么告警转人工处理，要么由 A 冲正。
+          en: If the receiver keeps failing, an operator is alerted (A) or the sender reverses its transaction (B).
+          zh: 接收方持续失败时，要么告警转人工处理（A），要么由发送方冲正（B）。
         reason:
           en: The sender has already committed, so only an operator or a compensating transaction can make up for a lasting failure.
           zh: 发送方已经提交，持续的失败只能靠人工处理或补偿事务来弥补。

@@ -726,22 +726,22 @@ sections:
             node: s1
             where: { copies: 2 }
             text:
-              en: '{follower} confirms. Two copies of five are not enough.'
-              zh: '{follower} 确认收到。五份中只有两份，还不够。'
+              en: '{follower} confirms. s1 knows of only two copies, and needs three of five to commit.'
+              zh: '{follower} 确认收到。s1 目前只知道有两份副本，而提交需要五份中的三份。'
           - kind: mark
             name: commit
             node: s1
             where: { index: 2 }
             text:
-              en: A third copy makes a majority, so s1 commits the entry.
-              zh: 第三份副本凑成多数，s1 提交该条目。
+              en: s3 confirms a third copy. That is a majority, so s1 commits the entry.
+              zh: s3 确认了第三份副本，凑成多数，s1 提交该条目。
           - kind: mark
             name: apply
             node: s1
             where: { index: 2 }
             text:
-              en: s1 applies the entry to its state machine.
-              zh: s1 把条目应用到状态机。
+              en: s1 applies the entry to its state machine, and responds through s5, which forwarded c1's request.
+              zh: s1 把条目应用到状态机，并经转发请求的 s5 答复 c1。
           - kind: completed
             name: write
             node: c1

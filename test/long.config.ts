@@ -17,6 +17,7 @@ export const ISOLATED = [
 
 /** These files mock or reset modules, so vitest must load `src` for them, and for no other file. */
 export const MOCKING = [
+  'test/compat/playground.long.test.ts',
   'test/cli/exit-codes.long.test.ts',
   'test/support/sample.long.test.ts',
   'test/util/secrets/mask-secrets.long.test.ts',

@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: notify-dual-write-gap
-title: 'Dual write: A crashes between its commit and its message'
+title: 'Dual write: the sender crashes between its commit and its message'
 claim: >
   A commits and then sends a message, and crashes in between. B is never notified and no alert is
   raised. An outbox row in the same local transaction closes this gap.

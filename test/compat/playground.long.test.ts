@@ -1,12 +1,27 @@
 import { readFileSync } from 'node:fs';
-import { describe, expect, it } from 'vitest';
+import { describe, expect, it, vi } from 'vitest';
 
 import { collectPlayground } from '../../src/cli/report/playground-data.ts';
+import { readChapters } from '../../src/cli/report/read-chapters.ts';
 import { JOBS } from '../../src/report/page/playground/engine/jobs.ts';
 import { parseLink } from '../../src/report/page/playground/link.ts';
+import { Workbench } from '../../src/report/page/playground/workbench.ts';
 import { findClaim, listScenarioFiles } from '../../src/search/index.ts';
 import { listReleasesWith, readPacked, readRecorded } from './release.ts';
 
+// The page runs its jobs in a web worker.
+vi.mock('../../src/report/page/playground/engine/engine.ts', async () => {
+  const { open } = await import('../report/page/playground/random-actions.ts');
+  return {
+    Cancellation: class {},
+    Engine: class {
+      run = open;
+      cancel() {}
+    },
+  };
+});
+
+const CHAPTERS = readChapters();
 const LISTED = listScenarioFiles().map(({ qualifiedName, file }) => ({
   name: qualifiedName,
   text: readFileSync(file, 'utf8'),
@@ -48,4 +63,20 @@ describe.each(listReleasesWith('playground.json'))('the playground of %s', (rele
       expect(open(`edited: true\n${saved.file}`).run.head.hash).toBe(linked.run.head.hash);
     });
   });
+});
+
+it.each([
+  ['step=5', 4, 521_000, 1],
+  ['at=521000', 5, 521_000, 2],
+  ['at=515000', 3, 515_000, 1],
+  ['at=521000&step=5', 4, 521_000, 1],
+  ['step=10', 8, 565_000, 2],
+])('opens a lesson link with %s at its event', async (position, stop, timeUs, commitIndex) => {
+  const bench = new Workbench({ scenarios: LISTED, chapters: CHAPTERS });
+  bench.open(`#run=write-flow-trace&claim=125&${position}`);
+  await vi.waitUntil(() => bench.task === null, 60_000);
+  expect(bench.error).toBe('');
+  expect(bench.player.stop).toBe(stop);
+  expect(bench.cursor.timeUs).toBe(timeUs);
+  expect(bench.scenario.run.states.at(0, bench.cursor.row).fields.commitIndex).toBe(commitIndex);
 });

@@ -63,6 +63,8 @@ export const { view, lane } = combineViews([
           primary: primary === null ? null : nameOf(primary),
           writes: writes.length,
           applied: applied.length,
+          hiddenWrites:
+            replica.visibleState() === acknowledged ? writes.length - acknowledged.length : 0,
           [COMMIT_FIELD]: acknowledged.length,
           [LOG_FIRST_FIELD]: 1,
         },

@@ -32,6 +32,8 @@ export interface Claim {
   /** They are shown side by side. Their names have no family. */
   readonly scenarios: readonly string[];
   readonly subject: ClaimSubject;
+  /** Whether the lesson has only the steps in `events`, because its runs also show other claims. */
+  readonly isExcerpt?: boolean;
   /** The decisive events. Each is the first match from the time of its run's previous one. */
   readonly events?: readonly EventSelector[];
 }
@@ -48,8 +50,8 @@ interface ClaimSubject {
 export interface EventSelector {
   /** The scenario in which it occurs. By default, it occurs in each. */
   readonly run?: string;
-  readonly kind: 'mark' | 'sent' | 'delivered' | 'dropped' | 'completed' | 'picture';
-  /** The mark, the message type, the operation, or the kind of a picture's event. */
+  readonly kind: 'mark' | 'sent' | 'delivered' | 'dropped' | 'completed' | 'fault' | 'picture';
+  /** The mark, the message type, the operation, the id of a fault, or the kind of a picture's event. */
   readonly name: string;
   /** The node that emits the mark, sends the message or invoked the operation. */
   readonly node?: string;

@@ -49,12 +49,12 @@ function listQueues(tree: ZnodeTree): LaneValue {
       .sort(compareText)
       .map((key) => [
         key,
-        [...(tree.children(`/lock/${key}`) ?? [])].map(formatContender).sort(compareText),
+        Object.fromEntries([...(tree.children(`/lock/${key}`) ?? [])].map(parseContender)),
       ]),
   );
 }
 
-/** Formats a contender as its sequence number and its client, such as `0000000003 c1`. */
-function formatContender(name: string): string {
-  return `${name.slice(-10)} ${parseOwner(name) ?? ''}`.trim();
+/** Returns the sequence number of a contender's znode, and its client. */
+function parseContender(name: string): [number, string] {
+  return [Number(name.slice(-10)), parseOwner(name) ?? '?'];
 }

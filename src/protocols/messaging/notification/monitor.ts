@@ -300,7 +300,7 @@ export class NotificationMonitor implements NotificationObserver {
         return;
       const description = aboutTransaction(
         nameOf({ key, version }),
-        say`A has ${key} at v${version} and B has v${applied}, but no alert was raised.`,
+        say`the sender has ${key} at v${version} and the receiver has v${applied}, but no alert was raised.`,
       );
       undelivered.push(
         withBrokenAssumption(

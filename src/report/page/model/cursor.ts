@@ -22,7 +22,9 @@ export function findCursorAfter(
   { timeUs, row = -1 }: { readonly timeUs: number; readonly row?: number | undefined },
 ): Cursor {
   if (model.data.rows.timeUs[row] !== timeUs) return findCursorAt(model, timeUs);
-  return { row: model.lastRowOfEvent[findEffectRow(model, row)]!, timeUs };
+  // A node has no state to show before its first start.
+  const startedRow = model.data.rows.kind.lastIndexOf(Kind.START, findCursorAt(model, 0).row);
+  return { row: model.lastRowOfEvent[Math.max(startedRow, findEffectRow(model, row))]!, timeUs };
 }
 
 /** The crashes and restarts that a fault causes are events of their own, but belong to its step. */

@@ -10,8 +10,7 @@ const MAX_EVENTS_IN_ONE_COLUMN = 5;
 
 /**
  * Mounts the summary, which contains the exact text that the command line prints for the run.
- * Operation numbers link to the diagram. `difference` replaces the headline when two runs are
- * compared.
+ * `difference` replaces the headline when two runs are compared.
  */
 export function mountSummary(store: Store, difference?: string): void {
   const element = byId('summary-text');
@@ -21,7 +20,7 @@ export function mountSummary(store: Store, difference?: string): void {
     if (store.current === shown) return;
     shown = store.current;
     const { head } = store.current.model.data;
-    replace(element, ...head.text.flatMap((line, index) => renderLine(store, head, line, index)));
+    element.textContent = head.text.join('\n');
     mountHeadline(store, head, difference);
   });
 }
@@ -98,47 +97,6 @@ function mountKeyEvents(store: Store, { moments = [] }: RunHead): void {
         ),
       ),
     ),
-  );
-}
-
-function renderLine(store: Store, head: RunHead, line: string, index: number): (Node | string)[] {
-  const name = classifyLine(head, line, index);
-  const parts = line.split(/((?:^|(?<=[\s(]))#\d+\b)/);
-  const children = parts.map((part) =>
-    /^#\d+$/.test(part) && Number(part.slice(1)) < head.operations.length
-      ? renderOperationLink(store, part)
-      : part,
-  );
-  const end = index + 1 < head.text.length ? '\n' : '';
-  return [h('span', { class: name }, ...children), end];
-}
-
-function classifyLine(head: RunHead, line: string, index: number): string {
-  if (/^! [A-Z]{3}/.test(line)) return 'headline bad';
-  if (index === 0 || /^[✓✗?] /.test(line)) return `headline ${buildHeadline(head).status}`;
-  if (/^ {4}#\d/.test(line)) return 'operation';
-  if (/^ {4}-/.test(line)) return 'because';
-  if (/^ {2}Reproduce /.test(line)) return 'reproduce';
-  return /^ {2}\S/.test(line) && !line.endsWith(':') ? 'sentence' : 'plain';
-}
-
-function renderOperationLink(store: Store, text: string): HTMLElement {
-  const index = Number(text.slice(1));
-  return h(
-    'a',
-    {
-      href: `#op=${index}`,
-      class: 'operation-link',
-      onclick: (event: Event) => {
-        event.preventDefault();
-        const operation = store.current.model.operation(index);
-        if (operation === undefined) return;
-        const row = operation.completeRow >= 0 ? operation.completeRow : operation.invokeRow;
-        if (row >= 0) store.moveTo(row, index);
-        else store.set({ operation: index });
-      },
-    },
-    text,
   );
 }
 

@@ -42,6 +42,9 @@ describe.each(CLAIMS)('claim $id', (claim) => {
       expect(lesson.steps.length).toBeLessThanOrEqual(MAX_STEPS);
       expect(texts.at(-1)).toBe(claim.reason[language]);
       checkDecisiveEvents(claim, scenarios, lesson);
+      checkOrder(lesson);
+      // Neither a missing argument nor JSON is part of a sentence.
+      expect(texts.filter((text) => /\w null[)”]|[{[]"/.test(text))).toEqual([]);
       if (language === 'zh') {
         const text = [lesson.heading, lesson.lead, ...texts].join('\n');
         expect(listEnglishWords(text, scenarios.flatMap(listNames)), text).toEqual([]);
@@ -76,10 +79,36 @@ function checkDecisiveEvents(
       found.map(({ kind }) => kind),
       name,
     ).toEqual(events.flatMap(({ run = name }, at) => (run === name ? `decisive:${at}` : [])));
-    const shown = steps
-      .flatMap(({ lines }) => lines)
-      .filter(({ runs }) => runs.includes(index))
-      .map(({ text }) => text);
-    for (const { text } of found) expect(shown).toContain(text);
+    const { model } = scenario.run;
+    for (const { text, row, timeUs } of found) {
+      const { cursors } = steps.find(({ lines }) =>
+        lines.some((line) => line.text === text && line.runs.includes(index)),
+      );
+      expect(cursors[index].timeUs, text).toBe(timeUs);
+      if (timeUs > 0 && row < model.count)
+        expect(cursors[index].row, text).toBe(model.lastRowOfEvent[row]);
+    }
   }
 }
+
+/** No run goes back, and a step's event is not in the picture of the step before it. */
+function checkOrder({ steps }: Lesson): void {
+  for (const [index, { cursors, lines }] of steps.slice(1, -1).entries())
+    for (const [run, cursor] of cursors.entries()) {
+      const before = steps[index].cursors[run];
+      expect(cursor.row).toBeGreaterThanOrEqual(before.row);
+      if (cursor.timeUs > 0 && lines.some(({ runs }) => runs.includes(run)))
+        expect(cursor, lines[0].text).not.toEqual(before);
+    }
+}
+
+it('uses a capital letter only for a run that the lesson has', () => {
+  // These are the names of keys.
+  const KEYS_CLAIM = 33;
+  for (const { id, text, reason, scenarios } of listClaims(readChapters())) {
+    if (id === KEYS_CLAIM) continue;
+    // Chinese has no article "A". A heading is also read without the runs.
+    expect(text.zh).not.toMatch(/(?<!（)\b[AB]\b/);
+    if (scenarios.length === 1) expect(reason.zh).not.toMatch(/\b[AB]\b/);
+  }
+});

@@ -9,6 +9,7 @@ import { findLeader, ReplicaReplay } from './replicas.ts';
 import type { Snapshot } from './snapshot.ts';
 import type { Vocabulary } from './vocabulary.ts';
 import { hasHappened, type Cursor } from '../../model/cursor.ts';
+import { Retries } from './retries.ts';
 
 /** A period with the same leader, or a term without one. It lasts until the next period. */
 export interface Period {
@@ -38,9 +39,11 @@ export class Cluster {
   readonly #pauses: readonly Outage[];
   #replay: ReplicaReplay;
   #replayedRow = -1;
-  // The panels of a report need neither, and its run may have a million events.
+  // The panels of a report rarely need these, and its run may have a million events.
   #periods: readonly Period[] | undefined;
   #refusals: readonly Refusal[] | undefined;
+
+  #retries: Retries | undefined;
 
   constructor(model: RunModel, vocabulary: Vocabulary, subjectIndex?: number) {
     this.subjectIndex = subjectIndex;
@@ -54,6 +57,10 @@ export class Cluster {
 
   get periods(): readonly Period[] {
     return (this.#periods ??= listPeriods(this.model));
+  }
+
+  get retries(): Retries {
+    return (this.#retries ??= new Retries(this.model));
   }
 
   get refusals(): readonly Refusal[] {

@@ -52,7 +52,7 @@ function describeFlight(model: RunModel, { row, isLost }: Flight): [text: string
   if (Array.isArray(entries) && entries.length === 0) return [t('heartbeat'), tone];
   if (voteGranted !== undefined)
     return [voteGranted === true ? t('vote granted') : t('vote refused'), tone];
-  if (success !== undefined) return [success === true ? t('logs match') : t('rejected'), tone];
+  if (success !== undefined) return [success === true ? t('accepted') : t('rejected'), tone];
   return [String(type), tone];
 }
 

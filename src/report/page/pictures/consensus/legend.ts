@@ -25,6 +25,7 @@ export function renderLegend(
     [svg('path', { class: 'countdown', d: 'M8 2a5 5 0 1 1 -5 5' }), t('election timer')],
     [svg('path', { class: 'next-index', d: 'M5 14V1l7 3l-7 3' }), 'nextIndex'],
     [svg('path', { class: 'served', d: 'M4 3v8M8 3v8M12 3v8' }), t('successful requests')],
+    [svg('g', { class: 'log-retry' }), t('a retry must not be executed again')],
     [drawEntry('log-compacted'), t('in a snapshot')],
     [drawEntry('region region-0'), t('one side of a partition')],
   ];

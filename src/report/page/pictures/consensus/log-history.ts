@@ -339,14 +339,22 @@ export class LogHistory {
   }
 
   describeCommit({ index, entry, row, node, term, copies }: Commit): Moment {
+    let last = index;
+    while (this.commits.get(last + 1)?.row === row) last += 1;
+    // The copies of an earlier entry are not the reason for its commit (Raft §5.4.2).
+    if (last > index && this.#vocabulary === RAFT) {
+      const moment = this.describeCommit(this.commits.get(last)!);
+      const values = { commit: moment.caption, index: formatRange(RAFT, index) };
+      return { ...moment, index, caption: t('{commit}; this also commits {index}', values) };
+    }
     const isOld = getEntryTerm(entry) < term;
     const origin = this.#format({ node, term: getEntryTerm(entry) }, index);
     const detail = isOld ? t('from {term}', origin) : formatCommand(entry);
     const values = { ...origin, detail, servers: this.#formatCopies(copies) };
     const caption =
       this.#vocabulary === RAFT
-        ? t('{name} commits {index} ({detail}) on {servers}', values)
-        : t('{name} decides {index} ({detail}) on {servers}', values);
+        ? t('{name} commits {index} ({detail}), stored on {servers}', values)
+        : t('{name} decides {index} ({detail}), stored on {servers}', values);
     return { kind: isOld ? 'old-commit' : 'commit', row, caption, term, index };
   }
 

@@ -119,13 +119,14 @@ function drawCell(
     : conflictsWith(snapshot.leader, replica, index)
       ? 'log-conflict'
       : '';
-  const detailed = `${term}: ${command}`;
+  const isRetry = cellPx >= WIDE_CELL_PX && cluster.retries.has(replica, index);
+  const detailed = `${term}: ${isRetry ? t('retry') : command}`;
   const label =
     cellPx >= WIDE_CELL_PX && measurePx(detailed) <= cellPx - 5 ? detailed : String(term);
   return [
     svg(
       'g',
-      {},
+      isRetry ? { class: 'log-retry' } : {},
       svg('title', {}, command),
       drawFrame(`${isCommitted ? 'log-committed' : 'log-pending'} ${getTermClass(term)} ${mark}`),
       drawLabel(label, isCommitted ? 'on-hue' : ''),

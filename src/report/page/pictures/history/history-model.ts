@@ -22,6 +22,7 @@ export function readHistoryState(
   head: RunHead,
   checker: PrefixVerdicts,
   cursor: Cursor,
+  actors: readonly number[] = [],
 ): HistoryState {
   const verdicts = new Map(LEVELS.map((level) => [level, checker.at(level, cursor)]));
   const weakestViolated = LEVELS.findLast((level) => verdicts.get(level)!.verdict === 'violated');
@@ -29,7 +30,13 @@ export function readHistoryState(
   const state = { verdicts, weakestViolated, count: operations.length };
   if (operations.length <= (head.operations.length <= MAX_BARS ? MAX_BARS : MAX_RECENT))
     return { ...state, shown: operations };
-  if (weakestViolated === undefined) return { ...state, shown: selectRecent(head, operations) };
+  if (weakestViolated === undefined) {
+    const open = operations.filter(
+      ({ node, completeUs }) => completeUs === null && actors.includes(node),
+    );
+    const shown = new Set([...selectRecent(head, operations), ...open]);
+    return { ...state, shown: [...shown].slice(0, MAX_BARS) };
+  }
   // The captions describe the counterexample of the run, which need not be the earliest one.
   const reported = findReportedCore(head, weakestViolated);
   const hasHappened =

@@ -43,7 +43,7 @@ export class HistoryView {
       frame,
       [started, this.#checker.countAt(frame), this.#chosen, this.#order],
       (root) => {
-        this.#fill(root, readHistoryState(head, this.#checker, frame), frame);
+        this.#fill(root, readHistoryState(head, this.#checker, frame, frame.actors), frame);
       },
     );
   }
@@ -51,7 +51,15 @@ export class HistoryView {
   #fill(root: HTMLElement, state: HistoryState, frame: Frame): void {
     const level = this.#chosen ?? this.#topic ?? state.weakestViolated ?? 'linearizable';
     const problem = buildLevelProblem(state.shown, this.#model.data.head.model!, level);
-    const answer = explainLevel(problem, state.verdicts.get(level)!);
+    // A causal order may put a stale read after the write that it missed, which looks impossible.
+    const isSequential =
+      level === 'causal' && state.verdicts.get('sequential')!.verdict === 'holds';
+    const answer = explainLevel(
+      isSequential
+        ? buildLevelProblem(state.shown, this.#model.data.head.model!, 'sequential')
+        : problem,
+      state.verdicts.get(level)!,
+    );
     const own =
       answer.isPartial === true
         ? undefined

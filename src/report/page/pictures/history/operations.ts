@@ -1,5 +1,5 @@
 import { canonicalJson, formatKey, isQuery } from '../../../../history/index.ts';
-import { groupBy } from '../../../../util/index.ts';
+import { groupBy, isRecord } from '../../../../util/index.ts';
 import type { OperationData } from '../../../html/report-data.ts';
 import type { RunModel } from '../../model/run-model.ts';
 import { t, translate } from '../../texts/translate.ts';
@@ -34,7 +34,7 @@ export function getResult(operation: OperationData): Result {
   return (operation.staleUs ?? 0) > 0 ? 'stale' : 'ok';
 }
 
-function isMismatch({ status, error }: OperationData): boolean {
+export function isMismatch({ status, error }: OperationData): boolean {
   return status === 'fail' && error?.startsWith('compare') === true;
 }
 
@@ -70,10 +70,26 @@ export function formatArgument(operation: OperationData): string {
   const { f, input, output, status } = operation;
   if (isQuery(operation)) return status === 'ok' ? `→ ${formatStored(output)}` : '';
   if (f === 'cas' && Array.isArray(input)) return input.map(formatStored).join(' → ');
-  return input === undefined ? '' : `${f === 'write' ? '= ' : ''}${formatStored(input)}`;
+  if (f === 'write') return `= ${formatStored(input)}`;
+  return input === undefined || input === null ? '' : formatStored(input);
 }
 
 export function formatOperation(operation: OperationData): string {
+  const { f, input } = operation;
+  const from = formatKey(operation.key ?? '');
+  const {
+    amount,
+    to = from,
+    price,
+  } = Object(input) as { readonly amount?: number; readonly to?: string; readonly price?: number };
+  if (f === 'audit') return t('audit');
+  if (f === 'order' && price !== undefined)
+    return t('order for {price}, paid by {from}', { price, from });
+  // Two services can each have an account with this name.
+  if (f === 'transfer' && amount !== undefined)
+    return to === from
+      ? t('transfer {amount} from {from}', { amount, from })
+      : t('transfer {amount} from {from} to {to}', { amount, from, to });
   return `${formatAction(operation)} ${formatArgument(operation)}`.trim();
 }
 
@@ -92,6 +108,13 @@ export function describeResult({ names }: RunModel, operation: OperationData): s
           '{client} gets no result for its request ({request}), which may still take effect.',
           values,
         );
+  if (operation.f === 'audit' && isRecord(operation.output))
+    return t("{client}'s audit sees {amounts}.", {
+      ...values,
+      amounts: Object.entries(operation.output)
+        .map(([account, amount]) => `${account} = ${formatStored(amount)}`)
+        .join(', '),
+    });
   if (!isQuery(operation)) return t('The request of {client} ({request}) is acknowledged.', values);
   return getResult(operation) === 'stale'
     ? t(

@@ -47,8 +47,6 @@ function describeMark({ names }: RunModel, { name, node, detail }: Mark): string
       return t('{node} closes its circuit breaker, and calls {tier} again.', values);
     case 'tier-down':
       return t('For {node}, {tier} is down.', values);
-    case 'tier-up':
-      return t('For {node}, {tier} works again.', values);
     case 'hit-rate-drop':
       return t('The cache hit rate collapses, and the misses go to the database.', values);
     case 'threads-full':

@@ -35,6 +35,18 @@ function findStartUs(compared: readonly LockModel[]): number {
   return Math.min(...compared.map(({ startUs }) => startUs));
 }
 
+/** Returns the start of the featured clients' last holds before the violation. */
+function findConflictUs({ run: { model }, featured, fixed, startUs }: LockModel): number {
+  const endUs = model.timeUs(model.data.head.violationRow);
+  return Math.min(
+    ...featured.map(
+      (client) =>
+        fixed?.holds.findLast((hold) => hold.client === client && hold.fromUs <= endUs)?.fromUs ??
+        startUs,
+    ),
+  );
+}
+
 /** The nodes' leases get rows too if there is room for them. */
 export function drawHolds(
   sketch: Sketch,
@@ -49,7 +61,7 @@ export function drawHolds(
     locks.clients.length === 1 &&
     all.length * MIN_ROW_PX <= area.height - AXIS_PX
       ? all
-      : locks.clients;
+      : locks.featured;
   const rowPx = Math.min(MAX_ROW_PX, (area.height - AXIS_PX) / nodes.length);
   const plot = {
     x: GUTTER_PX,
@@ -57,9 +69,10 @@ export function drawHolds(
     width: area.width - GUTTER_PX - 8,
     height: rowPx * nodes.length,
   };
-  const toX = drawTimeAxis(sketch, plot, findStartUs(compared));
+  const startUs = locks.isCrowded ? findConflictUs(locks) : findStartUs(compared);
+  const toX = drawTimeAxis(sketch, plot, startUs);
   for (const [index, node] of nodes.entries()) {
-    const row = new StripRow(sketch, toX, plot.y + index * rowPx, rowPx);
+    const row = new StripRow(sketch, { toX, startUs }, plot.y + index * rowPx, rowPx);
     sketch.text(
       { x: GUTTER_PX - 8, y: row.middle },
       [sketch.model.names[node]!, 'right'],
@@ -73,8 +86,12 @@ export function drawHolds(
     row.drawLocks(listDrawn(locks), node);
     row.drawFaults(node);
   }
-  for (const { fromUs, toUs } of listDrawn(locks).flatMap(({ overlaps }) => overlaps))
-    if (fromUs <= sketch.frame.timeUs)
+  for (const { fromUs, toUs, older, newer } of listDrawn(locks).flatMap(({ overlaps }) => overlaps))
+    if (
+      fromUs <= sketch.frame.timeUs &&
+      toUs >= startUs &&
+      [older, newer].every(({ client }) => nodes.includes(client))
+    )
       sketch.rect(
         { ...plot, x: toX(fromUs) - 4, width: toX(toUs) - toX(fromUs) + 8 },
         'outline red',
@@ -85,15 +102,22 @@ function listDrawn({ fixed, locks }: LockModel): readonly LockActivity[] {
   return fixed === undefined ? locks : [fixed];
 }
 
+interface Axis {
+  readonly startUs: number;
+  readonly toX: (timeUs: number) => number;
+}
+
 class StripRow {
   readonly middle: number;
   readonly #sketch: Sketch;
   readonly #toX: (timeUs: number) => number;
+  readonly #startUs: number;
   readonly #barPx: number;
 
-  constructor(sketch: Sketch, toX: (timeUs: number) => number, top: number, heightPx: number) {
+  constructor(sketch: Sketch, { toX, startUs }: Axis, top: number, heightPx: number) {
     this.#sketch = sketch;
     this.#toX = toX;
+    this.#startUs = startUs;
     this.#barPx = Math.min(22, heightPx - 4);
     this.middle = top + heightPx / 2 - 1;
   }
@@ -101,7 +125,7 @@ class StripRow {
   /** Draws the past part of a span. `label` receives the length of that part. */
   drawBar({ fromUs, toUs }: Span, classes: string, label: (time: string) => Line): void {
     const { timeUs } = this.#sketch.frame;
-    if (fromUs > timeUs || fromUs === toUs) return;
+    if (fromUs > timeUs || fromUs === toUs || toUs <= this.#startUs) return;
     const x = this.#toX(fromUs);
     const width = Math.max(3, this.#toX(toUs) - x);
     this.#sketch.rect(
@@ -131,7 +155,12 @@ class StripRow {
       ]);
     }
     for (const write of locks.flatMap(({ writes }) => writes)) {
-      if (write.client !== client || write.atUs > this.#sketch.frame.timeUs) continue;
+      if (
+        write.client !== client ||
+        write.atUs < this.#startUs ||
+        write.atUs > this.#sketch.frame.timeUs
+      )
+        continue;
       const color = write.outcome === 'refused' ? 'green' : isUnsafe(write) ? 'red' : '';
       this.#sketch.dot(
         { x: this.#toX(write.atUs), y: this.middle },

@@ -28,7 +28,8 @@ export function findLeases(model: RunModel, node: number): Lease[] {
     const deadlines = (fields['deadlinesMs'] ?? {}) as Readonly<Record<string, number | null>>;
     const before = open;
     open = Object.entries(deadlines).map(([key, deadlineMs]) => {
-      const [value, deadlineUs] = [fields[key] as string, (deadlineMs ?? Infinity) * 1_000];
+      // Redis keeps a key throughout the millisecond of its deadline.
+      const [value, deadlineUs] = [fields[key] as string, ((deadlineMs ?? Infinity) + 1) * 1_000];
       const same = before.find(
         (lease) => lease.key === key && lease.value === value && lease.deadlineUs === deadlineUs,
       );

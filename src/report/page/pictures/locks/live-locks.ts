@@ -44,14 +44,15 @@ export const createLiveLocks: CreateLivePicture = ({ run, runs, subject }) => {
         ? createEnsemble
         : createQueue;
   const service = create(locks);
+  const hasRows = locks.featured.length > 0;
   const legend: Line[] = [
     [t('holds the lock'), 'blue'],
     [t('waits for it'), 'tile amber'],
     ...service.legend,
   ];
-  if (!locks.isCrowded && locks.locks.some(({ overlaps }) => overlaps.length > 0))
+  if (hasRows && locks.locks.some(({ overlaps }) => overlaps.length > 0))
     legend.unshift([t('two holders'), 'outline red']);
-  if (!locks.isCrowded) legend.push([t('● write')], [t('┅ fault')]);
+  if (hasRows) legend.push([t('● write')], [t('┅ fault')]);
   return {
     kind: 'state',
     label: t('Locks'),
@@ -61,7 +62,7 @@ export const createLiveLocks: CreateLivePicture = ({ run, runs, subject }) => {
       const statePx = Math.max(MIN_STATE_PX, frame.heightPx * STATE_SHARE);
       const past = sketch.row(statePx + 12, frame.heightPx - statePx - 32);
       service.draw(sketch, statePx);
-      if (locks.isCrowded) drawCounts(sketch, past, locks, compared);
+      if (!hasRows) drawCounts(sketch, past, locks, compared);
       else drawHolds(sketch, past, locks, compared, service.leases ?? []);
       const values = { key: locks.findLock(frame.timeUs)?.key ?? '', count: locks.locks.length };
       sketch.legend(

@@ -5,6 +5,7 @@ import { t, translate } from '../../texts/translate.ts';
 import { splitRow, type Box, type Line, type Sketch } from '../sketch/sketch.ts';
 import { describeWrite } from './lock-events.ts';
 import type { ClientState, LockModel } from './lock-model.ts';
+import type { Cursor } from '../../model/cursor.ts';
 
 export const MAX_CLIENT_PX = 270;
 /** A narrower tile has no room for a name. */
@@ -91,25 +92,31 @@ export function drawEnsemble(sketch: Sketch, { run }: LockModel, nodes: readonly
 
 /** Draws the protected counter and what became of the latest write. */
 export function drawResource(sketch: Sketch, locks: LockModel, y: number): void {
-  const { model, states } = locks.run;
   const { timeUs } = sketch.frame;
-  const { key = 'x', writes = [] } = locks.findLock(timeUs) ?? {};
-  const { fields } = states.at(locks.resource, sketch.frame.row);
-  const { value = 0, maxToken = 0 } = (fields[key] ?? {}) as Readonly<
-    Record<string, number | undefined>
-  >;
-  const write = writes.findLast(({ atUs }) => atUs <= timeUs);
+  const write = locks.findLock(timeUs)?.writes.findLast(({ atUs }) => atUs <= timeUs);
   const classes = write?.outcome === 'refused' ? 'green' : write && isUnsafe(write) ? 'red' : '';
+  const box = splitRow(sketch.row(y, 44), 1, 2 * MAX_CLIENT_PX)[0]!;
+  const title = describeCounter(locks, sketch.frame);
+  const line: Line =
+    write === undefined
+      ? [t('the resource that the lock protects'), 'muted']
+      : [describeWrite(sketch.model.names, write), classes];
+  if (locks.resource === undefined) {
+    sketch.rect(box, `tile ${classes}`, 6);
+    sketch.lines(box, [[title, 'strong'], line]);
+  } else
+    sketch.card(box, { node: locks.resource, role: 'resource', classes, title, lines: [line] });
+}
+
+export function describeCounter(locks: LockModel, { timeUs, row }: Cursor): string {
+  const { model, states } = locks.run;
+  const { key = 'x', writes = [] } = locks.findLock(timeUs) ?? {};
+  if (locks.resource === undefined) {
+    const applied = writes.findLast(({ atUs, outcome }) => atUs <= timeUs && outcome !== 'refused');
+    return t("the test's counter · {key} = {value}", { key, value: applied?.value ?? 0 });
+  }
+  const { value = 0, maxToken = 0 } = (states.at(locks.resource, row).fields[key] ??
+    {}) as Readonly<Record<string, number | undefined>>;
   const token = maxToken > 0 ? ` · ${t('highest token {token}', { token: maxToken })}` : '';
-  sketch.card(splitRow(sketch.row(y, 44), 1, 2 * MAX_CLIENT_PX)[0]!, {
-    node: locks.resource,
-    role: 'resource',
-    classes,
-    title: `${model.names[locks.resource]!} · ${key} = ${value}${token}`,
-    lines: [
-      write === undefined
-        ? [t('the resource that the lock protects'), 'muted']
-        : [describeWrite(model.names, write), classes],
-    ],
-  });
+  return `${model.names[locks.resource]!} · ${key} = ${value}${token}`;
 }

@@ -39,9 +39,12 @@ export function getLockModel(run: OpenRun): LockModel {
 export class LockModel {
   readonly run: OpenRun;
   readonly servers: readonly number[];
-  readonly resource: number;
+  /** The counter behind an adapter's lock belongs to the test, and is on no node. */
+  readonly resource: number | undefined;
   readonly clients: readonly number[];
   readonly isCrowded: boolean;
+  /** The clients that get a row of holds. In a crowd, these are the ones that the violation names. */
+  readonly featured: readonly number[];
   readonly locks: readonly LockActivity[];
   readonly holds: ReadonlyMap<number, readonly Hold[]>;
   readonly waits: ReadonlyMap<number, readonly Wait[]>;
@@ -63,10 +66,13 @@ export class LockModel {
     const failsInFinalReads = head.violationRow >= 0 && model.timeUs(head.violationRow) >= healUs;
     const own = failsInFinalReads ? data : omitFinalReads(data, healUs);
     this.run = run;
-    this.resource = servers.at(-1)!;
-    this.servers = servers.slice(0, -1);
+    this.resource = servers.findLast((id) =>
+      run.states.segments(id).some(({ look }) => look.role === 'resource'),
+    );
+    this.servers = servers.filter((id) => id !== this.resource);
     this.clients = ids.filter((id) => !servers.includes(id));
     this.isCrowded = this.clients.length > MAX_DETAILED_CLIENTS;
+    this.featured = this.isCrowded ? listRivals(model, this.clients) : this.clients;
     this.locks = groupByLock(data);
     this.holds = groupByClient(this.locks.flatMap(({ holds }) => holds));
     this.waits = groupByClient(this.locks.flatMap(({ waits }) => waits));
@@ -134,6 +140,13 @@ export function listChangeRows(model: RunModel, client: number, timeUs: number):
   for (let row = model.firstAt(timeUs); rows.timeUs[row] === timeUs; row += 1)
     if (rows.node[row] === client && CHANGE_KINDS.includes(rows.kind[row]!)) found.push(row);
   return found;
+}
+
+function listRivals({ data, names }: RunModel, clients: readonly number[]): number[] {
+  const { name, nodes = [] } = findViolation(data.head) ?? {};
+  const named = clients.filter((client) => nodes.includes(names[client]!));
+  // A herd is shown by its counts.
+  return name === 'no-herd' || named.length > MAX_DETAILED_CLIENTS ? [] : named;
 }
 
 function groupByClient<T extends Hold | Wait>(

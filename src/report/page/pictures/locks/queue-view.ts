@@ -49,7 +49,11 @@ export class QueueView {
 
   draw(heightPx: number): void {
     const { servers, resource, isCrowded } = this.#locks;
-    drawEnsemble(this.#sketch, this.#locks, isCrowded ? [...servers, resource] : servers);
+    drawEnsemble(
+      this.#sketch,
+      this.#locks,
+      isCrowded && resource !== undefined ? [...servers, resource] : servers,
+    );
     const count = this.#woken.length;
     this.#sketch.rect(this.#folderBox, 'tile muted', 6);
     this.#sketch.lines(this.#folderBox, [

@@ -56,7 +56,26 @@ export function drawReplicaCards(
         h('div', {}, ...cards),
       );
     });
-  return h('div', { class: 'replica-areas' }, ...groups);
+  return h(
+    'div',
+    {},
+    h('div', { class: 'replica-areas' }, ...groups),
+    h('div', { class: 'replica-value flow-note' }, describeHiddenWrites(model.names, replicas)),
+  );
+}
+
+/** Says why a replica can show newer values than its primary. */
+export function describeHiddenWrites(
+  names: readonly string[],
+  replicas: readonly ReplicaState[],
+): string {
+  const nodes = replicas
+    .filter(({ role, hiddenWrites }) => role === 'primary' && hiddenWrites > 0)
+    .map(({ node }) => names[node]!)
+    .join(', ');
+  return (
+    nodes && t('Newer writes stay hidden on {nodes} until enough replicas confirm them.', { nodes })
+  );
 }
 
 /** Names the clients whose latest response came from a server. */

@@ -20,6 +20,8 @@ export interface ReplicaState {
   readonly values: Fields | null;
   /** The writes that it has received, including those that it does not show yet. */
   readonly log: readonly string[];
+  /** The number of writes that it hides until they are acknowledged. */
+  readonly hiddenWrites: number;
   /** The number of acknowledged writes that it does not show, if the monitor measures that. */
   readonly lag: number | null;
 }
@@ -40,6 +42,7 @@ export function readReplicas(run: OpenRun, cursor: Cursor): ReplicaState[] {
       role: readRole(run, node, cursor),
       values: isRecord(values) ? values : null,
       log: (fields[LOG_FIELD] ?? []) as readonly string[],
+      hiddenWrites: Number(fields['hiddenWrites'] ?? 0),
       lag: points === undefined ? null : readPoints(points, cursor.timeUs),
     };
   });

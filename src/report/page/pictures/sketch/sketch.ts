@@ -104,7 +104,14 @@ export class Sketch {
   /** Draws a line with an arrowhead, or with a cross for a lost message. */
   arrow(from: Point, to: Point, classes: string, isLost = false): void {
     const degrees = (Math.atan2(to.y - from.y, to.x - from.x) * 180) / Math.PI;
-    this.path(`M${from.x} ${from.y}L${to.x} ${to.y}`, classes);
+    // Dashed arrows that overlap would look solid unless their dashes coincide.
+    this.#root.append(
+      svg('path', {
+        class: classes,
+        d: `M${from.x} ${from.y}L${to.x} ${to.y}`,
+        'stroke-dashoffset': from.x * Math.sign(to.x - from.x),
+      }),
+    );
     this.#root.append(
       svg('path', {
         class: `head ${classes}`,

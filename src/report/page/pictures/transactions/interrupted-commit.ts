@@ -5,6 +5,7 @@ import { listIds, readFields } from './find-transactions.ts';
 import { createStep, type Step } from './step.ts';
 
 export const INTERRUPTED_COMMIT = 'interrupted-commit';
+export const REPEATED_COMMIT = 'repeated-commit';
 export const UNSENT_MESSAGE = 'unsent-message';
 
 /**
@@ -26,7 +27,7 @@ export function explainInterruptedCommit(run: OpenRun, steps: readonly Step[]): 
       const isSent = steps.some((other) => other.name === 'Publish' && nameOf(other) === name);
       return [
         createStep('state', row, { name: INTERRUPTED_COMMIT, notes: note(t('committed')) }),
-        { ...step, notes: note(t('already committed')) },
+        { ...step, name: REPEATED_COMMIT, notes: note(t('already committed')) },
         ...(isSent
           ? []
           : [

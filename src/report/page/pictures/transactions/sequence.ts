@@ -13,6 +13,7 @@ import { listIds, readFields, type Transaction } from './find-transactions.ts';
 import { explainInterruptedCommit } from './interrupted-commit.ts';
 import { describeResult, isTorn, type Request } from './requests.ts';
 import { createStep, type Step } from './step.ts';
+import { formatOperation } from '../history/operations.ts';
 
 export interface Sequence {
   /** Clients come first. */
@@ -128,17 +129,10 @@ function describeRequest(model: RunModel, row: number): string {
     return '';
   for (let at = model.previous[row]!; at >= 0; at = model.previous[at]!) {
     if (kind[at] === Kind.SEND) return t('the client retries');
-    if (kind[at] === Kind.INVOKE) return describeOperation(model, at);
+    if (kind[at] === Kind.INVOKE)
+      return formatOperation(model.operation(model.operationOfRow[at]!)!);
   }
   return '';
-}
-
-function describeOperation(model: RunModel, row: number): string {
-  const { f, key, value } = readFields(model, row);
-  const { to, amount } = Object(value) as { readonly to?: string; readonly amount?: number };
-  if (f === 'transfer' && to !== undefined && amount !== undefined)
-    return t('transfer {amount} from {from} to {to}', { amount, from: String(key), to });
-  return f === 'audit' ? t('audit') : `${translate(String(f))} ${String(key)}`;
 }
 
 /** Lists the balances that changed in the events of the transaction. */

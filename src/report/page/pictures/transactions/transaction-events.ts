@@ -3,7 +3,7 @@
 import { Kind } from '../../../../sim/index.ts';
 import type { Fact } from '../../../../util/index.ts';
 import { formatLength } from '../locks/lock-activity.ts';
-import { INTERRUPTED_COMMIT, UNSENT_MESSAGE } from './interrupted-commit.ts';
+import { INTERRUPTED_COMMIT, REPEATED_COMMIT, UNSENT_MESSAGE } from './interrupted-commit.ts';
 import { isTorn } from './requests.ts';
 import { mergeSteps, type Step } from './step.ts';
 import type { RunModel } from '../../model/run-model.ts';
@@ -73,7 +73,7 @@ function describeStep(model: RunModel, { kind, row, name, label, arrows }: Step)
       },
     ];
   }
-  return kind === 'state' && model.data.rows.kind[row] === Kind.MARK
+  return kind === 'state' && name !== REPEATED_COMMIT && model.data.rows.kind[row] === Kind.MARK
     ? [
         {
           kind: `mark:${name}`,

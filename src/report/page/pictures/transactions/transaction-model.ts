@@ -57,7 +57,9 @@ export class TransactionModel {
     this.audits = this.subjects.length > 0 ? [] : listFeaturedAudits(model, this.requests);
     // Only some protocols run reads as transactions, which would distort a comparison.
     this.commitsUs = listEndsUs(
-      succeeded.filter(({ operation: { f } }) => f !== 'read' && f !== 'audit'),
+      this.requests.filter(
+        ({ operation: { f, status } }) => status === 'ok' && f !== 'read' && f !== 'audit',
+      ),
     );
     this.auditsUs = listEndsUs(succeeded.filter(({ surplus }) => surplus !== undefined));
     this.tornAuditsUs = listEndsUs(succeeded.filter(isTorn));

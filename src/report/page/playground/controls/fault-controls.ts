@@ -115,7 +115,7 @@ export function createPartitionControls(bench: Workbench): HTMLElement {
     [...choices.querySelectorAll('input')].flatMap(({ checked }, node) => (checked ? node : []));
   const split = button(t('Split off'), () => {
     const names = listChosen().map((node) => bench.scenario.run.model.names[node]!);
-    bench.act(`${split.textContent} ${names.join(', ')}`, (edit) => edit.split(listChosen()));
+    bench.act(`${t('Split off')} ${names.join(', ')}`, (edit) => edit.split(listChosen()));
   });
   const heal = button(t('Heal all'), () => {
     bench.act(heal.textContent, (edit) => edit.healAll());

@@ -6,7 +6,7 @@ import { describeFaultStart } from '../lesson/describe-event.ts';
 import type { Workbench } from '../workbench.ts';
 import { button, setOptions } from './widgets.ts';
 
-const SPEEDS = ['0.1×', '0.25×', '0.5×', '1×', '2×', '4×'];
+const SPEEDS = [0.1, 0.25, 0.5, 1, 2, 4];
 const SLIDER_STEPS = 1_000;
 
 /** Creates the buttons and the time axis, which all runs share. */
@@ -22,9 +22,13 @@ export function createPlayback(bench: Workbench): HTMLElement {
   );
   const speed = h('select', { 'aria-label': t('Speed') });
   speed.onchange = () => {
-    player.speed = parseFloat(speed.value);
+    player.speed = SPEEDS[speed.selectedIndex]!;
   };
-  setOptions(speed, SPEEDS, `${player.speed}×`);
+  setOptions(
+    speed,
+    SPEEDS.map((factor) => `${factor}×`),
+    `${player.speed}×`,
+  );
   bench.watch(
     () => [player.isPlaying],
     () => {

@@ -6,7 +6,7 @@ import type { PictureEvent } from '../../pictures/live-picture.ts';
 import { getLanguage, t, translate } from '../../texts/translate.ts';
 import { getOriginalName, isOriginal, type OpenScenario } from '../engine/open-scenario.ts';
 import { RANK, type Candidate } from './candidates.ts';
-import { describeOperation } from './describe-event.ts';
+import { describeFaultStart, describeOperation } from './describe-event.ts';
 
 interface Occurrence {
   readonly timeUs: number;
@@ -89,6 +89,12 @@ function listOccurrences(
       .filter((mark) => mark.name === name)
       .map(({ row, node, detail, text = name }) =>
         create(row, [node], detail, () => translate(text)),
+      );
+  if (kind === 'fault')
+    return head.faults
+      .filter(({ id, startRow }) => id === name && startRow >= 0)
+      .map((fault) =>
+        create(fault.startRow, [...fault.targets], {}, () => describeFaultStart(model, fault)),
       );
   if (kind === 'completed')
     return head.operations

@@ -1,15 +1,18 @@
 // The sentences for faults and operations, in the reader's language.
 
-import { describeCompletion } from '../../../../history/index.ts';
 import { getFaultDefinition } from '../../../../sim/index.ts';
 import type { FaultData, OperationData, PropertyData } from '../../../html/report-data.ts';
 import { formatDuration } from '../../../text/format.ts';
 import type { RunModel } from '../../model/run-model.ts';
-import { describeResult } from '../../pictures/history/operations.ts';
+import { describeResult, formatOperation, isMismatch } from '../../pictures/history/operations.ts';
 import { t, translate } from '../../texts/translate.ts';
 
 function listNames({ names }: RunModel, nodes: readonly number[]): string {
   return nodes.map((node) => names[node]!).join(', ');
+}
+
+function formatSides(model: RunModel, sides: FaultData['sides']): string {
+  return sides.map((side) => `{${listNames(model, side)}}`).join(' | ');
 }
 
 export function describeFaultStart(
@@ -19,7 +22,7 @@ export function describeFaultStart(
   const nodes = listNames(model, targets);
   if (sides.length > 1)
     return t('The network splits into {sides}', {
-      sides: sides.map((side) => `{${listNames(model, side)}}`).join(' | '),
+      sides: formatSides(model, sides),
     });
   if (kind === 'kill') return t('A crash takes down {nodes}', { nodes });
   if (kind === 'power-loss') return t('A power loss takes down {nodes}', { nodes });
@@ -33,19 +36,27 @@ export function describeFaultStart(
 }
 
 /** Returns null if the end of this fault changes nothing that a reader could see. */
-export function describeFaultEnd(model: RunModel, { kind, targets }: FaultData): string | null {
+export function describeFaultEnd(
+  model: RunModel,
+  { kind, targets, sides }: FaultData,
+): string | null {
   const nodes = listNames(model, targets);
   const { on, takesDown } = getFaultDefinition(kind);
   if (kind === 'pause') return t('The pause of {nodes} ends', { nodes });
   if (takesDown === true) return t('A restart brings back {nodes}', { nodes });
+  if (sides.length > 1)
+    return t('The partition {sides} heals', { sides: formatSides(model, sides) });
   return on === 'links' ? t('The cut links work again') : null;
 }
 
-/** A failure keeps the wording of the terminal, which includes the error. */
-export function describeOperation(model: RunModel, data: OperationData): string {
-  if (data.status !== 'fail') return describeResult(model, data);
-  const operation = { key: null, input: null, output: null, ...data };
-  return translate(describeCompletion(model.names[data.node]!, operation));
+export function describeOperation(model: RunModel, operation: OperationData): string {
+  const { status, node, error } = operation;
+  if (status !== 'fail' || typeof error !== 'string') return describeResult(model, operation);
+  return t('The request of {client} ({request}) fails: {reason}.', {
+    client: model.names[node]!,
+    request: formatOperation(operation),
+    reason: isMismatch(operation) ? t('value did not match') : translate(error),
+  });
 }
 
 export function describeViolation({ anomaly, sentence }: PropertyData): string {

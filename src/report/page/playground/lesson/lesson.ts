@@ -62,9 +62,10 @@ export function createLesson(scenarios: readonly OpenScenario[], claim: Claim | 
       steps: listPauses(checklist).map((timeUs) => createStepAt(scenarios, timeUs, [])),
     };
   const steps = listPastSteps(first, failure) ?? listKeySteps(scenarios, claim, lesson);
+  const isWhole = !isExcerpt(scenarios, claim);
   const endUs = Math.max(
     steps.at(-1)?.timeUs ?? 0,
-    ...scenarios.map((scenario) => findSettledUs(scenario, topics)),
+    ...scenarios.map((scenario) => (isWhole ? findSettledUs(scenario, topics) : 0)),
   );
   const evidence = (failure?.property.reasons ?? [])
     .slice(0, MAX_EVIDENCE_LINES)
@@ -81,11 +82,15 @@ export function createLesson(scenarios: readonly OpenScenario[], claim: Claim | 
     steps: [
       ...steps,
       createStepAt(scenarios, Math.min(endUs, horizonUs), [
-        ...conclude(scenarios, topics, reason),
+        ...conclude(scenarios, isWhole ? topics : [], reason),
         ...evidence,
       ]),
     ],
   };
+}
+
+function isExcerpt(scenarios: readonly OpenScenario[], claim: Claim | undefined): boolean {
+  return claim?.isExcerpt === true && scenarios.every(isOriginal);
 }
 
 function createStepAt(
@@ -166,6 +171,7 @@ function listKeySteps(
     scenarios.map((scenario, run) => {
       const { events } = pictures[run]![0]!;
       const decisive = findDecisiveEvents(scenario, claim?.events ?? [], events);
+      if (isExcerpt(scenarios, claim)) return decisive;
       const all = listCandidates(scenario, events, decisive, ({ name }) =>
         telling.includes(name),
       ).filter(({ timeUs }) => timeUs <= horizonUs);

@@ -19,13 +19,13 @@ export interface Step {
   readonly timeUs: number;
   /** The position in each run: after its own event, if the step has one for it. */
   readonly cursors: readonly Cursor[];
-  /** A key event has at most one line for each run. */
+  /** All lines about one run describe the same event. */
   readonly lines: readonly Line[];
 }
 
 interface RunEvent extends Candidate {
   readonly runs: number[];
-  /** Its row in each of those runs. */
+  /** The row of its cursor in each of those runs. */
   readonly rows: Readonly<Record<number, number>>;
   /** Orders the events of one row. */
   readonly order: number;
@@ -45,38 +45,47 @@ export function chooseSteps(
   models: readonly RunModel[],
   byRun: readonly (readonly Candidate[])[],
 ): Step[] {
-  const events = sortByImportance(mergeEqual(byRun)).slice(0, MAX_EVENTS);
+  const events = sortByImportance(mergeEqual(models, byRun)).slice(0, MAX_EVENTS);
   const maxGapUs = MAX_GAP_SHARE * Math.max(0, ...events.map(({ timeUs }) => timeUs));
   const chosen: RunEvent[] = [];
   let groups: RunEvent[][] = [];
   for (const event of events) {
     if (event.rank === RANK.filler && groups.length >= MAX_STEPS_BY_RANK[RANK.filler]!) continue;
+    const isTold = event.runs.every((run) =>
+      chosen.some((other) => isSameEvent(event, other, run)),
+    );
+    if (isTold && event.rank >= RANK.required && event.row < models[event.runs[0]!]!.count)
+      continue;
     const extended = pairUp([...chosen, event], maxGapUs);
     if (extended.length > Math.max(groups.length, MAX_STEPS_BY_RANK[event.rank]!)) continue;
     chosen.push(event);
     groups = extended;
   }
-  const cursors = models.map((model, run) => placeCursors(model, run, groups));
+  let lastUs = 0;
+  const timesUs = groups.map((group) => (lastUs = Math.max(lastUs, group.at(-1)!.timeUs)));
+  const cursors = models.map((model, run) => placeCursors(model, run, groups, timesUs));
   return groups.map((group, index) => ({
-    timeUs: group.at(-1)!.timeUs,
+    timeUs: timesUs[index]!,
     cursors: cursors.map((own) => own[index]!),
     lines: mergeLines(group),
   }));
 }
 
 /** At the step of another run, a run follows the time, but stays between its own steps. */
-function placeCursors(model: RunModel, run: number, groups: readonly RunEvent[][]): Cursor[] {
+function placeCursors(
+  model: RunModel,
+  run: number,
+  groups: readonly RunEvent[][],
+  timesUs: readonly number[],
+): Cursor[] {
   const own = groups.map((group) => group.find(({ runs }) => runs.includes(run)));
-  let row = 0;
-  return groups.map((group, index) => {
-    const { timeUs } = own[index] ?? group.at(-1)!;
-    const next = own.slice(index).find((event) => event !== undefined);
-    const reached =
-      own[index] === undefined
-        ? findCursorAt(model, timeUs - Number(timeUs > 0 && next?.timeUs === timeUs))
-        : findCursorAfter(model, { timeUs, row: own[index].rows[run] });
-    row = Math.max(row, reached.row);
-    return { timeUs, row };
+  let cursor = findCursorAt(model, 0);
+  return own.map((event, index) => {
+    const nextUs = own.slice(index).find((next) => next !== undefined)?.timeUs ?? Infinity;
+    const timeUs = Math.min(timesUs[index]!, nextUs - 1);
+    if (event !== undefined) cursor = { timeUs: event.timeUs, row: event.rows[run]! };
+    else if (timeUs > cursor.timeUs) cursor = findCursorAt(model, timeUs);
+    return cursor;
   });
 }
 
@@ -87,29 +96,54 @@ export function mergeLines(lines: readonly Line[]): Line[] {
       lines.toSorted((a, b) => a.runs[0]! - b.runs[0]!),
       ({ text }) => text,
     ).values(),
-  ].map((same) => ({ ...same[0]!, runs: same.flatMap(({ runs }) => runs) }));
+  ].map((same) => ({ ...same[0]!, runs: [...new Set(same.flatMap(({ runs }) => runs))] }));
 }
 
-/** Puts events in order, and groups the neighbours that are counterparts in different runs. */
+function isSameEvent(a: RunEvent, b: RunEvent, run: number): boolean {
+  return a.timeUs === b.timeUs && a.rows[run] === b.rows[run];
+}
+
+function compareEvents(a: RunEvent, b: RunEvent): number {
+  const shared = a.runs.find((run) => b.runs.includes(run));
+  const getRow = ({ rows, runs }: RunEvent): number => rows[shared ?? runs[0]!]!;
+  return (
+    a.timeUs - b.timeUs ||
+    getRow(a) - getRow(b) ||
+    Number(a.isViolation === true) - Number(b.isViolation === true) ||
+    a.row - b.row ||
+    a.order - b.order
+  );
+}
+
+/** Puts events in order. A group has the sentences about one event, and its counterparts in other runs. */
 function pairUp(events: readonly RunEvent[], maxGapUs: number): RunEvent[][] {
   const groups: RunEvent[][] = [];
-  for (const event of events.toSorted(
-    (a, b) =>
-      a.timeUs - b.timeUs ||
-      Number(a.isViolation === true) - Number(b.isViolation === true) ||
-      a.row - b.row ||
-      a.order - b.order,
-  )) {
-    const isCounterpart = ({ runs, timeUs, kind, rank }: RunEvent): boolean =>
-      !runs.some((run) => event.runs.includes(run)) &&
+  for (const event of events.toSorted(compareEvents)) {
+    const listShared = ({ runs }: RunEvent): number[] =>
+      runs.filter((run) => event.runs.includes(run));
+    const isSame = (other: RunEvent): boolean =>
+      listShared(other).every((run) => isSameEvent(event, other, run));
+    const isCounterpart = ({ timeUs, kind, rank }: RunEvent): boolean =>
       event.timeUs - timeUs <= (kind === event.kind || rank === event.rank ? maxGapUs : 0);
-    if (groups.at(-1)?.every(isCounterpart) === true) groups.at(-1)!.push(event);
-    else groups.push([event]);
+    const previous = groups.findLastIndex((group) =>
+      group.some((other) => listShared(other).length > 0),
+    );
+    const open = groups.slice(previous + 1).filter((group) => group.every(isCounterpart));
+    const group =
+      groups[previous]?.every(isSame) === true
+        ? groups[previous]
+        : (open.find((others) => others.some(({ kind }) => kind === event.kind)) ??
+          open.find((others) => others === groups.at(-1)));
+    if (group === undefined) groups.push([event]);
+    else group.push(event);
   }
   return groups;
 }
 
-function mergeEqual(byRun: readonly (readonly Candidate[])[]): RunEvent[] {
+function mergeEqual(
+  models: readonly RunModel[],
+  byRun: readonly (readonly Candidate[])[],
+): RunEvent[] {
   const merged = new Map<string, RunEvent>();
   for (const [run, candidates] of byRun.entries())
     for (const candidate of candidates) {
@@ -119,7 +153,7 @@ function mergeEqual(byRun: readonly (readonly Candidate[])[]): RunEvent[] {
         ...known,
         rank: Math.min(known.rank, candidate.rank),
         runs: [...new Set([...known.runs, run])],
-        rows: { [run]: candidate.row, ...known.rows },
+        rows: { [run]: findCursorAfter(models[run]!, candidate).row, ...known.rows },
       });
     }
   return [...merged.values()];

@@ -95,13 +95,15 @@ function describeLastRequest({ data }: RunModel, node: number, row: number): str
 }
 
 function describeState(run: OpenRun, row: number, fields: Fields, hasLog: boolean): string[] {
-  const queues = Object.entries((fields['queues'] ?? {}) as Readonly<Record<string, string[]>>);
+  const queues = Object.entries(
+    (fields['queues'] ?? {}) as Readonly<Record<string, Record<number, string>>>,
+  );
   const lines = hasLog
     ? [
         ...queues.map(([key, waiters]) =>
           t('queue {key}: {waiters}', {
             key,
-            waiters: waiters.map((one) => one.split(' ').at(-1)).join(' '),
+            waiters: Object.values(waiters).join(' '),
           }),
         ),
         t('committed to {n}', { n: formatValue(fields['commitIndex'] ?? 0) }),

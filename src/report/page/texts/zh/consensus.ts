@@ -30,7 +30,7 @@ export const CONSENSUS: Readonly<Record<string, string>> = {
   'successful requests': '成功的请求',
   'in a snapshot': '已并入快照',
   heartbeat: '心跳',
-  'logs match': '日志匹配',
+  accepted: '已接受',
   success: '成功',
   'value did not match': '值不匹配',
   '{request}: waiting for {ms} ms': '{request}：已等待 {ms} ms',
@@ -92,9 +92,9 @@ export const CONSENSUS: Readonly<Record<string, string>> = {
   '{name} commits a different entry at {index}':
     '{index} 上已有提交过的条目，{name} 却在这里提交了另一条',
   'from {term}': '来自{term}',
-  '{name} commits {index} ({detail}) on {servers}':
+  '{name} commits {index} ({detail}), stored on {servers}':
     '{servers}已存有{index} 的条目（{detail}），{name} 将它提交',
-  '{name} decides {index} ({detail}) on {servers}':
+  '{name} decides {index} ({detail}), stored on {servers}':
     '{servers}已存有{index} 的值（{detail}），{name} 将它选定',
   '1 server': '1 台服务器',
   read: '读',
@@ -103,4 +103,7 @@ export const CONSENSUS: Readonly<Record<string, string>> = {
   append: '追加',
   cas: 'CAS',
   increment: '递增',
+  '{commit}; this also commits {index}': '{commit}，{index} 随之提交',
+  retry: '重试',
+  'a retry must not be executed again': '重试的请求不应再次执行',
 };

@@ -96,4 +96,6 @@ export const HISTORIES: Readonly<Record<string, string>> = {
   'Since the fault': '故障发生以来',
   'Requests since the fault began: {results}.': '故障发生以来的请求中，{results}。',
   '{list}, {item}': '{list}，{item}',
+  'Newer writes stay hidden on {nodes} until enough replicas confirm them.':
+    '{nodes} 上还有更新的写入，要等足够多的副本确认后才可见。',
 };

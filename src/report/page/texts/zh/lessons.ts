@@ -63,4 +63,7 @@ export const LESSONS: Readonly<Record<string, string>> = {
   '{from} sends {name} to {to}': '{from} 向 {to} 发送 {name}',
   '{to} receives {name} from {from}': '{to} 收到 {from} 发来的 {name}',
   'limit timer {0} on {1} to {2}': '把 {1} 的计时器 {0} 限制在 {2} 以内',
+  'The partition {sides} heals': '网络分区 {sides} 恢复连通',
+  'The request of {client} ({request}) fails: {reason}.':
+    '{client} 请求“{request}”，但失败了：{reason}。',
 };

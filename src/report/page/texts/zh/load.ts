@@ -123,7 +123,6 @@ export const LOAD: Readonly<Record<string, string>> = {
   '{node} closes its circuit breaker, and calls {tier} again.':
     '{node} 解除熔断，恢复调用 {tier}。',
   'For {node}, {tier} is down.': '{node} 发现 {tier} 已不可用。',
-  'For {node}, {tier} works again.': '{node} 发现 {tier} 已经恢复。',
   'The cache hit rate collapses, and the misses go to the database.':
     '缓存命中率骤降，未命中的请求涌向数据库。',
   '{node}, the busiest server, gets {rate} requests per second and can serve {capacity}. The clients send {offered}, but each call, retry and replicated write between servers counts.':

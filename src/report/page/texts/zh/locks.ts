@@ -97,4 +97,5 @@ export const LOCKS: Readonly<Record<string, string>> = {
   'A reentrant lock is held until its last release.': '可重入锁一直持有到最后一次释放。',
   'The session of a running client expires only if a fault keeps its heartbeats from the leader.':
     '只有故障使心跳无法到达 leader 时，运行中客户端的会话才会过期。',
+  "the test's counter · {key} = {value}": '测试用的计数器 · {key} = {value}',
 };

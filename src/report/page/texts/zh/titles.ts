@@ -139,7 +139,8 @@ export const TITLES: Readonly<Record<string, string>> = {
     '一致性阶梯第 4 级：使用共识后，读取也约需 160 ms',
   'Degradation protects the core from overload, but not from a hung dependency':
     '降级能保护核心业务不被过载压垮，但防不了卡死的依赖',
-  'Dual write: A crashes between its commit and its message': '双写：A 在提交之后、发消息之前崩溃',
+  'Dual write: the sender crashes between its commit and its message':
+    '双写：发送方在提交之后、发消息之前崩溃',
   'Durability: an acknowledged write is never lost': '持久性：已确认的写入永不丢失',
   'Each release wakes exactly one of twenty contenders': '每次释放只唤醒二十个竞争者中的一个',
   'Election restriction bug: comparing log lengths first loses a committed entry':

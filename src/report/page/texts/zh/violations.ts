@@ -470,8 +470,8 @@ export const VIOLATIONS: Readonly<Record<string, string>> = {
     '发送方还没持久化，就发出了 {1} 的 {0}。',
   'A reported {0} as failed before it had made the rejection durable.':
     'A 还没把拒绝结果持久化，就报告 {0} 失败。',
-  'A has {0} at v{1} and B has v{2}, but no alert was raised.':
-    '{0} 在 A 是版本 {1}，在 B 是版本 {2}，却没有发出告警。',
+  'the sender has {0} at v{1} and the receiver has v{2}, but no alert was raised.':
+    '{0} 在发送方是版本 {1}，在接收方是版本 {2}，却没有发出告警。',
   '{0} was redelivered as attempt {1} after {2} ms; the retry table requires {3} ms.':
     '{0} 隔了 {2} ms 就进行第 {1} 次投递，而重试表要求 {3} ms。',
   '{0} committed offset {1} in queue {2}, but {3} at offset {4} is neither durably processed nor sent back.':
