@@ -191,6 +191,11 @@ sections:
             text:
               en: 'Phase two: every vote is yes, so n1 logs the decision to commit.'
               zh: 第二阶段：全票赞成，n1 把“提交”的决定写入日志。
+          - kind: completed
+            name: order
+            text:
+              en: The logged decision is final, so c1 gets its result before the participants have committed.
+              zh: 写入日志的决定不会再变，所以参与者还没提交，c1 就得到了结果。
           - kind: mark
             name: resolved
             node: n4

@@ -142,8 +142,8 @@ sections:
             node: n5
             where: { values.0.command.f: write }
             text:
-              en: 'For the free slot {slots.0}, n5 proposes a write that a client has requested: x = {values.0.command.value}.'
-              zh: 对空闲的槽位 {slots.0}，n5 提议客户端请求的写入 x = {values.0.command.value}。
+              en: 'The majority that elected n5 had no value for slot {slots.0}, so n5 proposes the write of a client: x = {values.0.command.value}.'
+              zh: 选出 n5 的多数派在槽位 {slots.0} 上没有值，于是 n5 提议客户端请求的写入 x = {values.0.command.value}。
           - kind: completed
             name: write
             where: { status: ok }

@@ -249,8 +249,8 @@ sections:
             name: writing
             node: c1
             text:
-              en: c1 wakes up, and writes as if it still held the lock.
-              zh: c1 醒来，以为自己仍持有锁，继续写入。
+              en: c1 sends its write, as if it still held the lock.
+              zh: c1 照常发出写请求，仿佛自己仍持有锁。
           - run: kleppmann-gc-pause-fenced
             kind: picture
             name: write-rejected

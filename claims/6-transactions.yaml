@@ -41,6 +41,11 @@ sections:
             text:
               en: 'Phase two: every vote is yes, so n1 logs the decision to commit.'
               zh: 第二阶段：全票赞成，n1 把“提交”的决定写入日志。
+          - kind: completed
+            name: order
+            text:
+              en: The logged decision is final, so c1 gets its result before the participants have committed.
+              zh: 写入日志的决定不会再变，所以参与者还没提交，c1 就得到了结果。
           - kind: mark
             name: resolved
             node: n4
@@ -458,11 +463,11 @@ sections:
     claims:
       - id: 93
         text:
-          en: If the half message cannot be stored, the sender does not run its local transaction.
-          zh: 半消息未能存入消息队列时，发送方不执行本地事务。
+          en: If the half message cannot be stored, the producer does not run its local transaction.
+          zh: 半消息未能存入消息队列时，生产者不执行本地事务。
         reason:
-          en: Without a stored half message, nothing could tell the receiver about the debit, so the sender does not make it.
-          zh: 半消息没有存下，扣款就无从通知接收方，所以发送方干脆不执行。
+          en: Without a stored half message, nothing could tell the consumer about the debit, so the producer does not make it.
+          zh: 半消息没有存下，扣款就无从通知消费者，所以生产者干脆不执行。
         scenarios: [mq-half-lost]
         subject:
           focus: { kind: transaction, id: c1/1 }
@@ -479,8 +484,8 @@ sections:
             where: { status: fail }
       - id: 94
         text:
-          en: The sender's local transaction decides whether the half message is committed or rolled back.
-          zh: 半消息是提交还是回滚，取决于发送方的本地事务结果。
+          en: The producer's local transaction decides whether the half message is committed or rolled back.
+          zh: 半消息是提交还是回滚，取决于生产者的本地事务结果。
         reason:
           en: Consumers cannot see a half message, so the broker can still discard it when the local transaction fails.
           zh: 消费者看不到半消息，本地事务失败时，消息队列还来得及丢弃它。
@@ -493,11 +498,11 @@ sections:
             node: mq
       - id: 95
         text:
-          en: Once the message is committed, the receiver gets it and runs its own local transaction.
-          zh: 消息提交后，接收方收到消息并执行自己的本地事务。
+          en: Once the message is committed, the consumer gets it and runs its own local transaction.
+          zh: 消息提交后，消费者收到消息并执行自己的本地事务。
         reason:
-          en: The message becomes visible only after the sender has committed, so the receiver credits only what the sender has debited.
-          zh: 发送方提交之后消息才可见，所以接收方入账的一定是发送方已扣除的款项。
+          en: The message becomes visible only after the producer has committed, so the consumer credits only what the producer has debited.
+          zh: 生产者提交之后消息才可见，所以消费者入账的一定是生产者已扣除的款项。
         scenarios: [mq-transfer]
         subject:
           focus: { kind: transaction, id: c1/1 }
@@ -510,11 +515,11 @@ sections:
             node: b
       - id: 96
         text:
-          en: The broker checks back with the sender about a half message whose outcome it never received.
-          zh: 半消息迟迟没有结果时，消息队列会向发送方回查。
+          en: The broker checks back with the producer about a half message whose outcome it never received.
+          zh: 半消息迟迟没有结果时，消息队列会向生产者回查。
         reason:
-          en: The sender's database records the outcome of the local transaction, so the broker can ask for it later.
-          zh: 本地事务的结果记录在发送方的数据库里，消息队列事后可以回查。
+          en: The producer's database records the outcome of the local transaction, so the broker can ask for it later.
+          zh: 本地事务的结果记录在生产者的数据库里，消息队列事后可以回查。
         scenarios: [mq-end-lost]
         subject:
           focus: { kind: transaction, id: c1/1 }
@@ -523,18 +528,18 @@ sections:
             name: CheckTx
             node: mq
             text:
-              en: The broker has received no outcome, so it asks the sender.
-              zh: 消息队列迟迟等不到结果，于是向发送方回查。
+              en: The broker has received no outcome, so it asks the producer.
+              zh: 消息队列迟迟等不到结果，于是向生产者回查。
           - kind: mark
             name: half-committed
             node: mq
       - id: 97
         text:
-          en: If the receiver fails to process a message, the broker delivers it again.
-          zh: 接收方处理消息失败时，消息队列会重新投递。
+          en: If the consumer fails to process a message, the broker delivers it again.
+          zh: 消费者处理消息失败时，消息队列会重新投递。
         reason:
-          en: The broker keeps a message until the receiver has processed it or the attempts are used up.
-          zh: 消息队列会一直保留消息，直到接收方处理成功或重试次数用尽。
+          en: The broker keeps a message until the consumer has processed it or the attempts are used up.
+          zh: 消息队列会一直保留消息，直到消费者处理成功或重试次数用尽。
         scenarios: [mq-poison-alarm]
         subject:
           metrics: [redeliveries]
@@ -545,11 +550,11 @@ sections:
             where: { attempt: 4 }
       - id: 98
         text:
-          en: If the receiver keeps failing, an operator is alerted (A) or the sender reverses its transaction (B).
-          zh: 接收方持续失败时，要么告警转人工处理（A），要么由发送方冲正（B）。
+          en: If the consumer keeps failing, an operator is alerted (A) or the producer reverses its transaction (B).
+          zh: 消费者持续失败时，要么告警转人工处理（A），要么由生产者冲正（B）。
         reason:
-          en: The sender has already committed, so only an operator or a compensating transaction can make up for a lasting failure.
-          zh: 发送方已经提交，持续的失败只能靠人工处理或补偿事务来弥补。
+          en: The producer has already committed, so only an operator or a compensating transaction can make up for a lasting failure.
+          zh: 生产者已经提交，持续的失败只能靠人工处理或补偿事务来弥补。
         scenarios: [mq-poison-alarm, mq-poison-reverse]
         subject:
           focus: { kind: transaction, id: c1/1 }

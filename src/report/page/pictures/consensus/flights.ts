@@ -44,7 +44,7 @@ function describeFlight(model: RunModel, { row, isLost }: Flight): [text: string
     Record<string, unknown>
   >;
   const tone =
-    isLost || voteGranted === false || success === false
+    isLost || type === 'Refused' || voteGranted === false || success === false
       ? 'bad'
       : REPLY_TYPE.test(String(type))
         ? 'good'

@@ -179,9 +179,11 @@ function drawArrows(
   });
 }
 
-/** An arrow that leads back in time bends around the bars and arrows that lead forward. */
+/** An arrow bends around bars and, if it leads back in time, around the arrows that lead forward. */
 function findDetour(from: Box, to: Box, hasReverse: boolean, boxes: readonly Box[]): Point | null {
-  if (to.x >= from.x) return null;
+  const isPassed = (rowY: number): boolean =>
+    boxes.some(({ x, y }) => y === rowY && from.x < x && x < to.x);
+  if (to.x >= from.x) return isPassed(to.y) && !isPassed(from.y) ? { x: to.x, y: from.y } : null;
   if (to.y === from.y) return { x: (from.x + to.x) / 2, y: from.y + 1.4 * from.heightPx };
   const isFar = from.x - to.x > from.widthPx + to.widthPx;
   if (!isFar && !hasReverse) return null;

@@ -79,7 +79,7 @@ export function drawHolds(
       GUTTER_PX - 8,
     );
     for (const lease of leases)
-      if (lease.node === node)
+      if (lease.node === node && lease.key === (locks.fixed?.key ?? lease.key))
         row.drawBar(lease, 'tile color-0', (time) => [
           t('{key} stored for {time}', { key: lease.key, time }),
         ]);

@@ -125,9 +125,19 @@ function describeServer(
   const { look, fields } = states.at(node, row);
   const gid = followed.mentions.findLast((mention) => mention.row <= row)?.gid ?? '';
   const outcome = look.tone === 'rest' ? readOutcome(fields, gid) : undefined;
+  // A branch changes its state before the fsync that makes it prepared.
+  const isPreparing =
+    look.tone === 'bound' &&
+    Object.keys(readTable(fields, 'branches')).join() === gid &&
+    (followed.steps.find(
+      (step) =>
+        step.name === 'prepared' &&
+        step.notes.has(node) &&
+        readFields(model, step.row)['gid'] === gid,
+    )?.row ?? -1) > row;
   const classes =
     outcome === undefined
-      ? (TONE_COLORS[look.tone] ?? '')
+      ? (TONE_COLORS[isPreparing ? 'bid' : look.tone] ?? '')
       : outcome === 'committed'
         ? 'green'
         : 'muted';
@@ -139,7 +149,10 @@ function describeServer(
     ...new Set(blocks.filter((block) => block.node === node).map(({ waiter }) => waiter)),
   ];
   const lines: Line[] = [
-    [translate(outcome ?? SHORT_ROLES[look.role] ?? look.role), classes || 'muted'],
+    [
+      isPreparing ? t('preparing') : translate(outcome ?? SHORT_ROLES[look.role] ?? look.role),
+      classes || 'muted',
+    ],
   ];
   const held = describeHoldings(fields);
   // The label of these roles lists the versions that they have.

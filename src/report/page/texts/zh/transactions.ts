@@ -114,4 +114,5 @@ export const TRANSACTIONS: Readonly<Record<string, string>> = {
   'order for {price}, paid by {from}': '下单，由 {from} 支付 {price}',
   'transfer {amount} from {from}': '从 {from} 转出 {amount}',
   "{client}'s audit sees {amounts}.": '{client} 对账，看到 {amounts}。',
+  preparing: '准备中',
 };
