@@ -1,9 +1,10 @@
 // Draws planted bugs of the five core protocols, and shrinks the first failure of each.
-// Usage: node benchmarks/shrinking/run.mjs SEED FOLDER. It resumes from the files in FOLDER.
+// Usage: node benchmarks/shrinking/run.mjs SEED FOLDER [BASELINE], where BASELINE is a built checkout.
+// It resumes from the files in FOLDER.
 import { spawnSync } from 'node:child_process';
 import { createHash } from 'node:crypto';
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
-import { join } from 'node:path';
+import { join, resolve } from 'node:path';
 
 const PROTOCOLS = {
   raft: 'raft',
@@ -15,22 +16,27 @@ const PROTOCOLS = {
 const BUGS = 30;
 const SEEDS = 200;
 const MAX_EVENTS = 200;
-const CLI = join(import.meta.dirname, '../../bin/splitbrain.js');
+/** A longer shrink of the baseline is stopped. Its time so far counts, which favours the baseline. */
+const MAX_BASELINE_TIME = '12s';
+const ROOT = join(import.meta.dirname, '../..');
+const PRELOAD = ['--require', join(import.meta.dirname, 'print-cpu.cjs')];
 
-const [seed, folder] = process.argv.slice(2);
-if (folder === undefined) throw new Error('usage: node benchmarks/shrinking/run.mjs SEED FOLDER');
-mkdirSync(folder, { recursive: true });
+const [seed, folder, baseline] = process.argv.slice(2);
+if (folder === undefined)
+  throw new Error('usage: node benchmarks/shrinking/run.mjs SEED FOLDER [BASELINE]');
 
-function run(...args) {
-  return spawnSync(process.execPath, [CLI, ...args], {
-    cwd: folder,
-    encoding: 'utf8',
-    maxBuffer: Infinity,
-  }).stdout;
+function run(root, cwd, args) {
+  mkdirSync(cwd, { recursive: true });
+  const { stdout, status, output } = spawnSync(
+    process.execPath,
+    [...PRELOAD, resolve(root, 'bin/splitbrain.js'), ...args],
+    { cwd, encoding: 'utf8', maxBuffer: Infinity, stdio: ['ignore', 'pipe', 'ignore', 'pipe'] },
+  );
+  return { stdout, status, cpuSeconds: Number.parseFloat(output[3]) };
 }
 
 function drawBugs() {
-  const { bugs } = JSON.parse(run('list', '--bugs', '--json'));
+  const { bugs } = JSON.parse(run(ROOT, folder, ['list', '--bugs', '--json']).stdout);
   const rank = ({ suite, bug }) =>
     createHash('sha256').update(`${seed} ${suite} ${bug}`).digest().readUInt32BE();
   return Object.entries(PROTOCOLS)
@@ -41,26 +47,54 @@ function drawBugs() {
     .slice(0, BUGS);
 }
 
-/** Also writes the replay of the shrunk run without the bug's name, for guessing the broken rule. */
-function measure({ suite, bug }, number) {
-  const flags = ['--seeds', `1..${SEEDS}`, '--bail', '-j', '0', '--no-state', '--json'];
-  const [shrunk] =
-    JSON.parse(run('fuzz', `core/${suite}`, '--set', `bug=${bug}`, ...flags)).shrunk ?? [];
-  if (shrunk === undefined) return { suite, bug };
-  writeFileSync(
-    join(folder, `${number}.txt`),
-    run('replay', shrunk.file).replaceAll(bug, 'hidden'),
-  );
-  const { before, after, chance, passesWithCorrectCode: passes = false } = shrunk;
+/** Returns the output of `fuzz`, or null if it finds no failure. */
+function findFailure(root, cwd, { suite, bug }, ...more) {
+  const flags = ['--seeds', `1..${SEEDS}`, '--bail', '-j', '0', '--no-state', ...more];
+  const { stdout, status } = run(root, cwd, [
+    'fuzz',
+    `core/${suite}`,
+    '--set',
+    `bug=${bug}`,
+    ...flags,
+  ]);
+  return status === 1 ? stdout : null;
+}
+
+/** A shrink of one run has only the fixed costs: start-up, the original run and the report. */
+function timeShrink(root, cwd, ...flags) {
+  const args = ['shrink', 'last-failed', '--json'];
+  const fixed = run(root, cwd, [...args, '--runs', '1']);
+  const { stdout, cpuSeconds } = run(root, cwd, [...args, ...flags]);
+  return { ...JSON.parse(stdout), cpuSeconds: Number((cpuSeconds - fixed.cpuSeconds).toFixed(2)) };
+}
+
+/** Also writes the default output without the bug's name, for guessing the broken rule. */
+function measure(drawn, number) {
+  const [own, other] = ['current', 'baseline'].map((name) => join(folder, name, String(number)));
+  const text = findFailure(ROOT, own, drawn);
+  if (text === null) return drawn;
+  writeFileSync(join(folder, `${number}.txt`), text.replaceAll(drawn.bug, 'hidden'));
+  const shrunk = timeShrink(ROOT, own);
+  const isCompared =
+    baseline !== undefined && findFailure(baseline, other, drawn, '--no-shrink') !== null;
   return {
-    suite,
-    bug,
+    ...drawn,
     seed: shrunk.seed,
-    before: before.events,
-    after: after.events,
-    chance: chance.join(' '),
-    passes,
+    before: shrunk.before.events,
+    after: shrunk.after.events,
+    active: shrunk.after.activeEvents,
+    chance: shrunk.chance.join(' '),
+    passes: shrunk.passesWithCorrectCode === true,
+    cpuSeconds: shrunk.cpuSeconds,
+    ...(isCompared && {
+      baselineSeconds: timeShrink(baseline, other, '--time', MAX_BASELINE_TIME).cpuSeconds,
+    }),
   };
+}
+
+function findMedian(rows, key) {
+  const sorted = rows.map((row) => row[key]).sort((a, b) => a - b);
+  return ((sorted[(rows.length - 1) >> 1] + sorted[rows.length >> 1]) / 2).toFixed(2);
 }
 
 const rows = drawBugs().map((drawn, number) => {
@@ -73,5 +107,12 @@ const found = rows.filter(({ after }) => after !== undefined);
 const count = (test) => found.filter(test).length;
 console.log(
   `${found.length} of ${rows.length} found, ${count(({ chance }) => chance === '')} without chance, ` +
-    `${count(({ after }) => after <= MAX_EVENTS)} within ${MAX_EVENTS} events, ${count(({ passes }) => passes)} pass with correct code`,
+    `${count(({ active }) => active <= MAX_EVENTS)} within ${MAX_EVENTS} events without idle time ` +
+    `(${count(({ after }) => after <= MAX_EVENTS)} with it), ${count(({ passes }) => passes)} pass with correct code`,
 );
+const compared = found.filter(({ baselineSeconds }) => baselineSeconds !== undefined);
+if (compared.length > 0)
+  console.log(
+    `Median CPU time of ${compared.length} shrinks: ${findMedian(compared, 'cpuSeconds')} s, ` +
+      `and ${findMedian(compared, 'baselineSeconds')} s for the baseline`,
+  );

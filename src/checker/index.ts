@@ -53,6 +53,7 @@ export {
 } from './verdict/fact.ts';
 export type { Untested, VacuousCause } from './verdict/untested.ts';
 export type { Verdict } from './verdict/verdict.ts';
+export { withWorkMeter } from './work-meter.ts';
 export { scaleBudgets } from './work-budgets.ts';
 export {
   checkBalances,

@@ -1,5 +1,6 @@
 // The scenario spec, its compiler, one run and its checks.
 
+export { findChoices } from './adapters/choices.ts';
 export { toCheckResult } from './checks/check-result.ts';
 export { checkNodes, evaluate, type Evaluation } from './define/evaluate.ts';
 export { ASSERTION_SITE, describeLines, nameStatements } from './checks/failed-assertion.ts';
@@ -14,6 +15,7 @@ export {
   COVERAGE,
   DECLARABLE_PROPERTIES,
   ENDS,
+  CHECKERS_AGREE,
   EXPECTATIONS_MET,
   FAULTS_TOOK_EFFECT,
   BUG_ACTS,

@@ -19,6 +19,7 @@ import {
 import { fact, describeValue, toError } from '../../util/index.ts';
 import { getKernel, runtime } from '../services/lifecycle/service-runtime.ts';
 import { SetupError } from '../run/setup-error.ts';
+import { recordChoices } from './choices.ts';
 import type { AdapterConfig, Contract, Perform } from './contract.ts';
 import type { AdapterContext, AdapterSettings } from './options.ts';
 import { Transport } from './transport.ts';
@@ -237,7 +238,8 @@ export class AdapterNode<Monitor = unknown> implements ClientProgram {
         return this.logError('client', error);
       },
     );
-    if (typeof started === 'function') return started(operation);
+    if (typeof started === 'function')
+      return started({ ...operation, choices: recordChoices(this.env, operation) });
     await this.sleep(this.timeoutMs / 4);
     return {
       type: 'fail',

@@ -11,6 +11,7 @@ import type {
   ProtocolOptions,
 } from '../../protocols/index.ts';
 import type { AdapterNode } from './adapter-node.ts';
+import type { ChoiceRecord } from './choices.ts';
 import type { AdapterSettings } from './options.ts';
 
 export interface AdapterConfig {
@@ -21,6 +22,7 @@ export interface AdapterConfig {
 /** An operation of the workload, or with `final`, a write that must succeed after the faults. */
 export interface AdapterOperation extends OperationRequest {
   readonly final?: FinalWriteContext['position'];
+  readonly choices?: ChoiceRecord | undefined;
 }
 
 /** Performs one operation of the workload. It must end within a bounded time, and never reject. */

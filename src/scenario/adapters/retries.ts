@@ -31,12 +31,15 @@ export function createRetryingClient(node: AdapterNode, options: RetryOptions): 
   const random = node.env.random('servers');
   const { sessions = 'roaming' } = options;
   let home = random.below(servers.length);
-  return async ({ final, ...operation }) => {
+  return async ({ final, choices, ...operation }) => {
     const request = { id: node.createId(), ...operation };
     if (random.chance(SWITCH_PPM)) home = random.below(servers.length);
     // The final writes begin at each server in turn, and rivals meet at the same one.
     if (final !== undefined)
       home = (final.turn + (options.needsEveryServer === true ? 0 : final.retry)) % servers.length;
+    const stated = servers.indexOf(choices?.stated?.server ?? '');
+    if (stated >= 0) home = stated;
+    if (choices !== undefined) choices.made.server = servers[home];
     let turn = home;
     let refusedBy: string | undefined;
     let outcome: Outcome = { type: 'fail' };

@@ -99,5 +99,7 @@ function toLevelResult(modelVerdict: ModelVerdict, isRequired: boolean): CheckRe
     return { verdict, ...renderViolation(anomaly, reasons), operations: core, procedure };
   if (verdict === 'holds')
     return reportUntested(modelVerdict) ?? { verdict, procedure, notes: modelVerdict.notes ?? [] };
-  return { verdict, sentence: summary, because: [BUDGET_ADVICE], procedure };
+  // The checker's own sentence advises options that a run does not have.
+  const sentence = `the checker could not decide ${modelVerdict.consistency} within the limits of a run.`;
+  return { verdict, sentence, because: [summary, BUDGET_ADVICE], procedure };
 }

@@ -32,8 +32,13 @@ import { displayName, suggest, type Path, withFields } from '../../util/index.ts
 import { PARSE_OPTIONS, type Problems } from '../spec/problems.ts';
 import { DECLARABLE_PROPERTIES, resolvePropertyName } from '../model/property-names.ts';
 import { computeRecoveryBound, createRecoveryContext } from './recovery-bound.ts';
-import type { Declared, Scenario, ScriptStep } from '../model/scenario.ts';
-import { scenarioSchema, type ScenarioFile, type WrittenScenario } from '../spec/schema.ts';
+import type { Declared, Scenario, ScriptStep, SuiteChoices } from '../model/scenario.ts';
+import {
+  scenarioSchema,
+  type ScenarioFile,
+  type StepEntry,
+  type WrittenScenario,
+} from '../spec/schema.ts';
 import { listKeysAt } from '../spec/schema-keys.ts';
 import { parseDurationUs } from '../spec/units.ts';
 import { toStoredNames } from '../spec/stored-names.ts';
@@ -230,6 +235,9 @@ class Compilation {
         f: step.do,
         key: step.key ?? 'x',
         value: step.value ?? null,
+        ...(step.choices && {
+          choices: this.#compileChoices(step.choices, [...path, 'choices'], subject, servers),
+        }),
       };
     });
     checkStartDate(file.startDate, faults, subject.hasCalendar, this.#problems);
@@ -364,6 +372,19 @@ class Compilation {
     };
     for (const [index, fault] of faults.entries()) check(fault.id, ['faults', index]);
     for (const [index, id] of stepIds.entries()) check(id, ['script', index]);
+  }
+
+  #compileChoices(
+    { hold, ...choices }: NonNullable<StepEntry['choices']>,
+    path: Path,
+    { adapter }: RunSubject,
+    servers: readonly string[],
+  ): SuiteChoices {
+    if (adapter === undefined)
+      this.#problems.add(path, 'only a simulation with an `adapter` has choices', 'remove it');
+    if (choices.server !== undefined)
+      this.#checkNode(choices.server, [...path, 'server'], servers, 'server');
+    return { ...choices, ...(hold !== undefined && { holdUs: parseDurationUs(hold) }) };
   }
 
   #checkNode(name: string, path: Path, known: readonly string[], noun = 'node'): void {

@@ -36,6 +36,15 @@ export interface ScriptStep {
   readonly f: string;
   readonly key: string | null;
   readonly value: unknown;
+  /** @internal */
+  readonly choices?: SuiteChoices;
+}
+
+/** What the suite of an adapter would otherwise draw for an operation. @internal */
+export interface SuiteChoices {
+  readonly server?: string | undefined;
+  readonly holdUs?: number | undefined;
+  readonly refusedBy?: string[] | undefined;
 }
 
 /** The random operations that each client performs. */

@@ -46,7 +46,7 @@ export class Clients implements DriverListener {
   /** The drivers of the client nodes. */
   readonly drivers: ClientDriver[] = [];
   readonly operations = new Map<string, OperationCount>();
-  /** The request of each operation in the history. Kept only for a protocol with a witness. */
+  /** The request of each operation in the history. Kept only with a witness or an adapter. */
   readonly requests: OperationRequest[] = [];
   readonly peers: RequestPeers | null;
   /** The server of each operation whose client has named it, by index. */
@@ -125,10 +125,10 @@ export class Clients implements DriverListener {
   start(): void {
     const { scenario, simulation, faults } = this.#world;
     const { script, workload, subject } = scenario;
-    for (const { id, start, client, f, key, value } of script) {
+    for (const { id, start, client, f, key, value, choices } of script) {
       const driver = this.drivers.find(({ host }) => host.name === client)!;
       faults.at(start, `step ${id}`, () => {
-        if (!faults.healed) driver.submit({ f, key, value }, id);
+        if (!faults.healed) driver.submit({ f, key, value, ...(choices && { choices }) }, id);
       });
     }
     if (workload === null) return;
@@ -216,8 +216,9 @@ export class Clients implements DriverListener {
     { process, index }: Invocation,
     recordedValue: unknown,
   ): void {
-    if (this.#world.scenario.subject.witness !== undefined) this.requests.push(operation);
     if (id !== null) this.invokedSteps.add(id);
+    const { witness, adapter } = this.#world.scenario.subject;
+    if ((witness ?? adapter) !== undefined) this.requests.push(operation);
     this.peers?.onInvoke(client.id, index);
     this.follower?.invoke(process, operation, recordedValue, index);
     if (this.#isImplied) return;

@@ -9,6 +9,7 @@ import type {
   InvariantViolation,
   LockTimeline,
   MessageObserver,
+  OperationRequest,
   RunPhase,
   WitnessVerdict,
 } from '../../protocols/index.ts';
@@ -345,6 +346,11 @@ export class World {
   /** @internal */
   get invokedSteps(): ReadonlySet<string> {
     return this.#clients.invokedSteps;
+  }
+
+  /** See `Clients.requests`. @internal */
+  get requests(): readonly OperationRequest[] {
+    return this.#clients.requests;
   }
 
   /** Notifies the monitor of a new phase, unless part of the cluster stays faulty. */

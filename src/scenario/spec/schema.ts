@@ -40,6 +40,17 @@ const step = z.strictObject({
   do: z.string().describe('the operation: read, write, cas, ...'),
   key: z.string().describe('the key to operate on; default: x').optional(),
   value: z.unknown().describe("the value to write, or the operation's arguments").optional(),
+  choices: z
+    .strictObject({
+      server: nodeName.describe('the server that the client asks first').optional(),
+      hold: duration.describe('how long the client holds the lock, up to 3 timeouts').optional(),
+      refusedBy: z
+        .array(z.string())
+        .describe("the suite's accounts that refuse the transfer; default: none")
+        .optional(),
+    })
+    .describe('with an adapter, what the suite would otherwise draw from the seed')
+    .optional(),
 });
 
 const RATE = 'expected a rate per second: a number of 0 or more';

@@ -1,5 +1,6 @@
 import type { History, Operation } from '../../history/index.ts';
 import {
+  findChoices,
   getClientName,
   toFaultEntry,
   withExplicitChecks,
@@ -89,9 +90,25 @@ export function withExplicitOperations(
     .filter((operation) => !isScripted(operation, document.script ?? [], scenario.clients))
     .map((operation): StepEntry => {
       const id = `op${operation.index}`;
-      return toStep(operation, taken.has(id) ? `drawn-${id}` : id, scenario.clients);
+      return toExplicitStep(operation, taken.has(id) ? `drawn-${id}` : id, result);
     });
   return { ...rest, script: [...(document.script ?? []), ...steps] };
+}
+
+/** Like {@link toStep}, with the choices that the suite of an adapter made for the operation. */
+export function toExplicitStep(
+  operation: Operation,
+  id: string,
+  { scenario, world }: RunResult,
+): StepEntry {
+  const step = toStep(operation, id, scenario.clients);
+  const made = findChoices(world, operation.index);
+  if (made === undefined) return step;
+  const { holdUs, ...choices } = made;
+  return {
+    ...step,
+    choices: { ...choices, ...(holdUs !== undefined && { hold: writeDuration(holdUs) }) },
+  };
 }
 
 /** Returns the step of a script that invokes this operation. */

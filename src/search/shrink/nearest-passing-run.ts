@@ -2,14 +2,13 @@ import {
   findNodeSourceLine,
   formatDuration,
   parseDurationUs,
-  type RunResult,
   type Scenario,
 } from '../../scenario/index.ts';
 import type { Divergence, Trace, TraceRow } from '../../sim/index.ts';
 import type { ScenarioDocument } from '../documents/document.ts';
 import { formatTraceRow } from '../campaign/divergence.ts';
 import { withFaultTime, type FaultNecessity, type Slack } from './necessity.ts';
-import { withFaults } from './passes.ts';
+import { withFaults, withLongerDuration } from './passes.ts';
 import type { Trials } from './trials.ts';
 
 /** The nearest passing run, and the point at which the failing run diverges from it. */
@@ -44,15 +43,20 @@ export function findNearestPassingRun(
   trials: Trials,
 ): NearestPassingRun | null {
   const neighbours = listNeighbours(necessity, (id, of) => currentUs(document, id, of));
-  const failing = trials.compile(document);
+  if (neighbours.length === 0) return null;
+  // Both runs get spare time, so that neither passes only because it ends.
+  const longer = withLongerDuration(document);
+  const left = trials.run(longer, { trace: 'events' });
+  if (left?.failure == null) return null;
+  const { scenario: failing, trace } = left.result;
   for (const neighbour of neighbours) {
-    const passing = trials.compile(applyChange(document, neighbour));
-    if (failing === null || passing === null) continue;
-    const [left, right] = [runWithTrace(failing, trials), runWithTrace(passing, trials)];
-    if (left === null || right === null) return null;
-    if (trials.classify(right) !== 'gone') continue;
-    const divergence = findNodeDivergence(left.trace, right.trace);
-    if (divergence === null) continue;
+    if (trials.exhausted) return null;
+    const right = trials.run(applyChange(longer, neighbour), { trace: 'events' })?.result;
+    if (right === undefined || trials.classify(right) !== 'gone') continue;
+    const divergence = findNodeDivergence(trace, right.trace);
+    // An event of the spare time is not in the saved run.
+    if (divergence === null || (divergence.left?.timeUs ?? 0) > parseDurationUs(document.duration))
+      continue;
     const names = [...failing.servers, ...failing.clients];
     return {
       difference: neighbour.difference,
@@ -107,10 +111,6 @@ function applyChange(document: ScenarioDocument, { id, moved }: Neighbour): Scen
 function currentUs(document: ScenarioDocument, id: string, key: Slack['of']): number {
   const fault = (document.faults ?? []).find((one) => one.id === id);
   return parseDurationUs(fault?.[key] ?? '0us');
-}
-
-function runWithTrace(scenario: Scenario, trials: Trials): RunResult | null {
-  return trials.execute(scenario, { seed: trials.seed, trace: 'events' });
 }
 
 /** The first difference between two runs that involves a node. */

@@ -1,6 +1,6 @@
 import { parseDurationUs, writeDuration, type FaultEntry } from '../../scenario/index.ts';
 import type { ScenarioDocument } from '../documents/document.ts';
-import { withFaults } from './passes.ts';
+import { withFaults, withLongerDuration } from './passes.ts';
 import { runSearch, type Search } from './minimize-list.ts';
 import type { RerunOutcome } from './rerun-outcome.ts';
 import { BudgetError, type Trials } from './trials.ts';
@@ -33,9 +33,10 @@ export interface FaultNecessity {
 }
 
 /** Number of other seeds to try. They have the same faults but other random timeouts. */
-const OTHER_SEEDS = 20;
-/** The precision of the binary search for the ends of a range. */
+const OTHER_SEEDS = 10;
+/** The precision of a range's end near the fault's own time. A distant end is less precise. */
 const PRECISION_US = 1_000;
+const STEP_FACTOR = 8;
 
 /** The findings for each fault, and whether the analysis finished in time. */
 export interface NecessityAnalysis {
@@ -71,9 +72,12 @@ export function analyzeNecessity(
     onPart([...known]);
     if (faults.length > 0) tryOtherSeeds(document, without, trials, change, known);
     onPart([...known]);
-    for (const [index, fault] of faults.entries())
+    // If more time cures the failure, each range would only reflect the end of the run.
+    const longer = withLongerDuration(document);
+    const measured = faults.length > 0 && trials.stillFails(longer) ? faults : [];
+    for (const [index, fault] of measured.entries())
       for (const key of ['at', 'after', 'for'] as const) {
-        const slack = measureSlack(document, fault, key, trials);
+        const slack = measureSlack(longer, fault, key, trials);
         if (slack !== null) change(index, { slack: [...known[index]!.slack, slack] });
       }
     return { necessity: known, finished: true };
@@ -83,12 +87,13 @@ export function analyzeNecessity(
   }
 }
 
+/** A fault that only makes the failure happen before the run ends is not required. */
 function checkNeed(
   without: ScenarioDocument,
   trials: Trials,
 ): Pick<FaultNecessity, 'needed' | 'unproven'> {
-  const trial = trials.runInTime(without);
-  if (trial !== null && trial.failure !== null) return { needed: false };
+  const trial = trials.runInTime(withLongerDuration(without));
+  if (trial?.failure != null || trials.stillFails(without)) return { needed: false };
   return toNeed(trials.classify(trial?.result ?? null));
 }
 
@@ -120,15 +125,17 @@ function tryOtherSeeds(
   }
 }
 
-/** Returns the document with one time of one fault changed. */
+/** Returns the document with one time of one fault changed. The end of the run moves back with it. */
 export function withFaultTime(
   document: ScenarioDocument,
   id: string,
   key: Slack['of'],
   us: number,
 ): ScenarioDocument {
+  const beforeUs = parseDurationUs(document.faults!.find((fault) => fault.id === id)![key]!);
+  const duration = writeDuration(parseDurationUs(document.duration) + Math.max(0, us - beforeUs));
   return withFaults(
-    document,
+    { ...document, duration },
     (document.faults ?? []).map((fault) =>
       fault.id === id ? { ...fault, [key]: writeDuration(us) } : fault,
     ),
@@ -136,28 +143,25 @@ export function withFaultTime(
 }
 
 /**
- * Moves one time of a fault in doubling steps until the run passes, and then bisects the boundary.
+ * Moves one time of a fault in growing steps until the run passes, and then bisects the boundary.
  * The run failed at every tested point in the returned range, but may pass between them.
+ * Returns null if the range says nothing.
  */
 function measureSlack(
   document: ScenarioDocument,
   fault: FaultEntry,
-  key: Slack['of'],
+  of: Slack['of'],
   trials: Trials,
 ): Slack | null {
-  const text = fault[key];
-  if (text === undefined) return null;
+  const text = fault[of];
+  // The times of a `message` fault only select its message.
+  if (text === undefined || fault.kind === 'message') return null;
   const nowUs = parseDurationUs(text);
-  const endUs = parseDurationUs(document.duration);
   const fails = (us: number): boolean =>
-    trials.stillFails(withFaultTime(document, fault.id, key, us));
-  return runSearch(searchSlack(key, nowUs, endUs), fails);
-}
-
-/** Searches in both directions from the current time, and yields the times to test. */
-function* searchSlack(of: Slack['of'], nowUs: number, endUs: number): Search<number, Slack> {
-  const down = yield* findBoundary(nowUs, 0, -1);
-  const up = yield* findBoundary(nowUs, of === 'at' ? endUs - 1 : endUs, 1);
+    trials.stillFails(withFaultTime(document, fault.id, of, us));
+  const down = runSearch(findBoundary(nowUs, 0, -1), fails);
+  const up = runSearch(findBoundary(nowUs, nowUs + parseDurationUs(document.duration), 1), fails);
+  if (up.failsUs - down.failsUs < PRECISION_US) return null;
   return {
     of,
     fromUs: down.failsUs,
@@ -176,7 +180,7 @@ function* findBoundary(
     direction === 1 ? Math.min(us, limitUs) : Math.max(us, limitUs);
   let failsUs = startUs;
   let passesUs: number | null = null;
-  for (let stepUs = PRECISION_US; failsUs !== limitUs; stepUs *= 2) {
+  for (let stepUs = PRECISION_US; failsUs !== limitUs; stepUs *= STEP_FACTOR) {
     const us = clamp(failsUs + direction * stepUs);
     if (yield us) failsUs = us;
     else {
@@ -184,7 +188,10 @@ function* findBoundary(
       break;
     }
   }
-  while (passesUs !== null && Math.abs(passesUs - failsUs) > PRECISION_US) {
+  while (
+    passesUs !== null &&
+    Math.abs(passesUs - failsUs) > Math.max(PRECISION_US, Math.abs(failsUs - startUs) / 16)
+  ) {
     const middleUs = Math.floor((passesUs + failsUs) / 2);
     if (yield middleUs) failsUs = middleUs;
     else passesUs = middleUs;

@@ -1,6 +1,7 @@
 import {
   EXPECTATIONS_MET,
   getOutcome,
+  type RunOptions,
   type RunResult,
   type RunSubject,
 } from '../../scenario/index.ts';
@@ -16,6 +17,14 @@ const COUNTED_KEYS = ['seed', 'topology', 'workload', 'script', 'nemesis', 'faul
 /** Spellings of the default of a random setting. */
 const NO_CHANCE: readonly unknown[] = [undefined, '0%', 'fifo'];
 
+const MIN_FURTHER_EVENTS = 500;
+
+/** Returns null if the correct code is not known, or cannot run the document. */
+type RunCorrectCode = (
+  document: ScenarioDocument,
+  options: Partial<RunOptions>,
+) => RunResult | null;
+
 /**
  * Decides whether a smaller run still shows the bug of the original one. The same signature is not
  * enough: without `aof: always`, any Redis loses its data in a power loss.
@@ -23,23 +32,23 @@ const NO_CHANCE: readonly unknown[] = [undefined, '0%', 'fifo'];
 export class OriginalBug {
   readonly #original: Trial & { readonly failure: Failure };
   readonly #subject: RunSubject;
-  readonly #run: (document: ScenarioDocument) => RunResult | null;
+  readonly #runCorrectCode: RunCorrectCode;
   #usualViolations: readonly string[] | null | undefined;
 
   constructor(
     original: Trial & { readonly failure: Failure },
     subject: RunSubject,
-    run: (document: ScenarioDocument) => RunResult | null,
+    runCorrectCode: RunCorrectCode,
   ) {
     this.#original = original;
     this.#subject = subject;
-    this.#run = run;
+    this.#runCorrectCode = runCorrectCode;
   }
 
   /** Whether the code without the bug is known, and lacks the failure in the original run. */
   get hasCorrectCode(): boolean {
-    const { document, failure } = this.#original;
-    this.#usualViolations ??= this.#listViolationsOfCorrectCode(document);
+    const { failure } = this.#original;
+    this.#usualViolations ??= this.#listViolationsOfCorrectCode(this.#original);
     return this.#usualViolations?.includes(failure.property) === false;
   }
 
@@ -58,12 +67,12 @@ export class OriginalBug {
       return false;
     if (!this.#toleratesAsMuch(result)) return false;
     if (!this.hasCorrectCode) return keepsMajority(result) || !keepsMajority(original.result);
-    const violations = this.#listViolationsOfCorrectCode(document);
+    const violations = this.#listViolationsOfCorrectCode({ document, failure, result });
     return violations?.every((name) => this.#usualViolations!.includes(name)) === true;
   }
 
   passesWithCorrectCode(document: ScenarioDocument): boolean {
-    const result = this.#runCorrectCode(document);
+    const result = this.#runCorrectCode(document, {});
     return result !== null && getOutcome(result.properties) === 'passed';
   }
 
@@ -86,17 +95,10 @@ export class OriginalBug {
     return (this.#subject.fatal?.(scenario.config) ?? []).every((kind) => before.includes(kind));
   }
 
-  /** Returns null if the correct code is not known, or cannot run the document. */
-  #runCorrectCode(document: ScenarioDocument): RunResult | null {
-    const { basedOn } = this.#subject;
-    if (document.bug !== undefined) return this.#run(omit(document, 'bug'));
-    return basedOn === undefined
-      ? null
-      : this.#run({ ...omit(document, 'protocolFile'), protocol: basedOn });
-  }
-
-  #listViolationsOfCorrectCode(document: ScenarioDocument): string[] | null {
-    const result = this.#runCorrectCode(document);
+  /** The correct code gets well past the point at which the bug stopped the run. */
+  #listViolationsOfCorrectCode({ document, result: { world, events } }: Trial): string[] | null {
+    const limit = world.isStoppedByViolation && { untilEvent: 2 * events + MIN_FURTHER_EVENTS };
+    const result = this.#runCorrectCode(document, { verdictsOnly: true, ...limit });
     if (result === null) return null;
     return listViolations(result)
       .map(({ property }) => property)

@@ -10,7 +10,7 @@ import type { ScenarioDocument } from '../documents/document.ts';
 import { omit } from '../../util/index.ts';
 import { minimizeList } from './minimize-list.ts';
 import { withoutNode } from './remove-node.ts';
-import type { Trials } from './trials.ts';
+import type { Trial, Trials } from './trials.ts';
 
 /** Shrinks one aspect of a failing document, or returns it unchanged. */
 export type Pass = (document: ScenarioDocument, trials: Trials) => ScenarioDocument;
@@ -146,7 +146,7 @@ function endingAt(document: ScenarioDocument, endUs: number): ScenarioDocument {
 }
 
 /**
- * Resets settings to their defaults, one at a time. A setting may be what protects the protocol
+ * Resets settings to their defaults. A setting may be what protects the protocol
  * from the faults. Without correct code to show that, it goes only if the run stays identical.
  */
 export const shrinkConfiguration: Pass = (document, trials) => {
@@ -155,14 +155,13 @@ export const shrinkConfiguration: Pass = (document, trials) => {
     if (trials.fails(smaller)) current = smaller;
   };
   const { hash, events = 0 } = trials.recall(document)?.result ?? {};
-  for (const key of Object.keys(document.config ?? {})) {
-    const smaller = { ...current, config: omit(current.config ?? {}, key) };
-    if (trials.exhausted) break;
-    const { result, failure = null } = trials.run(smaller) ?? {};
-    if (result === undefined || failure === null) continue;
-    if (trials.bug.hasCorrectCode ? result.events <= events : result.hash === hash)
-      attempt(smaller);
-  }
+  const isAcceptable = ({ result }: Trial): boolean =>
+    trials.bug.hasCorrectCode ? result.events <= events : result.hash === hash;
+  minimizeList(Object.entries(document.config ?? {}), (kept) => {
+    const smaller = { ...current, config: Object.fromEntries(kept) };
+    if (trials.check(smaller, isAcceptable) === 'fails') current = smaller;
+    return current === smaller;
+  });
   for (const key of ['clocks', 'require', 'maxEvents'] as const)
     if (current[key] !== undefined) attempt(omit(current, key));
   return current;

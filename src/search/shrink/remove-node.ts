@@ -1,4 +1,9 @@
-import { expandNames, type FaultEntry, type TriggerEntry } from '../../scenario/index.ts';
+import {
+  expandNames,
+  type FaultEntry,
+  type StepEntry,
+  type TriggerEntry,
+} from '../../scenario/index.ts';
 import type { ScenarioDocument } from '../documents/document.ts';
 
 /**
@@ -9,6 +14,9 @@ export function withoutNode(document: ScenarioDocument, name: string): ScenarioD
   const servers = expandNames(document.topology.servers, 'n');
   const clients = expandNames(document.topology.clients, 'c');
   const { clocks, network, script } = document;
+  const server = servers.findLast((one) => one !== name);
+  const redirect = (step: StepEntry): StepEntry =>
+    step.choices?.server === name ? { ...step, choices: { ...step.choices, server } } : step;
   return {
     ...document,
     topology: {
@@ -21,7 +29,9 @@ export function withoutNode(document: ScenarioDocument, name: string): ScenarioD
         'c',
       ),
     },
-    ...(script === undefined ? {} : { script: script.filter((step) => step.client !== name) }),
+    ...(script === undefined
+      ? {}
+      : { script: script.filter((step) => step.client !== name).map(redirect) }),
     ...(document.faults === undefined
       ? {}
       : { faults: document.faults.flatMap((fault) => faultWithout(fault, name)) }),

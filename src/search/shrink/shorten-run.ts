@@ -15,8 +15,10 @@ import { listChance } from './chance/list-chance.ts';
 import { withFaults, type Pass } from './passes.ts';
 import type { Trial } from './trials.ts';
 
-/** The pass ends after this many attempts in a row without a gain, or as many as the run has events. */
-const MAX_MISSES = 150;
+/** A run of this length is short enough to read. */
+const READABLE_EVENTS = 40;
+/** The pass ends when attempts with this many events in all have gained nothing. */
+const MAX_WASTED_EVENTS = 50_000;
 /** A fault or an operation takes as long to understand as this many events. */
 const EVENTS_PER_ITEM = 10;
 
@@ -30,14 +32,16 @@ export const shortenRun: Pass = (document, trials) => {
   // Another server may have another job, whose loss no code could survive.
   const changes = trials.bug.hasCorrectCode ? [...CHANGES, swapServers] : CHANGES;
   const tried = new Set([JSON.stringify(document)]);
-  for (let misses = 0; misses < Math.min(MAX_MISSES, best.result.events >> 1); misses += 1) {
+  for (let misses = 0; misses < countAttempts(best); misses += 1) {
     if (trials.exhausted) break;
     const endUs = Math.min(best.result.virtualUs, best.result.scenario.durationUs);
     let candidate = best.document;
     for (let count = stream.between(1, 3); count > 0; count -= 1)
       candidate = stream.pick(changes)(candidate, stream, endUs);
     const key = JSON.stringify(candidate);
-    const trial = tried.has(key) ? null : trials.run(candidate);
+    const trial = tried.has(key)
+      ? null
+      : trials.run(candidate, { untilEvent: Math.ceil(measure(best)) });
     tried.add(key);
     if (trial === null || measure(trial) >= measure(best) || !trials.bug.isShownBy(trial)) continue;
     // A small gain is kept, but does not prolong the search.
@@ -47,6 +51,10 @@ export const shortenRun: Pass = (document, trials) => {
   }
   return best.document;
 };
+
+function countAttempts({ result: { events } }: Trial): number {
+  return Math.min((events - READABLE_EVENTS) / 4, MAX_WASTED_EVENTS / events);
+}
 
 /** Each random setting counts like a quarter of the run. */
 function measure({ result, document }: Trial): number {

@@ -17,6 +17,7 @@ import {
   shrinkNodes,
   shrinkOperations,
   shrinkWorkload,
+  withFaults,
   withoutAnyFault,
   type Pass,
 } from './passes.ts';
@@ -25,8 +26,14 @@ import { nameAllMessages, nameRandomMessages } from './chance/name-messages.ts';
 import { nameAllTargets, nameRandomTargets } from './chance/name-targets.ts';
 import { removeJitter } from './chance/remove-jitter.ts';
 import { shortenRun } from './shorten-run.ts';
+import { startSmall } from './small/start-small.ts';
 import { roundTimes, weakenFaults } from './simplify.ts';
-import { includeRecovery, resolveDependencies, resolveFragileTriggers } from './untangle.ts';
+import {
+  includeRecovery,
+  resolveDependencies,
+  resolveFragileTriggers,
+  withRecordedTimes,
+} from './untangle.ts';
 import type { Trial, Trials } from './trials.ts';
 
 /**
@@ -119,7 +126,14 @@ export function shrinkProtocol(
     keepSystem = false,
   }: { readonly onStep?: (document: ScenarioDocument) => void; readonly keepSystem?: boolean },
 ): { readonly last: Trial; readonly minimal: boolean } {
-  let document = listFaults(withExplicitCore(subject.document, first), first, trials);
+  const large = withExplicitCore(subject.document, first);
+  // A script is already the small run that its author meant.
+  const canStartSmall = !keepSystem && large.workload !== undefined;
+  let document = canStartSmall ? startSmall(large, trials) : large;
+  if (document === large) document = listFaults(large, first, trials);
+  /** The remaining operations and faults are a better guess than the first one. */
+  const startAgain: Pass = (current) =>
+    canStartSmall && (current.faults ?? []).length > 1 ? startSmall(current, trials) : current;
   const apply = (passes: readonly Pass[]): void => {
     for (const pass of passes) {
       if (trials.exhausted) return;
@@ -131,8 +145,11 @@ export function shrinkProtocol(
   const repeat = (passes: readonly Pass[]): boolean => {
     for (let round = 0; round < MAX_ROUNDS; round += 1) {
       const earlier = JSON.stringify(document);
+      const { tooCostly } = trials;
       apply(passes);
-      if (JSON.stringify(document) === earlier) return !trials.exhausted;
+      if (JSON.stringify(document) !== earlier) continue;
+      if (trials.tooCostly === tooCostly) return !trials.exhausted;
+      trials.maxCheckerStates = Infinity;
     }
     return false;
   };
@@ -154,7 +171,7 @@ export function shrinkProtocol(
     ...(keepSystem ? [shrinkClients] : [shrinkNodes, shrinkConfiguration]),
     weakenFaults,
   ];
-  apply([...removals, shortenRun, ...removals, nameRandomMessages]);
+  apply([...removals, startAgain, ...removals, shortenRun, ...removals, nameRandomMessages]);
   repeat([...removals, shortenRun]);
   // A role or a rule adapts to a changed run, and a name does not, so the last names come late.
   const minimal = repeat([nameAllTargets, nameAllMessages, ...removals, roundTimes]);
@@ -172,5 +189,19 @@ function listFaults(
     withEffectiveFaults(document, first),
     withExplicitFaults(document, first.schedule),
   ];
-  return listed.find((candidate) => trials.fails(candidate)) ?? document;
+  const { tooCostly } = trials;
+  const found = listed.find((candidate) => trials.fails(candidate));
+  if (found !== undefined || trials.tooCostly === tooCostly) return found ?? document;
+  // The whole history is costly to check, but one with fewer operations or faults may not be.
+  const scripted = withExplicitOperations(listed[0]!, first);
+  const timed = withFaults(
+    scripted,
+    (scripted.faults ?? []).map((fault) => withRecordedTimes(fault, first)),
+  );
+  for (const pass of [shrinkOperations, shrinkFaults]) {
+    const smaller = pass(timed, trials);
+    if (trials.fails(smaller)) return smaller;
+  }
+  trials.maxCheckerStates = Infinity;
+  return listFaults(document, first, trials);
 }

@@ -1,4 +1,6 @@
+import { isConsistency, withWorkMeter } from '../../checker/index.ts';
 import {
+  CHECKERS_AGREE,
   PROTOCOLS,
   runInSteps,
   type RunOptions,
@@ -6,7 +8,7 @@ import {
   type RunSubject,
   type Scenario,
 } from '../../scenario/index.ts';
-import { ScenarioError } from '../../util/index.ts';
+import { compareText, omit, ScenarioError } from '../../util/index.ts';
 import {
   compileDocument,
   getRunSubject,
@@ -27,7 +29,7 @@ export interface Trial {
 
 export interface TrialLimits {
   readonly maxRuns: number;
-  /** The limit on the events of all runs together. Explaining gets a quarter of it again. */
+  /** The limit on the events and the checker's states of all runs. Explaining gets a quarter again. */
   readonly maxEvents?: number;
   /** Wall-clock limit for shrinking. */
   readonly maxMs: number;
@@ -39,6 +41,8 @@ export const MAX_RUNS = 4_000;
 export const MAX_EVENTS = 3_000_000;
 /** Compiling a fault or an operation costs about as much as this many events. */
 const EVENTS_PER_ITEM = 4;
+/** The checker's limit for one attempt. A state costs about as much as an event. */
+const MAX_CHECKER_STATES = 20_000;
 
 type Limit = 'runs' | 'work' | 'time';
 
@@ -57,6 +61,11 @@ export class Trials {
   readonly runSubject: RunSubject;
   readonly bug: OriginalBug;
   runs = 0;
+  /** The cost of all runs so far, in events. */
+  work = 0;
+  /** The number of attempts that were abandoned at `maxCheckerStates`. */
+  tooCostly = 0;
+  maxCheckerStates = MAX_CHECKER_STATES;
   /** The latest failing trial. Passes keep only failing documents, so it is the smallest so far. */
   best: Trial;
   readonly #failure: Failure;
@@ -65,7 +74,8 @@ export class Trials {
   readonly #startMs = performance.now();
   #deadlineMs: number;
   readonly #known = new Map<string, Verdict>();
-  #eventsLeft: number;
+  #maxWork: number;
+  readonly #compiled = new WeakMap<ScenarioDocument, Scenario | null>();
   #lastRun: number;
   #stoppedBy: Limit | null | undefined;
   readonly #runs: Pick<SearchRuns, 'run'>;
@@ -91,15 +101,17 @@ export class Trials {
     this.#onBest = onBest;
     this.#runs = runs;
     this.#lastRun = limits.maxRuns;
-    this.#eventsLeft = limits.maxEvents ?? Infinity;
-    this.bug = new OriginalBug(
-      first,
-      this.runSubject,
-      (document) => this.run(document)?.result ?? null,
+    this.#maxWork = limits.maxEvents ?? Infinity;
+    this.bug = new OriginalBug(first, this.runSubject, (document, options) =>
+      this.#runCorrectCode(document, options),
     );
     // A crash can end a run of services early, so its length says little about a passing run.
     this.#maxEvents =
       this.runSubject.kind !== 'services' ? 2 * first.result.events + 20_000 : Infinity;
+  }
+
+  get maxRuns(): number {
+    return this.#limits.maxRuns;
   }
 
   /** Refers to the current phase: shrinking or explaining. */
@@ -109,7 +121,7 @@ export class Trials {
 
   get reachedLimit(): Limit | null {
     if (this.runs >= this.#lastRun) return 'runs';
-    if (this.#eventsLeft <= 0) return 'work';
+    if (this.work >= this.#maxWork) return 'work';
     return this.isDeadlinePast() ? 'time' : null;
   }
 
@@ -132,7 +144,7 @@ export class Trials {
     this.#stoppedBy = this.reachedLimit;
     const { explainMs, maxRuns } = this.#limits;
     this.#lastRun = explainMs === Infinity ? this.runs + Math.ceil(maxRuns / 2) : Infinity;
-    this.#eventsLeft = (this.#limits.maxEvents ?? Infinity) / 4;
+    this.#maxWork = this.work + (this.#limits.maxEvents ?? Infinity) / 4;
     this.#deadlineMs = performance.now() + explainMs;
   }
 
@@ -145,14 +157,19 @@ export class Trials {
   }
 
   /** Runs the document unless it has run before. Returns null if the budget is spent. */
-  check(document: ScenarioDocument): Verdict | null {
-    const key = JSON.stringify(document);
+  check(
+    document: ScenarioDocument,
+    isAcceptable: (trial: Trial) => boolean = () => true,
+  ): Verdict | null {
+    const key = toKey(document);
     const known = this.#known.get(key);
     if (known !== undefined) return known;
     if (this.exhausted) return null;
+    const { tooCostly } = this;
     const trial = this.run(document);
-    if (trial === null && this.isDeadlinePast()) return null;
-    const fails = trial !== null && this.bug.isShownBy(trial);
+    // A later attempt may have the budget that this one lacked.
+    if (trial === null && (this.isDeadlinePast() || this.tooCostly > tooCostly)) return null;
+    const fails = trial !== null && isAcceptable(trial) && this.bug.isShownBy(trial);
     const verdict = fails ? 'fails' : this.classify(trial?.result ?? null);
     this.#known.set(key, verdict);
     if (fails) this.keep(trial);
@@ -162,12 +179,13 @@ export class Trials {
   /** Makes a failing trial the best one. */
   keep(trial: Trial): void {
     this.best = trial;
+    this.#known.set(toKey(trial.document), 'fails');
     this.#onBest(this);
   }
 
   /** Returns the run of a document that is known to fail, or null if time runs out. */
   recall(document: ScenarioDocument): Trial | null {
-    const isBest = JSON.stringify(document) === JSON.stringify(this.best.document);
+    const isBest = toKey(document) === toKey(this.best.document);
     return isBest ? this.best : this.run(document);
   }
 
@@ -183,24 +201,49 @@ export class Trials {
   /** Discards all results, and starts again from a failing trial. */
   restart(first: Trial): void {
     this.#known.clear();
-    this.keep(first);
+    this.best = first;
+    this.#onBest(this);
   }
 
   /** Returns null if the document is invalid, the run throws, or time runs out. */
-  run(document: ScenarioDocument, seed: string = this.seed): Trial | null {
-    const scenario = this.compile(document);
-    if (scenario === null) return null;
-    this.runs += 1;
-    const result = this.execute(scenario, { seed, untilEvent: this.#maxEvents });
-    if (result === null) return null;
-    return { document, failure: this.#findFailure(result) ?? null, result };
+  run(document: ScenarioDocument, options: Partial<RunOptions> = {}): Trial | null {
+    const result = this.#attempt(this.compile(document), options);
+    return result && { document, failure: this.#findFailure(result) ?? null, result };
   }
 
+  /** Returns null if the correct code is not known, or cannot run the document. */
+  #runCorrectCode(document: ScenarioDocument, options: Partial<RunOptions>): RunResult | null {
+    if (document.bug !== undefined) {
+      const scenario = this.compile(document);
+      return this.#attempt(scenario && { ...scenario, bug: null }, options);
+    }
+    const { basedOn: protocol } = this.runSubject;
+    if (protocol === undefined) return null;
+    return this.#attempt(this.compile({ ...omit(document, 'protocolFile'), protocol }), options);
+  }
+
+  #attempt(scenario: Scenario | null, options: Partial<RunOptions>): RunResult | null {
+    if (scenario === null) return null;
+    this.runs += 1;
+    const { property } = this.#failure;
+    return this.execute(scenario, {
+      seed: this.seed,
+      untilEvent: this.#maxEvents,
+      ...(!this.#needsAllVerdicts && property !== CHECKERS_AGREE && { onlyLevels: [property] }),
+      ...options,
+    });
+  }
+
+  /** An explanation says that a run passes. For services, the search's own runs supply it. */
+  get #needsAllVerdicts(): boolean {
+    return this.#stoppedBy !== undefined || this.runSubject.kind === 'services';
+  }
+
+  /** An anomaly of a history stays the same failure if other kinds of operation show it. */
   #findFailure(result: RunResult): Failure | undefined {
-    const { signature, place } = this.#failure;
-    return listViolations(result).find(
-      (one) => one.signature === signature && JSON.stringify(one.place) === JSON.stringify(place),
-    );
+    const identify = ({ property, kind, signature, place }: Failure): string =>
+      JSON.stringify([property, isConsistency(property) ? kind : signature, place]);
+    return listViolations(result).find((one) => identify(one) === identify(this.#failure));
   }
 
   /**
@@ -225,7 +268,7 @@ export class Trials {
    */
   runInTime(document: ScenarioDocument, seed: string = this.seed): Trial | null {
     if (this.exhausted) throw new BudgetError();
-    const trial = this.run(document, seed);
+    const trial = this.run(document, { seed });
     // The deadline may have passed during the run.
     if (trial === null && this.isDeadlinePast()) throw new BudgetError();
     return trial;
@@ -236,6 +279,7 @@ export class Trials {
     return this.execute(this.compile(document)!, {
       seed: this.seed,
       trace: 'events',
+      onlyLevels: [],
       prepare: ({ network }) => {
         network.sentMessages = [];
       },
@@ -244,6 +288,11 @@ export class Trials {
 
   /** Returns null if the change made the scenario invalid. */
   compile(document: ScenarioDocument): Scenario | null {
+    if (!this.#compiled.has(document)) this.#compiled.set(document, this.#compile(document));
+    return this.#compiled.get(document)!;
+  }
+
+  #compile(document: ScenarioDocument): Scenario | null {
     try {
       const protocols =
         document.protocol in this.#subject.protocols ? this.#subject.protocols : PROTOCOLS;
@@ -254,16 +303,16 @@ export class Trials {
     }
   }
 
-  /** Returns null if the run throws or time runs out. */
+  /** Returns null if the run throws, its history is too costly to check, or time runs out. */
   execute(scenario: Scenario, options: RunOptions): RunResult | null {
+    const meter = { spent: 0, limit: this.#needsAllVerdicts ? Infinity : this.maxCheckerStates };
     try {
       const isFound = (run: RunResult): boolean => this.#findFailure(run) !== undefined;
       const steps = this.#runs.run(scenario, { ...options, judgeBug: false }, isFound);
       for (;;) {
-        const step = steps.next();
+        const step = withWorkMeter(meter, () => steps.next());
         if (step.done === true) {
-          const items = scenario.faults.length + scenario.script.length;
-          this.#eventsLeft -= step.value.events + EVENTS_PER_ITEM * items;
+          this.work += step.value.events;
           return step.value;
         }
         if (this.isDeadlinePast()) return null;
@@ -272,6 +321,16 @@ export class Trials {
       // A change can trigger another bug, in a property or the checker. That is not the failure
       // being shrunk.
       return null;
+    } finally {
+      this.work +=
+        meter.spent + EVENTS_PER_ITEM * (scenario.faults.length + scenario.script.length);
+      if (meter.spent > meter.limit) this.tooCostly += 1;
     }
   }
+}
+
+/** Documents that differ only in the order of their keys, or in empty lists, are the same run. */
+function toKey(document: ScenarioDocument): string {
+  const entries = Object.entries({ faults: [], script: [], ...document });
+  return JSON.stringify(entries.sort(([a], [b]) => compareText(a, b)));
 }

@@ -9,7 +9,7 @@ import {
 } from '../../scenario/index.ts';
 import type { ScenarioDocument } from '../documents/document.ts';
 import { omit } from '../../util/index.ts';
-import { toStep } from '../documents/explicit.ts';
+import { toExplicitStep } from '../documents/explicit.ts';
 import { withFaults, type Pass } from './passes.ts';
 import { simplifyFaults } from './simplify.ts';
 
@@ -100,11 +100,11 @@ export const includeRecovery: Pass = (document, trials) => {
   return trials.fails(extended) ? extended : document;
 };
 
-function listFinalReads({ history, scenario }: RunResult): StepEntry[] {
-  return history
+function listFinalReads(result: RunResult): StepEntry[] {
+  return result.history
     .operations()
-    .filter(({ invokeTimeUs }) => invokeTimeUs >= scenario.durationUs)
-    .map((operation) => toStep(operation, `final${operation.index}`, scenario.clients));
+    .filter(({ invokeTimeUs }) => invokeTimeUs >= result.scenario.durationUs)
+    .map((operation) => toExplicitStep(operation, `final${operation.index}`, result));
 }
 
 function waitsForAnother({ when }: MomentEntry): boolean {

@@ -1,3 +1,5 @@
+import { countSearchState } from '../../work-meter.ts';
+
 /** A hash set of fixed-length integer vectors, stored in one growing array and compared exactly. */
 export class StateSet {
   readonly #length: number;
@@ -18,6 +20,7 @@ export class StateSet {
   add(state: Int32Array): void {
     const slot = this.#findSlot(state);
     if (this.#slots[slot] !== -1) return;
+    countSearchState();
     const start = this.size * this.#length;
     if (start + this.#length > this.#rows.length) {
       const larger = new Int32Array(this.#rows.length * 2);

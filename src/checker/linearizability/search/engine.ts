@@ -4,6 +4,7 @@
 // and portfolio.ts combines them. States and operations are interned as integers (machine.ts), and
 // dominance.ts prunes redundant configurations.
 
+import { countSearchState } from '../../work-meter.ts';
 import { ConfigTable } from './config-table.ts';
 import { CrashTable } from './crash-table.ts';
 import { IMPOSSIBLE, type Machine } from './machine.ts';
@@ -181,6 +182,7 @@ export class JitEngine implements OpenOperations {
       config[word]! &= ~bit;
       config[word + words]! &= ~bit;
       this.work++;
+      countSearchState();
       found(config, UNTRACED);
     }
     if (isDone) return;
@@ -313,6 +315,7 @@ export class JitEngine implements OpenOperations {
         }
     }
     this.work++;
+    countSearchState();
     const word = USED + (goal >> 5);
     const bit = 1 << (goal & 31);
     const goalUsed = (config[word]! & bit) !== 0;

@@ -53,9 +53,14 @@ export async function startLockClient(node: LockNode, renews: boolean): Promise<
     );
   const client = await node.start<LockClient>('client', {}, ['withLock']);
   return async (operation) => {
-    const outcome = await new Attempt(node, operation, choosePolls(node, operation, renews)).run(
-      client,
-    );
+    const pollUs = (1_000 * node.timeoutMs) / POLLS_PER_TIMEOUT;
+    const { stated, made } = operation.choices!;
+    const polls =
+      stated?.holdUs === undefined
+        ? choosePolls(node, operation, renews)
+        : Math.min(LONG_HOLD_POLLS, Math.max(1, Math.round(stated.holdUs / pollUs)));
+    made.holdUs = Math.round(polls * pollUs);
+    const outcome = await new Attempt(node, operation, polls).run(client);
     node.state = undefined;
     // Final reads have no think time. If they retried in step, they could split a quorum forever.
     if (outcome.type === 'fail')

@@ -1,6 +1,7 @@
-import type { OperationRequest, Outcome } from '../../../protocols/index.ts';
+import type { Outcome } from '../../../protocols/index.ts';
 import { TIMED_OUT, type AdapterNode } from '../adapter-node.ts';
-import type { Perform } from '../contract.ts';
+import { getChoiceRecords, type ChoiceRecord } from '../choices.ts';
+import type { AdapterOperation, Perform } from '../contract.ts';
 import { createRetryingClient } from '../retries.ts';
 import { toTransfer, type Attempt } from './bank-calls.ts';
 import type { BankMonitor, Inspection } from './bank-monitor.ts';
@@ -31,24 +32,25 @@ export class BankClient {
     if (operation.f === 'transfer') return this.#transfer(operation);
     const { monitor } = this.#node;
     if (monitor?.isHealed === true && !monitor.isInspected) void this.#keepInspecting(monitor);
-    const outcome = await this.#audit();
+    const outcome = await this.#audit(operation.choices);
     return outcome.type === 'ok' && operation.f === 'read'
       ? { type: 'ok', value: (outcome.value as Balances)[operation.key!] }
       : outcome;
   };
 
-  async #transfer(operation: OperationRequest): Promise<Outcome> {
+  async #transfer(operation: AdapterOperation): Promise<Outcome> {
     const { monitor } = this.#node;
     const request = { ...operation, id: this.#node.createId() };
     const transfer = toTransfer(request);
+    getChoiceRecords(this.#node.env).set(transfer.id, operation.choices!);
     monitor?.onTransfer(transfer, 'info');
     const outcome = await this.#retry(request);
     monitor?.onTransfer(transfer, outcome.type);
     return outcome;
   }
 
-  async #audit(): Promise<Outcome> {
-    const outcome = await this.#retry({ f: 'audit', key: null, value: null });
+  async #audit(choices?: ChoiceRecord): Promise<Outcome> {
+    const outcome = await this.#retry({ f: 'audit', key: null, value: null, choices });
     if (outcome.type !== 'ok') return { ...outcome, type: 'fail' };
     this.#node.monitor?.onAudit(outcome.value as Balances);
     return outcome;

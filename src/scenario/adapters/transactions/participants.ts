@@ -1,6 +1,7 @@
 import { IncarnationEnv, type ContextKey } from '../../../sim/index.ts';
 import { describeValue, isMapping } from '../../../util/index.ts';
 import { TIMED_OUT, type AdapterNode } from '../adapter-node.ts';
+import { getChoiceRecords } from '../choices.ts';
 import type { Reply, Request } from '../transport.ts';
 import type { BankMonitor } from './bank-monitor.ts';
 import { Ledger, type Step } from './ledger.ts';
@@ -71,9 +72,14 @@ export class SuppliedAccounts {
       const own = prepared.filter(({ account }) => this.#findOwner(account) === env.name);
       return { type: 'ok', value: own };
     }
-    const isWilling = !env.random('refusals').chance(REFUSAL_PPM);
+    const { id, account } = call.branch;
+    const { stated, made } = getChoiceRecords(env).get(id)!;
+    const isDrawn = env.random('refusals').chance(REFUSAL_PPM);
+    const isWilling = stated === undefined ? !isDrawn : !stated.refusedBy?.includes(account);
     const state = this.#ledger.execute(call.name, call.branch, call.caller, isWilling);
-    monitor?.onLedgerChange(call.branch.id);
+    if (!isWilling && state === 'refused')
+      made.refusedBy = [...new Set([...(made.refusedBy ?? []), account])];
+    monitor?.onLedgerChange(id);
     return state === null ? { type: 'ok' } : { type: 'fail', error: `the branch is ${state}` };
   }
 

@@ -7,8 +7,10 @@ import { simplifyFaults } from '../simplify.ts';
 import { withRecordedTimes } from '../untangle.ts';
 import { hasPowerLoss, hasRandomEffect, hasRandomLinks } from './list-chance.ts';
 
+/** A delay that is too short to take part in a failure. */
+const SMALL_DELAY_US = 1_000;
 const SAMPLES = 100;
-const PERCENTILES = [50, 0, 25, 75, 90];
+const PERCENTILES = [50, 0, 25];
 const MAX_DAMAGED_NTH = 12;
 
 /** Replaces each random setting with one of its possible outcomes, if the failure remains. */
@@ -29,7 +31,7 @@ export const removeJitter: Pass = (document, trials) => {
   attempt([omit(current, 'ties'), { ...omit(current, 'ties'), faults: timed }]);
   if (typeof current.disk?.sync !== 'string')
     attempt(
-      listUsualTimesUs(scenario.disk.syncLatency).map((us) =>
+      listSmallTimesUs(scenario.disk.syncLatency).map((us) =>
         withDisk({ sync: writeDuration(us) }),
       ),
     );
@@ -45,7 +47,7 @@ export const removeJitter: Pass = (document, trials) => {
       : [{ ...current, disk }],
   );
   attempt(
-    listUsualTimesUs(scenario.network.latency).map((us) =>
+    listSmallTimesUs(scenario.network.latency).map((us) =>
       withSteadyLinks(omit(current, 'ties'), us),
     ),
   );
@@ -61,6 +63,12 @@ export const removeJitter: Pass = (document, trials) => {
 export function withSteadyLinks(document: ScenarioDocument, latencyUs: number): ScenarioDocument {
   const order = document.network?.fifo === true && { fifo: true };
   return { ...document, network: { latency: writeDuration(latencyUs), ...order } };
+}
+
+/** A slow network causes timeouts of its own, which distract from the bug. */
+export function listSmallTimesUs(model: LatencyModel): number[] {
+  const usual = listUsualTimesUs(model);
+  return [...new Set([Math.min(SMALL_DELAY_US, usual[0]!), ...usual.sort((a, b) => a - b)])];
 }
 
 /** Returns round values of a distribution, the median first. */

@@ -1,0 +1,108 @@
+// Adds the faults of the systematic search to a small run. It keeps to the effects that the
+// failing run had, because another kind of fault could break the system for another reason.
+
+import { toFaultEntry, type RunResult } from '../../../scenario/index.ts';
+import { hasTrait, NEMESIS_KINDS, type RandomStream } from '../../../sim/index.ts';
+import { groupBy } from '../../../util/index.ts';
+import type { ScenarioDocument } from '../../documents/document.ts';
+import {
+  createFaultMenu,
+  type FaultMenu,
+  type StepFaultKind,
+} from '../../systematic/fault-menu.ts';
+import { toSchedule } from '../../systematic/schedule.ts';
+import { listEndings, listStepFaults, type StepFault } from '../../systematic/step-faults.ts';
+import { StepRecorder, type Step } from '../../systematic/steps.ts';
+import { withFaults } from '../passes.ts';
+import type { Trial, Trials } from '../trials.ts';
+
+type Trait = Parameters<typeof hasTrait>[1];
+
+/** A fault is tried if the failing run had one of these effects. */
+const EFFECTS: Readonly<Record<StepFaultKind, readonly Trait[]>> = {
+  'lost message': ['drops-messages', 'cuts-links'],
+  'late message': ['delays-messages', 'reorders-messages', 'holds-messages'],
+  'held connection': ['delays-messages', 'holds-messages'],
+  'copied message': ['duplicates-messages'],
+  'reset connection': ['needs-sockets'],
+  kill: ['restarts'],
+  'kill between writes': ['interrupts-write'],
+  'power loss': ['loses-unsynced-data'],
+  pause: ['pauses'],
+  'held fsync': ['blocks-fsync'],
+  isolation: ['cuts-links'],
+  'failed fsync': ['fails-fsync'],
+};
+
+/** Returns the tolerated faults that resemble those of the failing run. */
+export function selectSimilarFaults(
+  { scenario, schedule, faults }: RunResult,
+  fromUs: number,
+): FaultMenu {
+  const weights = Object.fromEntries(NEMESIS_KINDS.map((kind) => [kind, 1]));
+  const wishes = { weights, hasOwnWeights: false, fromUs, untilUs: Infinity };
+  const menu = createFaultMenu(scenario, wishes, true);
+  const { lossPpm = 0, duplicatePpm = 0, reorderPpm = 0 } = scenario.network;
+  const linkPpm: Partial<Record<Trait, number>> = {
+    'drops-messages': lossPpm,
+    'duplicates-messages': duplicatePpm,
+    'reorders-messages': reorderPpm,
+  };
+  const select = (side: 'servers' | 'clients'): Set<StepFaultKind> => {
+    const hits = faults.filter(
+      ({ effect, targets, receivers = [] }) =>
+        effect > 0 && [...targets, ...receivers].some((name) => scenario[side].includes(name)),
+    );
+    const similar = schedule.filter(({ id }) => hits.some((hit) => hit.id === id));
+    const occurred = (trait: Trait): boolean =>
+      (linkPpm[trait] ?? 0) > 0 || similar.some(({ action }) => hasTrait(action, trait));
+    return new Set([...menu.allowed[side]].filter((kind) => EFFECTS[kind].some(occurred)));
+  };
+  return { ...menu, allowed: { servers: select('servers'), clients: select('clients') } };
+}
+
+/** Yields the run without faults, and then runs with one fault. The kinds of fault take turns. */
+export function* listFaultyRuns(
+  base: ScenarioDocument,
+  menu: FaultMenu,
+  trials: Trials,
+  stream: RandomStream,
+): Generator<Trial | null, void> {
+  const root = runWithSteps(base, trials);
+  if (root === null) return;
+  yield root.trial;
+  const { scenario, world } = root.trial.result;
+  const build = (fault: StepFault): ScenarioDocument =>
+    withFaults(
+      base,
+      toSchedule([fault], { scenario, noise: [] }, world.simulation.originUs).map((one) => ({
+        ...toFaultEntry(one),
+        mayMiss: true,
+      })),
+    );
+  const steps = root.listSteps();
+  const all = stream.shuffle(listStepFaults(steps, [], scenario, menu));
+  const byKind = [...groupBy(all, ({ kind }) => kind).values()];
+  for (let turn = 0; turn < all.length; turn += 1)
+    for (const fault of byKind.flatMap((some) => some[turn] ?? [])) {
+      // It ends as soon as it can, or after most of the run, which leaves time for its consequences.
+      const soonUs = listEndings(steps, [fault], false)[0]?.atUs;
+      const lateUs = Math.ceil((fault.atUs + 3 * scenario.durationUs) / 4);
+      const endUs = stream.pick([soonUs ?? lateUs, lateUs]);
+      yield trials.run(build({ ...fault, endUs }));
+    }
+}
+
+function runWithSteps(
+  document: ScenarioDocument,
+  trials: Trials,
+): { readonly trial: Trial; listSteps(): Step[] } | null {
+  let recorder: StepRecorder;
+  const trial = trials.run(document, {
+    trace: 'full',
+    prepare: (world) => {
+      recorder = new StepRecorder(world);
+    },
+  });
+  return trial && { trial, listSteps: () => recorder.listSteps() };
+}
