@@ -17,22 +17,22 @@ const BUGS = 30;
 const SEEDS = 200;
 const MAX_EVENTS = 200;
 /** A longer shrink of the baseline is stopped. Its time so far counts, which favours the baseline. */
-const MAX_BASELINE_TIME = '12s';
+const MAX_BASELINE_TIME = '8s';
 const ROOT = join(import.meta.dirname, '../..');
-const PRELOAD = ['--require', join(import.meta.dirname, 'print-cpu.cjs')];
+const CPU_CLOCK = `--require ${JSON.stringify(join(import.meta.dirname, 'cpu-clock.cjs'))}`;
 
 const [seed, folder, baseline] = process.argv.slice(2);
 if (folder === undefined)
   throw new Error('usage: node benchmarks/shrinking/run.mjs SEED FOLDER [BASELINE]');
 
-function run(root, cwd, args) {
+function run(root, cwd, args, env = {}) {
   mkdirSync(cwd, { recursive: true });
-  const { stdout, status, output } = spawnSync(
-    process.execPath,
-    [...PRELOAD, resolve(root, 'bin/splitbrain.js'), ...args],
-    { cwd, encoding: 'utf8', maxBuffer: Infinity, stdio: ['ignore', 'pipe', 'ignore', 'pipe'] },
-  );
-  return { stdout, status, cpuSeconds: Number.parseFloat(output[3]) };
+  return spawnSync(process.execPath, [resolve(root, 'bin/splitbrain.js'), ...args], {
+    cwd,
+    env: { ...process.env, ...env },
+    encoding: 'utf8',
+    maxBuffer: Infinity,
+  });
 }
 
 function drawBugs() {
@@ -60,12 +60,11 @@ function findFailure(root, cwd, { suite, bug }, ...more) {
   return status === 1 ? stdout : null;
 }
 
-/** A shrink of one run has only the fixed costs: start-up, the original run and the report. */
+/** The time includes the analysis, but not start-up, the original run or the report. */
 function timeShrink(root, cwd, ...flags) {
-  const args = ['shrink', 'last-failed', '--json'];
-  const fixed = run(root, cwd, [...args, '--runs', '1']);
-  const { stdout, cpuSeconds } = run(root, cwd, [...args, ...flags]);
-  return { ...JSON.parse(stdout), cpuSeconds: Number((cpuSeconds - fixed.cpuSeconds).toFixed(2)) };
+  const args = ['shrink', 'last-failed', '--json', ...flags];
+  const shrunk = JSON.parse(run(root, cwd, args, { NODE_OPTIONS: CPU_CLOCK }).stdout);
+  return { ...shrunk, cpuSeconds: shrunk.elapsedMs / 1_000 };
 }
 
 /** Also writes the default output without the bug's name, for guessing the broken rule. */

@@ -26,7 +26,7 @@ import { nameAllMessages, nameRandomMessages } from './chance/name-messages.ts';
 import { nameAllTargets, nameRandomTargets } from './chance/name-targets.ts';
 import { removeJitter } from './chance/remove-jitter.ts';
 import { shortenRun } from './shorten-run.ts';
-import { startSmall } from './small/start-small.ts';
+import { startSmall, startSmallAgain } from './small/start-small.ts';
 import { roundTimes, weakenFaults } from './simplify.ts';
 import {
   includeRecovery,
@@ -131,9 +131,6 @@ export function shrinkProtocol(
   const canStartSmall = !keepSystem && large.workload !== undefined;
   let document = canStartSmall ? startSmall(large, trials) : large;
   if (document === large) document = listFaults(large, first, trials);
-  /** The remaining operations and faults are a better guess than the first one. */
-  const startAgain: Pass = (current) =>
-    canStartSmall && (current.faults ?? []).length > 1 ? startSmall(current, trials) : current;
   const apply = (passes: readonly Pass[]): void => {
     for (const pass of passes) {
       if (trials.exhausted) return;
@@ -153,6 +150,7 @@ export function shrinkProtocol(
     }
     return false;
   };
+  const items = [shrinkFaults, shrinkOperations, keepSystem ? shrinkClients : shrinkNodes];
   // Passes that shorten runs come first, because they make the others cheaper.
   const removals = [
     shortenRecovery,
@@ -165,16 +163,17 @@ export function shrinkProtocol(
     includeRecovery,
     nameRandomTargets,
     resolveFragileTriggers,
-    shrinkFaults,
-    shrinkOperations,
+    ...items,
     shrinkWorkload,
-    ...(keepSystem ? [shrinkClients] : [shrinkNodes, shrinkConfiguration]),
-    weakenFaults,
   ];
-  apply([...removals, startAgain, ...removals, shortenRun, ...removals, nameRandomMessages]);
-  repeat([...removals, shortenRun]);
+  const settings = keepSystem ? [weakenFaults] : [shrinkConfiguration, weakenFaults];
+  apply([...removals, ...settings]);
+  if (canStartSmall) apply([startSmallAgain]);
+  apply([...removals, shortenRun, ...removals, nameRandomMessages]);
   // A role or a rule adapts to a changed run, and a name does not, so the last names come late.
-  const minimal = repeat([nameAllTargets, nameAllMessages, ...removals, roundTimes]);
+  repeat([nameAllTargets, nameAllMessages, ...removals, ...settings]);
+  apply([shortenRun, shrinkDuration, roundTimes]);
+  const minimal = repeat(items);
   trials.beginExplaining();
   return { last: runFinalTrial(restoreRecovery(document, trials), trials), minimal };
 }

@@ -59,8 +59,9 @@ export const roundTimes: Pass = (document, trials) => {
       current = { ...current, ...part };
       return true;
     };
+    if (current.for !== undefined) change({ for: '0us' });
     while (current.for !== undefined && parseDurationUs(current.for) >= 2_000)
-      if (!change({ for: writeDuration(parseDurationUs(current.for) >> 1) })) break;
+      if (!change({ for: writeDuration(parseDurationUs(current.for) >> 2) })) break;
     for (const key of ['at', 'for', 'after'] as const) {
       const text = current[key];
       if (text !== undefined) listRoundedTimes(text).some((rounded) => change({ [key]: rounded }));

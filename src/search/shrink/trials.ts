@@ -41,6 +41,8 @@ export const MAX_RUNS = 4_000;
 export const MAX_EVENTS = 3_000_000;
 /** Compiling a fault or an operation costs about as much as this many events. */
 const EVENTS_PER_ITEM = 4;
+/** The same for the rest of a scenario, and for building its world. */
+const EVENTS_PER_RUN = 200;
 /** The checker's limit for one attempt. A state costs about as much as an event. */
 const MAX_CHECKER_STATES = 20_000;
 
@@ -323,7 +325,9 @@ export class Trials {
       return null;
     } finally {
       this.work +=
-        meter.spent + EVENTS_PER_ITEM * (scenario.faults.length + scenario.script.length);
+        meter.spent +
+        EVENTS_PER_RUN +
+        EVENTS_PER_ITEM * (scenario.faults.length + scenario.script.length);
       if (meter.spent > meter.limit) this.tooCostly += 1;
     }
   }

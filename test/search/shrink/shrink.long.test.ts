@@ -12,7 +12,6 @@ import { listViolations } from '../../../src/search/campaign/signature.ts';
 import { minimizeList } from '../../../src/search/shrink/minimize-list.ts';
 import { withoutNode } from '../../../src/search/shrink/remove-node.ts';
 import { shrink } from '../../../src/search/shrink/shrink.ts';
-import { parseDurationUs } from '../../../src/scenario/spec/units.ts';
 import { runScenario } from '../../../src/scenario/runner/run.ts';
 import { matchMessage } from '../../message.ts';
 import { toy } from '../../scenario/toy-protocol.ts';
@@ -144,7 +143,7 @@ describe('shrinking', () => {
     }
   });
 
-  it('reports whether each fault is required, its time range, and the nearest passing run', () => {
+  it('reports whether each fault is required, and the nearest passing run', () => {
     // This server throws on any request after a restart, so it must crash before the last request
     // at 50 ms.
     const fragile: typeof toy = {
@@ -178,13 +177,10 @@ describe('shrinking', () => {
     expect(shrunk.failure.property).toBe('no-exceptions');
     expect(shrunk.after).toMatchObject({ faults: 1, operations: 1 });
     const [crash] = shrunk.necessity;
-    expect(crash).toMatchObject({ id: 'crash', needed: true, failWithout: 0, failWith: 20 });
-    const [step] = shrunk.document.script!;
-    const begins = crash!.slack.find(({ of }) => of === 'at')!;
-    expect(begins.fromUs).toBe(0);
-    expect(begins.toUs).toBeLessThanOrEqual(parseDurationUs(step!.at!) + 1_000);
-    expect(begins.passesAboveUs! - begins.toUs).toBeLessThanOrEqual(1_000);
-    expect(shrunk.twin?.difference).toMatch(/^crash (begins|lasts) .* (later|longer)$/);
+    expect(crash).toMatchObject({ id: 'crash', needed: true, failWithout: 0, failWith: 10 });
+    // The request is now the first event, so the crash has no range to move in.
+    expect(crash!.slack).toEqual([]);
+    expect(shrunk.twin?.difference).toBe('without crash');
     expect(shrunk.twin?.event).toBeGreaterThan(0);
   });
 

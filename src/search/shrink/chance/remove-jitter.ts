@@ -10,7 +10,7 @@ import { hasPowerLoss, hasRandomEffect, hasRandomLinks } from './list-chance.ts'
 /** A delay that is too short to take part in a failure. */
 const SMALL_DELAY_US = 1_000;
 const SAMPLES = 100;
-const PERCENTILES = [50, 0, 25];
+const PERCENTILES = [50, 0, 25, 75, 90];
 const MAX_DAMAGED_NTH = 12;
 
 /** Replaces each random setting with one of its possible outcomes, if the failure remains. */
@@ -81,7 +81,7 @@ export function listUsualTimesUs(model: LatencyModel): number[] {
   ];
 }
 
-function listCertainFaults(fault: FaultEntry): FaultEntry[] {
+export function listCertainFaults(fault: FaultEntry): FaultEntry[] {
   if (fault.kind === 'disk-damage')
     // The last record could be mistaken for a torn write, which a random choice avoids too.
     return Array.from({ length: MAX_DAMAGED_NTH - 1 }, (_, index) => ({

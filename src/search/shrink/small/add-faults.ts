@@ -1,9 +1,14 @@
 // Adds the faults of the systematic search to a small run. It keeps to the effects that the
 // failing run had, because another kind of fault could break the system for another reason.
 
-import { toFaultEntry, type RunResult } from '../../../scenario/index.ts';
+import {
+  toFaultEntry,
+  writeDuration,
+  type FaultEntry,
+  type RunResult,
+} from '../../../scenario/index.ts';
 import { hasTrait, NEMESIS_KINDS, type RandomStream } from '../../../sim/index.ts';
-import { groupBy } from '../../../util/index.ts';
+import { groupBy, omit } from '../../../util/index.ts';
 import type { ScenarioDocument } from '../../documents/document.ts';
 import {
   createFaultMenu,
@@ -13,10 +18,14 @@ import {
 import { toSchedule } from '../../systematic/schedule.ts';
 import { listEndings, listStepFaults, type StepFault } from '../../systematic/step-faults.ts';
 import { StepRecorder, type Step } from '../../systematic/steps.ts';
+import { hasRandomEffect } from '../chance/list-chance.ts';
+import { listCertainFaults } from '../chance/remove-jitter.ts';
 import { withFaults } from '../passes.ts';
 import type { Trial, Trials } from '../trials.ts';
 
 type Trait = Parameters<typeof hasTrait>[1];
+
+const MAX_ORIGINAL_FAULTS = 6;
 
 /** A fault is tried if the failing run had one of these effects. */
 const EFFECTS: Readonly<Record<StepFaultKind, readonly Trait[]>> = {
@@ -83,14 +92,37 @@ export function* listFaultyRuns(
   const steps = root.listSteps();
   const all = stream.shuffle(listStepFaults(steps, [], scenario, menu));
   const byKind = [...groupBy(all, ({ kind }) => kind).values()];
-  for (let turn = 0; turn < all.length; turn += 1)
-    for (const fault of byKind.flatMap((some) => some[turn] ?? [])) {
-      // It ends as soon as it can, or after most of the run, which leaves time for its consequences.
-      const soonUs = listEndings(steps, [fault], false)[0]?.atUs;
-      const lateUs = Math.ceil((fault.atUs + 3 * scenario.durationUs) / 4);
-      const endUs = stream.pick([soonUs ?? lateUs, lateUs]);
-      yield trials.run(build({ ...fault, endUs }));
+  const originals = listOriginalFaults(trials.best.result);
+  const moments = steps.filter(({ timeUs, hasOutput }) => hasOutput && timeUs >= menu.fromUs);
+  // A fault ends as soon as it can, or after most of the run, which leaves time for its consequences.
+  const findLateUs = (atUs: number): number => Math.ceil((atUs + 3 * scenario.durationUs) / 4);
+  for (let turn = 0; turn < Math.max(all.length, moments.length); turn += 1) {
+    const faults = byKind.flatMap((some) => some[turn] ?? []);
+    for (const fault of faults.length > 0 ? faults : [null]) {
+      if (fault !== null) {
+        const lateUs = findLateUs(fault.atUs);
+        const soonUs = listEndings(steps, [fault], false)[0]?.atUs ?? lateUs;
+        yield trials.run(build({ ...fault, endUs: stream.pick([soonUs, lateUs]) }));
+      }
+      if (originals.length === 0 || moments.length === 0) continue;
+      const atUs = stream.pick(moments).timeUs + 1;
+      const forUs = stream.pick([1_000, findLateUs(atUs) - atUs]);
+      const times = { at: writeDuration(atUs), for: writeDuration(forUs) };
+      yield trials.run(withFaults(base, [{ ...stream.pick(originals), ...times }]));
     }
+  }
+}
+
+/** Returns the last faults of the failing run. The search has no damaged disks or clocks of its own. */
+function listOriginalFaults({ faults, schedule }: RunResult): FaultEntry[] {
+  return faults
+    .filter(({ effect }) => effect > 0)
+    .sort((a, b) => (a.startUs ?? 0) - (b.startUs ?? 0))
+    .slice(-MAX_ORIGINAL_FAULTS)
+    .flatMap(({ id }) => schedule.find((fault) => fault.id === id) ?? [])
+    .map((fault) => ({ ...omit(toFaultEntry(fault), 'when', 'after', 'until'), mayMiss: true }))
+    .map((fault) => (hasRandomEffect(fault) ? listCertainFaults(fault)[0]! : fault))
+    .filter((fault) => !hasRandomEffect(fault));
 }
 
 function runWithSteps(

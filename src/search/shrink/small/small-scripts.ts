@@ -30,7 +30,9 @@ export function listOperationSets(
     core.length > 0 ? core : [last],
     rival === undefined ? [] : [rival, last],
     [...eachKind.sort((a, b) => a.index - b.index), last],
-    [...new Set([...own.filter(({ index }) => index < last.index), last])].slice(-MAX_OPERATIONS),
+    (core.length > 0 ? [...own.filter(({ index }) => index < last.index), last] : own).slice(
+      -MAX_OPERATIONS,
+    ),
   ].filter(({ length }) => length > 0);
   const distinct = groupBy(sets, (set) => set.map(({ index }) => index).join());
   return [...distinct.values()].map(([first]) => first!);

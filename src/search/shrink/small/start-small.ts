@@ -4,7 +4,7 @@
 
 import { writeDuration, type RunResult, type StepEntry } from '../../../scenario/index.ts';
 import { RandomStream } from '../../../sim/index.ts';
-import { omit } from '../../../util/index.ts';
+import { isMapping, omit } from '../../../util/index.ts';
 import type { ScenarioDocument } from '../../documents/document.ts';
 import { listSmallTimesUs, withSteadyLinks } from '../chance/remove-jitter.ts';
 import type { Pass } from '../passes.ts';
@@ -18,17 +18,57 @@ const DEFAULT_TIMEOUT_US = 300_000;
 const MIN_SERVERS = 3;
 /** The search for a fault may cost as much as this many runs of the failing scenario. */
 const BUDGET_IN_RUNS = 15;
+const MIN_BUDGET_EVENTS = 3_000;
 /** It leaves most of the limit on runs to the other passes. */
 const MAX_SHARE_OF_RUNS = 0.15;
 
-export const startSmall: Pass = (document, trials) => {
-  const large = trials.best;
-  const { result } = large;
-  const { operations } = result.properties.find(({ name }) => name === large.failure?.property)!;
+/** A longer run is worth a second search. */
+const MAX_SMALL_EVENTS = 150;
+
+type SmallSearch = Iterator<Trial | null, void>;
+
+export const startSmall: Pass = (document, trials) =>
+  findSmaller(listSearches(document, MIN_SERVERS, trials), trials, () => true) ?? document;
+
+/**
+ * The operations and faults that removal has left are a better guess than the first one. Correct
+ * code can also vouch for other settings: those of the protocol's small run with the fewest servers.
+ */
+export const startSmallAgain: Pass = (document, trials) => {
+  const { best, runSubject, bug } = trials;
+  if ((document.faults ?? []).length <= 1 && best.result.events <= MAX_SMALL_EVENTS)
+    return document;
+  const named = bug.hasCorrectCode ? (runSubject.campaign?.smallRuns ?? []) : [];
+  const [smallest] = named.toSorted((a, b) => a.topology.servers - b.topology.servers);
+  const searches = listSearches(document, MIN_SERVERS, trials);
+  if (smallest !== undefined && smallest.topology.servers < best.result.scenario.servers.length) {
+    // Its tables refer to its own nodes.
+    const settings = Object.entries(smallest.config ?? {}).filter(([, value]) => !isMapping(value));
+    const config = { ...Object.fromEntries(settings), ...document.config };
+    searches.unshift(...listSearches({ ...document, config }, smallest.topology.servers, trials));
+  }
+  const isSmaller = ({ result }: Trial): boolean =>
+    result.schedule.length === best.result.schedule.length
+      ? result.events < best.result.events
+      : result.schedule.length < best.result.schedule.length;
+  return findSmaller(searches, trials, isSmaller) ?? document;
+};
+
+function listSearches(
+  document: ScenarioDocument,
+  minServers: number,
+  trials: Trials,
+): SmallSearch[] {
+  const { result, failure } = trials.best;
+  const { operations } = result.properties.find(({ name }) => name === failure?.property)!;
   const sets = listOperationSets(result, operations);
-  if (sets.length === 0) return document;
+  if (sets.length === 0) return [];
   const quiet = toQuietSystem(document, result);
-  const spare = listSpareServers(withScript(quiet, toScript(sets[0]!, result, 0), result), trials);
+  const spare = listSpareServers(
+    withScript(quiet, toScript(sets[0]!, result, 0), result),
+    minServers,
+    trials,
+  );
   const servers = result.scenario.servers.filter((name) => !spare.includes(name));
   const build = (script: StepEntry[]): ScenarioDocument =>
     spare.reduce(withoutNode, withScript(quiet, script, result));
@@ -38,22 +78,18 @@ export const startSmall: Pass = (document, trials) => {
   const duration = writeDuration(startUs + 2 * timeoutUs);
   const menu = selectSimilarFaults(result, startUs);
   const stream = new RandomStream(trials.seed, `shrink/${trials.runs}`);
-  const searches = sets
+  return sets
     .flatMap((set) => varyServers(toScript(set, result, startUs), servers))
     .map((script) => listFaultyRuns({ ...build(script), duration }, menu, trials, stream));
-  const found = findFirstFailure(searches, large, trials);
-  if (found === null) return document;
-  trials.keep(found);
-  return found.document;
-};
+}
 
 /** The searches take turns. Their first runs have no fault, and are always tried. */
-function findFirstFailure(
-  searches: readonly Iterator<Trial | null, void>[],
-  large: Trial,
+function findSmaller(
+  searches: readonly SmallSearch[],
   trials: Trials,
-): Trial | null {
-  const maxWork = trials.work + BUDGET_IN_RUNS * large.result.events;
+  isSmaller: (trial: Trial) => boolean,
+): ScenarioDocument | null {
+  const maxWork = trials.work + MIN_BUDGET_EVENTS + BUDGET_IN_RUNS * trials.best.result.events;
   const lastRun = trials.runs + MAX_SHARE_OF_RUNS * trials.maxRuns;
   const queue = [...searches];
   for (const [turn, search] of queue.entries()) {
@@ -61,7 +97,10 @@ function findFirstFailure(
     if (isSpent || trials.runs >= lastRun || trials.exhausted) break;
     const { done, value: trial } = search.next();
     if (done === true) continue;
-    if (trial !== null && trials.bug.isShownBy(trial)) return trial;
+    if (trial !== null && isSmaller(trial) && trials.bug.isShownBy(trial)) {
+      trials.keep(trial);
+      return trial.document;
+    }
     queue.push(search);
   }
   return null;
@@ -99,9 +138,13 @@ function withScript(
 }
 
 /** Returns as many of the last servers as the configuration can do without. */
-function listSpareServers(document: ScenarioDocument, trials: Trials): string[] {
+function listSpareServers(
+  document: ScenarioDocument,
+  minServers: number,
+  trials: Trials,
+): string[] {
   const { servers, subject } = trials.best.result.scenario;
-  const spare = servers.slice(MIN_SERVERS).filter((name) => !subject.fixedNodes?.includes(name));
+  const spare = servers.slice(minServers).filter((name) => !subject.fixedNodes?.includes(name));
   while (spare.length > 0 && trials.compile(spare.reduce(withoutNode, document)) === null)
     spare.shift();
   return spare;
