@@ -52,8 +52,8 @@ export const shortenRun: Pass = (document, trials) => {
   return best.document;
 };
 
-function countAttempts({ result: { events } }: Trial): number {
-  return Math.min((events - READABLE_EVENTS) / 4, MAX_WASTED_EVENTS / events);
+function countAttempts(best: Trial): number {
+  return Math.min((measure(best) - READABLE_EVENTS) / 4, MAX_WASTED_EVENTS / best.result.events);
 }
 
 /** Each random setting counts like a quarter of the run. */

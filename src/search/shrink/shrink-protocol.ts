@@ -167,9 +167,9 @@ export function shrinkProtocol(
     shrinkWorkload,
   ];
   const settings = keepSystem ? [weakenFaults] : [shrinkConfiguration, weakenFaults];
-  apply([...removals, ...settings]);
+  apply(removals);
   if (canStartSmall) apply([startSmallAgain]);
-  apply([...removals, shortenRun, ...removals, nameRandomMessages]);
+  apply([...removals, ...settings, shortenRun, ...removals, nameRandomMessages]);
   // A role or a rule adapts to a changed run, and a name does not, so the last names come late.
   repeat([nameAllTargets, nameAllMessages, ...removals, ...settings]);
   apply([shortenRun, shrinkDuration, roundTimes]);

@@ -12,9 +12,9 @@ import { findProgram, writeAdapter, type Options } from '../../scenario/adapters
 import { sample } from '../../support/sample.ts';
 
 function writeStaleLog(): string {
-  const folder = new URL('../../../templates/adapters/log/', import.meta.url);
+  const folder = new URL('../../../examples/own-raft/', import.meta.url);
   return writeAdapter(
-    readFileSync(new URL('adapter.mjs', folder), 'utf8')
+    readFileSync(new URL('../../templates/adapters/log/adapter.mjs', folder), 'utf8')
       .replaceAll("from './", `from '${folder.href}`)
       .replace('propose:', 'prepareRead: () => true, propose:'),
   );
@@ -27,6 +27,7 @@ const BUGS: Record<string, () => Options> = {
     faults: { weights: { 'kill-one': 1 } },
   }),
   lock: () => ({
+    duration: '3s',
     services: { cache: redis() },
     adapter: {
       contract: 'lock',
@@ -41,7 +42,7 @@ const BUGS: Record<string, () => Options> = {
       entry: findProgram('two-phase.mjs'),
       isolation: 'strict-serializable',
       timeout: '100ms',
-      env: { BUG: 'no-recovery' },
+      env: { BUG: 'unlogged-decision' },
     },
   }),
 };
@@ -56,16 +57,19 @@ it.each([
 ])(
   'shrinks a bug behind a %s adapter to three operations and %i faults',
   async (contract, faults) => {
-    const { scenario, protocol } = simulation({ name: 'own', ...BUGS[contract]!() });
+    const { scenario, protocol } = simulation({
+      name: 'own',
+      duration: '1s',
+      ...BUGS[contract]!(),
+    });
     await waitForServices();
     const subject = { document: scenario, file: 'own.mjs', protocols: { own: protocol } };
-    const { after, document, runs } = await onNextMacrotask(() => {
+    const { after, document } = await onNextMacrotask(() => {
       const seed = [...'123456789'].find(
         (one) => listViolations(runScenario(compileDocument(subject), { seed: one })).length > 0,
       )!;
       return shrink({ subject, seed, explain: false });
     });
-    console.log(contract, runs, JSON.stringify([after, document.script, document.faults]));
     expect(after.faults).toBe(faults);
     expect(after.operations).toBeLessThanOrEqual(3);
     for (const { choices } of document.script!)
@@ -106,9 +110,10 @@ protocol: tcc
 bug: gives-up
 topology: { servers: 2, clients: 1 }
 network: { latency: 1ms }
-duration: 610ms
-liveness: 11s
-script: [{ client: c1, do: order, key: b, value: { price: 4 } }]
+disk: { sync: 500us }
+duration: 400ms
+liveness: { extend: true, check: full, within: 11s }
+script: [{ at: 0s, client: c1, do: order, key: b, value: { price: 4 } }]
 faults: [{ at: 0s, kind: kill, target: n2, for: 400ms }]
 `,
     'tcc.yaml',

@@ -18,6 +18,7 @@ const DEFAULT_TIMEOUT_US = 300_000;
 const MIN_SERVERS = 3;
 /** The search for a fault may cost as much as this many runs of the failing scenario. */
 const BUDGET_IN_RUNS = 15;
+const MAX_BUDGET_FACTOR = 6;
 const MIN_BUDGET_EVENTS = 3_000;
 /** It leaves most of the limit on runs to the other passes. */
 const MAX_SHARE_OF_RUNS = 0.15;
@@ -28,7 +29,8 @@ const MAX_SMALL_EVENTS = 150;
 type SmallSearch = Iterator<Trial | null, void>;
 
 export const startSmall: Pass = (document, trials) =>
-  findSmaller(listSearches(document, MIN_SERVERS, trials), trials, () => true) ?? document;
+  findSmaller(listSearches(document, MIN_SERVERS, 0, trials), trials, BUDGET_IN_RUNS, () => true) ??
+  document;
 
 /**
  * The operations and faults that removal has left are a better guess than the first one. Correct
@@ -40,23 +42,30 @@ export const startSmallAgain: Pass = (document, trials) => {
     return document;
   const named = bug.hasCorrectCode ? (runSubject.campaign?.smallRuns ?? []) : [];
   const [smallest] = named.toSorted((a, b) => a.topology.servers - b.topology.servers);
-  const searches = listSearches(document, MIN_SERVERS, trials);
+  // The time that removal has left may be needed, as for a lease to expire.
+  const lengthUs = Math.min(best.result.virtualUs, best.result.scenario.durationUs);
+  const searches = listSearches(document, MIN_SERVERS, lengthUs, trials);
   if (smallest !== undefined && smallest.topology.servers < best.result.scenario.servers.length) {
     // Its tables refer to its own nodes.
     const settings = Object.entries(smallest.config ?? {}).filter(([, value]) => !isMapping(value));
     const config = { ...Object.fromEntries(settings), ...document.config };
-    searches.unshift(...listSearches({ ...document, config }, smallest.topology.servers, trials));
+    searches.unshift(
+      ...listSearches({ ...document, config }, smallest.topology.servers, lengthUs, trials),
+    );
   }
   const isSmaller = ({ result }: Trial): boolean =>
     result.schedule.length === best.result.schedule.length
       ? result.events < best.result.events
       : result.schedule.length < best.result.schedule.length;
-  return findSmaller(searches, trials, isSmaller) ?? document;
+  // Each fault that remains makes the later passes slower.
+  const runs = BUDGET_IN_RUNS * Math.min(MAX_BUDGET_FACTOR, best.result.schedule.length + 1);
+  return findSmaller(searches, trials, runs, isSmaller) ?? document;
 };
 
 function listSearches(
   document: ScenarioDocument,
   minServers: number,
+  minLengthUs: number,
   trials: Trials,
 ): SmallSearch[] {
   const { result, failure } = trials.best;
@@ -75,7 +84,7 @@ function listSearches(
   const startUs = findReadyUs(build(toScript(sets[0]!.slice(0, 1), result, 0)), trials);
   const { subject, config } = result.scenario;
   const timeoutUs = subject.campaign?.timeoutUs?.(config as never) ?? DEFAULT_TIMEOUT_US;
-  const duration = writeDuration(startUs + 2 * timeoutUs);
+  const duration = writeDuration(startUs + Math.max(minLengthUs, 2 * timeoutUs));
   const menu = selectSimilarFaults(result, startUs);
   const stream = new RandomStream(trials.seed, `shrink/${trials.runs}`);
   return sets
@@ -87,9 +96,10 @@ function listSearches(
 function findSmaller(
   searches: readonly SmallSearch[],
   trials: Trials,
+  budgetInRuns: number,
   isSmaller: (trial: Trial) => boolean,
 ): ScenarioDocument | null {
-  const maxWork = trials.work + MIN_BUDGET_EVENTS + BUDGET_IN_RUNS * trials.best.result.events;
+  const maxWork = trials.work + MIN_BUDGET_EVENTS + budgetInRuns * trials.best.result.events;
   const lastRun = trials.runs + MAX_SHARE_OF_RUNS * trials.maxRuns;
   const queue = [...searches];
   for (const [turn, search] of queue.entries()) {
