@@ -30,7 +30,6 @@ export const CONSENSUS: Readonly<Record<string, string>> = {
   'successful requests': '成功的请求',
   'in a snapshot': '已并入快照',
   heartbeat: '心跳',
-  accepted: '已接受',
   success: '成功',
   'value did not match': '值不匹配',
   '{request}: waiting for {ms} ms': '{request}：已等待 {ms} ms',
@@ -104,6 +103,5 @@ export const CONSENSUS: Readonly<Record<string, string>> = {
   cas: 'CAS',
   increment: '递增',
   '{commit}; this also commits {index}': '{commit}，{index} 随之提交',
-  retry: '重试',
   'a retry must not be executed again': '重试的请求不应再次执行',
 };
