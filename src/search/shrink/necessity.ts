@@ -92,8 +92,10 @@ function checkNeed(
   without: ScenarioDocument,
   trials: Trials,
 ): Pick<FaultNecessity, 'needed' | 'unproven'> {
-  const trial = trials.runInTime(withLongerDuration(without));
-  if (trial?.failure != null || trials.stillFails(without)) return { needed: false };
+  // The user's checks of services may depend on the length of the run.
+  const isFixed = trials.runSubject.kind === 'services';
+  const trial = trials.runInTime(isFixed ? without : withLongerDuration(without));
+  if (trial?.failure != null || (!isFixed && trials.stillFails(without))) return { needed: false };
   return toNeed(trials.classify(trial?.result ?? null));
 }
 

@@ -21,7 +21,10 @@ function writeStaleLog(): string {
 }
 
 const BUGS: Record<string, () => Options> = {
-  log: () => ({ adapter: { contract: 'log', entry: writeStaleLog(), timeout: '300ms' } }),
+  log: () => ({
+    adapter: { contract: 'log', entry: writeStaleLog(), timeout: '300ms' },
+    workload: { mix: { read: 1, write: 1 } },
+  }),
   store: () => ({
     adapter: { contract: 'store', entry: findProgram('memory-store.mjs'), timeout: '100ms' },
     faults: { weights: { 'kill-one': 1 } },

@@ -153,7 +153,7 @@ describe('shrinking a failure of services', () => {
     const definition = { ...RECONNECTS, clients: 1, faults: TWO_RESETS };
     expect((await shrinkSeed(definition)).necessity[0]).toMatchObject({ slack: [], seedsTried: 0 });
     const { necessity } = await shrinkSeed(definition, { limits: { maxMs: 600_000 } });
-    expect(necessity[0]).toMatchObject({ slack: [{ of: 'at' }], seedsTried: 20 });
+    expect(necessity[0]).toMatchObject({ slack: [{ of: 'at' }], seedsTried: 10 });
   });
 
   it('does not rely on state that a reused package keeps', async () => {
