@@ -68,8 +68,10 @@ it.each([
     await waitForServices();
     const subject = { document: scenario, file: 'own.mjs', protocols: { own: protocol } };
     const { after, document } = await onNextMacrotask(() => {
-      const seed = [...'123456789'].find(
-        (one) => listViolations(runScenario(compileDocument(subject), { seed: one })).length > 0,
+      const seed = Array.from({ length: 30 }, (_, index) => String(index + 1)).find((one) =>
+        listViolations(runScenario(compileDocument(subject), { seed: one })).some(
+          ({ kind }) => contract !== 'log' || kind === 'stale read',
+        ),
       )!;
       return shrink({ subject, seed, explain: false });
     });
