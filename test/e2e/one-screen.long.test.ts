@@ -9,8 +9,8 @@ afterAll(() => {
 });
 
 const ORDERS = `${join(import.meta.dirname, '../../examples/orders.sim.js')}:orders`;
-const RAFT = ['default-faults', '--set', 'config.reads=leaderLocal'];
-const FUZZ = ['--workers', '0', '--no-state', '--seeds', '27..27'];
+const RAFT = ['showcase', '--set', 'properties.linearizable=holds'];
+const FUZZ = ['--workers', '0', '--no-state', '--seeds', '1'];
 
 function countRows(text: string, columns: number): number {
   const lines = text.trimEnd().split('\n');
@@ -19,9 +19,9 @@ function countRows(text: string, columns: number): number {
 
 describe('a failure has its steps and a command in 40 rows', () => {
   it.each([
-    ['run', 'showcase', '--set', 'properties.linearizable=holds'],
+    ['run', 'default-faults', '--seed', '27', '--set', 'config.reads=leaderLocal'],
     ['replay', 'figure8-bug', '--set', 'properties={}'],
-    ['shrink', 'showcase', '--set', 'properties.linearizable=holds', '--runs', '5'],
+    ['shrink', ...RAFT, '--runs', '5'],
     ['fuzz', ...RAFT, ...FUZZ, '--shrink-runs', '5'],
     ['fuzz', ...RAFT, ...FUZZ, '--no-shrink'],
     ['explore', 'default-faults', '--servers', '3', '--bug', 'double-vote'],

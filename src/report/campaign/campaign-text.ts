@@ -98,8 +98,7 @@ export function formatCampaignSummary(
   lines.push(...formatSelection(result), ...formatPlans(result), ...formatExperiments(result));
   lines.push(...formatSmallRunCoverage(result), ...formatMetricTable(result));
   if (comparison !== null && isVerbose) lines.push(...formatComparison(comparison));
-  // A violation ends its run early, so the goals that it missed say little.
-  if (outcome.missed.length > 0 && (tally.failed === 0 || requireCoverage || isVerbose)) {
+  if (outcome.missed.length > 0) {
     lines.push('', `  Coverage goals missed${requireCoverage ? '' : ' (not required)'}`);
     for (const goal of outcome.missed) lines.push(`    ${goal}`);
   }
