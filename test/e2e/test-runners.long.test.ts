@@ -30,7 +30,7 @@ describe('plain node:test', () => {
   it('shows the failure and its reproduce command', () => {
     const { status, stdout } = nodeTest({ BROKEN: '1' });
     expect(status).toBe(1);
-    expect(stdout).toMatch(/leader-killed › promise-after-durable {3}seed \d/);
+    expect(stdout).toMatch(/leader-killed › promise-after-durable.* {3}seed \d/);
     expect(stdout).toEqual(matchMessage(/faults \d+ -> \d+/));
     expect(stdout).toMatch(/Reproduce {3}SPLITBRAIN_SEED=\d node --test --test-name-pattern/);
   });

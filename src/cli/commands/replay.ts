@@ -99,7 +99,7 @@ export function replay(arg: string, options: ReplayOptions): number {
   return exitFor([outcome]);
 }
 
-/** A failure that has been shrunk is told from its shrunk run, unless `-v` asks for this one. */
+/** Prints the shrunk run of a failure that has one, unless `-v` asks for this one. */
 function printExplainedRun(
   result: RunResult,
   options: ReplayOptions,

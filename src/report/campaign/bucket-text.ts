@@ -33,7 +33,7 @@ import { listShrunkSections } from './shrink-text.ts';
 
 const WIDTH = 100;
 
-/** What is known about a failure beyond its bucket. `story` is of the shrunk run, if there is one. */
+/** The details of a failure that its bucket lacks. `story` is of the shrunk run, if there is one. */
 interface BucketFindings {
   readonly shrunk?: ShrunkRun;
   /** The shrunk scenario. */

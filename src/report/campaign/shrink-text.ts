@@ -111,7 +111,7 @@ export function listFindings(
   isVerbose: boolean,
   flagPrefix?: FlagPrefix,
 ): Section[] {
-  const { before, subject, necessity, twin, minimal, reports = [] } = shrunk;
+  const { before, subject, necessity, twin: passingRun, minimal, reports = [] } = shrunk;
   const after = { ...shrunk.after, events: shrunk.after.activeEvents ?? shrunk.after.events };
   const idle = after.events < shrunk.after.events ? ' without idle time' : '';
   const width = getTextWidth(style);
@@ -134,17 +134,19 @@ export function listFindings(
     return { lines: [...lines, ...indent(need, 8)] };
   });
   const nearest =
-    twin === null
+    passingRun === null
       ? []
       : [
           ...indent(
-            [`Nearest passing run (${twin.difference}): first difference at event ${twin.event}`],
+            [
+              `Nearest passing run (${passingRun.difference}): first difference at event ${passingRun.event}`,
+            ],
             2,
           ),
           ...indent(
             [
-              `failing: ${twin.failing}${twin.source === null ? '' : `   at ${twin.source}`}`,
-              `passing: ${twin.passing}`,
+              `failing: ${passingRun.failing}${passingRun.source === null ? '' : `   at ${passingRun.source}`}`,
+              `passing: ${passingRun.passing}`,
             ],
             4,
           ),

@@ -36,7 +36,7 @@ export interface ProcessExitRecord {
   toleratedError?: Error;
 }
 
-/** What a process is waiting for. */
+/** The response or connection that a process is waiting for. */
 interface Wait {
   readonly text: string;
   readonly isEventStream?: boolean;
