@@ -11,8 +11,6 @@ import { getShape, isAbout, isNotable, listNearCauses, type Focus } from './sele
 const MIN_ID_LENGTH = 4;
 /** A sentence tells at most two acts of a node, as in "voted for n1, then for n2". */
 const ACTS_PER_NODE = 2;
-/** Figure 8 of the Raft paper needs four leaders. */
-const MAX_ELECTIONS = 4;
 
 /** Lists the ids, commands and paths in a violation's sentence. */
 export function listQuoted(
@@ -52,13 +50,7 @@ export function listCitedActions(
     );
     return [carriers[0] ?? [], carriers.findLast(isNotable) ?? []].flat();
   });
-  return [
-    ...timed,
-    ...findCommands(actions, timed, focus),
-    ...ofNodes,
-    ...ofValues,
-    ...(result.scenario.subject.adapter === undefined ? [] : findElections(actions)),
-  ];
+  return [...timed, ...findCommands(actions, timed, focus), ...ofNodes, ...ofValues];
 }
 
 function findTimed(actions: readonly Action[], facts: readonly Fact[]): Action[] {
@@ -118,13 +110,4 @@ function findCommands(
   const between = commands.filter(({ row }) => row > Math.min(...rows) && row < Math.max(...rows));
   // The retries of other clients count once.
   return [...own, ...[...groupBy(between.reverse(), getShape).values()].map(([latest]) => latest!)];
-}
-
-/** A sentence about an adapter's log cannot name terms. The latest leaders and their last votes do. */
-function findElections(actions: readonly Action[]): Action[] {
-  const wins = actions
-    .filter(({ marks }) => marks.some(({ name }) => name === 'leader'))
-    .slice(-MAX_ELECTIONS)
-    .reverse();
-  return [...wins, ...wins.slice(0, 2).flatMap(({ cause }) => cause ?? [])];
 }

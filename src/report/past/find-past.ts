@@ -11,7 +11,13 @@ import { listCitedActions, listQuoted } from './citations.ts';
 import { createSteps } from './create-steps.ts';
 import { listDepartures, type Departure } from './departure.ts';
 import { LightCone } from './light-cone.ts';
-import { createUnrelatedTest, getShape, rankActions, withoutIdleEnd } from './select-actions.ts';
+import {
+  createUnrelatedTest,
+  getShape,
+  listElections,
+  rankActions,
+  withoutIdleEnd,
+} from './select-actions.ts';
 
 /** Returns the steps and faults that led to a violation. The run needs a full trace and the probe. */
 export function findCausalPast(
@@ -62,7 +68,7 @@ export function findCausalPast(
     departure?.action,
     last,
     ...listCitedActions(all, property, focus, result),
-    repetition,
+    ...(departure === undefined ? listElections(actions, focus) : [repetition]),
   ].filter((action) => action !== undefined);
   const ranked = rankActions(tip.isAct ? actions : withoutIdleEnd(actions), focus, cited, history);
   const rankedFaults = ranked.flatMap(({ trigger: { kind, payload } }) =>

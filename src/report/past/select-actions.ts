@@ -19,6 +19,8 @@ export interface Focus {
 const NEAR_CAUSES = 4;
 /** Enough for one broadcast to five servers. Further actions of a shape add nothing. */
 const MAX_ALIKE = 5;
+/** Figure 8 of the Raft paper needs four leaders. */
+const MAX_ELECTIONS = 4;
 
 /**
  * Orders the actions by how much they say about the violation. An action counts for more if it is
@@ -78,6 +80,19 @@ export function withoutIdleEnd(actions: readonly Action[]): Action[] {
   const end = actions.findLastIndex((action) => isNotable(action) || action.changes.length > 0) + 1;
   const idle = groupBy(actions.slice(end), getShape);
   return [...actions.slice(0, end), ...[...idle.values()].map(([first]) => first!)];
+}
+
+/** Returns the latest changes of leader. For a log, their deciding votes matter too. */
+export function listElections(actions: readonly Action[], { subject }: Focus): Action[] {
+  if (subject?.kind === 'lock' || subject?.kind === 'transaction') return [];
+  const wins = actions
+    .filter(({ marks }) =>
+      marks.some(({ name, detail }) => (name === 'role' ? detail['to'] : name) === 'leader'),
+    )
+    .reverse();
+  const latest = wins.slice(0, 2);
+  if (subject?.kind === 'operations') return latest;
+  return [...wins.slice(0, MAX_ELECTIONS), ...latest.flatMap(({ cause }) => cause ?? [])];
 }
 
 function byScore(a: { readonly score: number }, b: { readonly score: number }): number {
