@@ -137,7 +137,6 @@ function fit({ format }: Section, maxRows: number, columns: number): readonly st
   return [];
 }
 
-// eslint-disable-next-line no-control-regex -- colours take no columns
 const COLOR_CODE = /\u001b\[\d+m/g;
 
 /** The terminal wraps a line that we do not, such as a command. */

@@ -46,7 +46,7 @@ export function listSetupHints(simulation: Simulation): string[] {
   return [...hints];
 }
 
-/** The stored kinds of the violations that report the exit of a service or of a worker. */
+/** These violations report the exit of a service or of a worker. @own The kinds of failure */
 const EXIT_KINDS: readonly (string | undefined)[] = ['exits', 'exited'];
 
 function listExitNotes(activity: ServiceActivity, reports: readonly PropertyResult[]): RunNote[] {
