@@ -5,7 +5,13 @@ import { redis } from '../../../src/api/services.ts';
 import { simulation } from '../../../src/scenario/define/define-simulation.ts';
 import { runScenario, waitForServices } from '../../../src/scenario/index.ts';
 import { listViolations } from '../../../src/search/campaign/signature.ts';
-import { compileDocument, readSubject, shrink } from '../../../src/search/index.ts';
+import {
+  compileDocument,
+  DEFAULT_PLAN,
+  generateDocument,
+  readSubject,
+  shrink,
+} from '../../../src/search/index.ts';
 import { Trials } from '../../../src/search/shrink/trials.ts';
 import { onNextMacrotask } from '../../../src/sim/index.ts';
 import { findProgram, writeAdapter, type Options } from '../../scenario/adapters/operations.ts';
@@ -21,10 +27,6 @@ function writeStaleLog(): string {
 }
 
 const BUGS: Record<string, () => Options> = {
-  log: () => ({
-    adapter: { contract: 'log', entry: writeStaleLog(), timeout: '300ms' },
-    workload: { mix: { read: 1, write: 1 } },
-  }),
   store: () => ({
     adapter: { contract: 'store', entry: findProgram('memory-store.mjs'), timeout: '100ms' },
     faults: { weights: { 'kill-one': 1 } },
@@ -50,14 +52,23 @@ const BUGS: Record<string, () => Options> = {
   }),
 };
 
-it.each([
-  ['log', 0],
-  ...sample([
+it("shrinks the adapter guide's example to two operations and no fault", async () => {
+  const adapter = { contract: 'log', entry: writeStaleLog(), timeout: '300ms' } as const;
+  const { scenario, protocol } = simulation({ name: 'stale-log', adapter });
+  await waitForServices();
+  const suite = { document: scenario, file: 'own.mjs', protocols: { 'stale-log': protocol } };
+  const subject = { ...suite, document: generateDocument(suite, '1', DEFAULT_PLAN) };
+  const { after } = await onNextMacrotask(() => shrink({ subject, seed: '1' }));
+  expect(after).toMatchObject({ faults: 0, operations: 2 });
+});
+
+it.each(
+  sample([
     ['store', 1],
     ['lock', 0],
     ['transactions', 1],
   ]),
-])(
+)(
   'shrinks a bug behind a %s adapter to three operations and %i faults',
   async (contract, faults) => {
     const { scenario, protocol } = simulation({
@@ -68,10 +79,8 @@ it.each([
     await waitForServices();
     const subject = { document: scenario, file: 'own.mjs', protocols: { own: protocol } };
     const { after, document } = await onNextMacrotask(() => {
-      const seed = Array.from({ length: 30 }, (_, index) => String(index + 1)).find((one) =>
-        listViolations(runScenario(compileDocument(subject), { seed: one })).some(
-          ({ kind }) => contract !== 'log' || kind === 'stale read',
-        ),
+      const seed = [...'123456789'].find(
+        (one) => listViolations(runScenario(compileDocument(subject), { seed: one })).length > 0,
       )!;
       return shrink({ subject, seed, explain: false });
     });
