@@ -73,7 +73,9 @@ function keepDifferences(value: unknown, other: unknown): unknown {
     return value;
   const differs = (a: unknown, b: unknown): boolean => getValueKey(a) !== getValueKey(b);
   if (Array.isArray(value) && Array.isArray(other)) {
-    const start = [...value, Symbol()].findIndex((item, index) => differs(item, other[index]));
+    const start = [...(value as unknown[]), Symbol()].findIndex((item, index) =>
+      differs(item, other[index]),
+    );
     const rest = value
       .slice(start)
       .map((item, index) => keepDifferences(item, other[start + index]));

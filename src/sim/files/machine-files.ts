@@ -137,7 +137,7 @@ export class MachineFiles {
       this.scheduleCall(
         name,
         () => {
-          host.env?.tell?.(() => (fails ? FSYNC_FAILS : fact`completes an fsync`));
+          host.env?.tell(() => (fails ? FSYNC_FAILS : fact`completes an fsync`));
           onDone(fails);
         },
         0,
@@ -150,7 +150,7 @@ export class MachineFiles {
     const { fails, latencyUs } = this.#world.disks.syncVolumeNow(this.host.id);
     this.host.compute(latencyUs);
     this.system.endSync(this.system.beginSync(inode), fails);
-    if (fails) this.host.env?.tell?.(() => FSYNC_FAILS);
+    if (fails) this.host.env?.tell(() => FSYNC_FAILS);
     return fails;
   }
 }
