@@ -7,6 +7,7 @@ export interface WorkMeter {
   readonly limit: number;
 }
 
+// eslint-disable-next-line determinism/no-module-state -- set only during withWorkMeter()
 let current: WorkMeter | null = null;
 
 /** @throws RangeError if the checks in `action` exceed the meter's limit. */

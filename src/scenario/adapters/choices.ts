@@ -1,4 +1,4 @@
-// What the suite decides for an operation. A script can state it, so that removing one operation
+// The suite's choices for an operation. A script can state them, so that removing one operation
 // does not change the draws of the others.
 
 import type { OperationRequest } from '../../protocols/index.ts';

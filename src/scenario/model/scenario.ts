@@ -40,7 +40,7 @@ export interface ScriptStep {
   readonly choices?: SuiteChoices;
 }
 
-/** What the suite of an adapter would otherwise draw for an operation. @internal */
+/** The choices that the suite of an adapter would otherwise draw for an operation. @internal */
 export interface SuiteChoices {
   readonly server?: string | undefined;
   readonly holdUs?: number | undefined;

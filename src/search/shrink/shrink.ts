@@ -120,7 +120,7 @@ export interface ShrinkFindings {
   readonly passesWithCorrectCode?: boolean;
   /** The settings that shrinking changed, each with its value before and after. */
   readonly changedSettings?: readonly SettingDifference[];
-  /** What ended the search or its analysis early. `work` counts events and the checker's steps. */
+  /** The reason why the search or its analysis ended. `work` counts events and the checker's steps. */
   readonly stoppedBy?: 'runs' | 'work' | 'time' | 'interrupted';
   /** The limit on runs, if it ended the search. */
   readonly reachedMaxRuns?: number;
