@@ -85,7 +85,7 @@ export function createSteps(
   return [...groups.values()].map(mergeGroup).sort((a, b) => a.row - b.row);
 }
 
-/** Of a batch of like notes, such as applied commands, keeps those that the violation quotes. */
+/** Reduces a batch of notes, such as applied commands, to those that the violation quotes. */
 function selectNotes({ notes }: Action, quoted: readonly string[]): Note[] {
   const cited = notes.filter(({ text }) => quoted.some((value) => text.parameters.includes(value)));
   return notes.filter(

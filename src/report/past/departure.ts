@@ -65,12 +65,12 @@ export function* listDepartures(
   );
   for (const action of actions.filter(isOfNode)) {
     const { trigger } = action;
-    const twin = remaining.get(trigger.node)?.pop();
-    if (twin === undefined || getRowKey(twin.trigger) !== getRowKey(trigger)) {
+    const counterpart = remaining.get(trigger.node)?.pop();
+    if (counterpart === undefined || getRowKey(counterpart.trigger) !== getRowKey(trigger)) {
       remaining.delete(trigger.node);
       continue;
     }
-    const [actual, correct] = [subtract(action, twin), subtract(twin, action)];
+    const [actual, correct] = [subtract(action, counterpart), subtract(counterpart, action)];
     if (countParts(actual) + countParts(correct) > 0) yield { action, actual, correct };
   }
 }

@@ -63,7 +63,7 @@ export function getValueFormat(result: RunResult): ValueFormat {
 export function describeAction(action: Action, result: RunResult, isDecisive: boolean): Fact {
   const { marks, changes, irregular, trigger } = action;
   const told = describeEffects(action, result);
-  // Of an adapter's library, the messages are all that is known.
+  // Only the messages of an adapter's library are known.
   const isFull = isDecisive || result.scenario.subject.adapter !== undefined;
   const showsMessages = isFull || told.length === 0;
   const showsTrigger =

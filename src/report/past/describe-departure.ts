@@ -60,11 +60,14 @@ function describeVersion(own: Action, other: Action, result: RunResult): Fact {
 
 function contrastSend(row: TraceRow, { effects }: Action): TraceRow {
   const { type } = row.payload as Message;
-  const twin = effects.find(
+  const counterpart = effects.find(
     ({ kind, peer, payload }) =>
       kind === Kind.SEND && peer === row.peer && (payload as Message).type === type,
   );
-  return { ...row, payload: { ...(keepDifferences(row.payload, twin?.payload) as object), type } };
+  return {
+    ...row,
+    payload: { ...(keepDifferences(row.payload, counterpart?.payload) as object), type },
+  };
 }
 
 /** Reduces a long value to the parts in which it differs, so that they are not cut off. */
@@ -106,10 +109,13 @@ function describeAct(act: Action['acts'][number], other: Action, result: RunResu
       return fact`truncates the file ${act.file} to length ${String(act.argument)}`;
     case 'append':
     case 'put': {
-      const [twin] = other.acts.flatMap((one) =>
+      const [counterpart] = other.acts.flatMap((one) =>
         'file' in one && one.file === act.file ? [one.argument] : [],
       );
-      const record = formatValue(keepDifferences(act.argument, twin), getValueFormat(result));
+      const record = formatValue(
+        keepDifferences(act.argument, counterpart),
+        getValueFormat(result),
+      );
       return fact`writes ${record} to the file ${act.file}`;
     }
   }

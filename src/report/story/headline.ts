@@ -27,13 +27,15 @@ export function describeViolation(
 ): Pick<FailureStory, 'headline' | 'error' | 'evidence'> {
   const reasons = (property.reasons ?? []).map((one) => ({
     kind: one.kind ?? '',
+    // The parameter is a line of V8's stack trace.
+    isNodeFrame: one.kind === STACK_FRAME && /[( ]node:/.test(one.parameters[0] as string),
     text: one.kind === STACK_FRAME ? shortenFrame(factText(one)) : factText(one),
   }));
   const isError = (kind: string): boolean =>
     property.name === NO_EXCEPTIONS && ERROR_REASONS.includes(kind);
   // The frames of Node.js itself are the same for every socket error.
   const error = reasons
-    .filter(({ kind, text }) => isError(kind) && !(kind === STACK_FRAME && /[( ]node:/.test(text)))
+    .filter(({ kind, isNodeFrame }) => isError(kind) && !isNodeFrame)
     .map(({ text }) => text);
   const waiting = reasons.filter(({ kind }) => kind === 'waits, too').length;
   const rest = reasons.filter(
@@ -58,16 +60,17 @@ function describeAssertion(
 ): Pick<FailureStory, 'headline' | 'evidence'> {
   const title = `Invariant "${name}" failed${place === null ? '' : ` at ${place}`}`;
   // The message of a comparison is a diff of many lines. It is needed if the values were cut off.
-  if (compared === undefined || /\.\.\.|\[Object\]/.test(compared.join(''))) {
+  if (compared === undefined || compared.isTruncated) {
     // The start of a long list says nothing, and the story shows the invariant's requests.
     const hidesRead =
       lastRead !== undefined && (lastRead.isTruncated || lastRead.name.startsWith('http.'));
     return { headline: `${title}: ${message}`, evidence: lines.slice(hidesRead ? 1 : 0) };
   }
   const [first = ''] = message.split('\n');
+  // These are the default messages of node:assert and of `expect`.
   const custom = /^(?:Expected |expect(?:ed |\()|The expression)/.test(first) ? '' : `${first}: `;
   return {
-    headline: `${title}: ${custom}got ${compared[0]}, expected ${compared[1]}`,
-    evidence: lines.slice(compared.length),
+    headline: `${title}: ${custom}got ${compared.actual}, expected ${compared.expected}`,
+    evidence: lines.slice(2),
   };
 }

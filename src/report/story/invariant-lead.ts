@@ -40,7 +40,7 @@ export function findInvariantLead(
     last !== undefined &&
     hasFailed(last) &&
     run.isService(last.to) &&
-    !last.response?.text.startsWith('4')
+    Math.floor((last.http?.status ?? 0) / 100) !== 4
   )
     return { calls: [last], reads: [], clues: [], nodes: [last.to], endEvent };
   const clues = named.length > 0 ? named : findRowClues(run, property);

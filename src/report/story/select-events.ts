@@ -1,4 +1,4 @@
-import { CRASH, type Call, type NodeId } from '../../sim/index.ts';
+import { CRASH, CRASH_CAUSES, type Call, type NodeId } from '../../sim/index.ts';
 import { groupBy } from '../../util/index.ts';
 import type { FaultSpan } from '../trace/fault-spans.ts';
 import {
@@ -162,8 +162,8 @@ function selectLogs(
   });
   const firstEvent = Math.min(...faults.map(({ startEvent }) => startEvent));
   const lastWords = [
-    ...exits.flatMap(({ node, event, timeUs, payload }) =>
-      /exit|exception/.test(String(payload))
+    ...exits.flatMap(({ node, event, timeUs, a: cause }) =>
+      CRASH_CAUSES[cause] === 'exit' || CRASH_CAUSES[cause] === 'exception'
         ? findLast(node, event).filter(({ row }) => timeUs - row.timeUs <= LAST_WORDS_US)
         : [],
     ),

@@ -37,7 +37,9 @@ export interface FailedAssertion {
   readonly message: string;
   /** `shop.sim.js:14`, or null if the invariant did not throw. */
   readonly place: string | null;
-  readonly compared?: readonly [actual: string, expected: string] | undefined;
+  readonly compared?:
+    | { readonly actual: string; readonly expected: string; readonly isTruncated: boolean }
+    | undefined;
   readonly lastRead?: LastRead | undefined;
 }
 

@@ -15,7 +15,7 @@ import { Examination, type ControlResult } from './examination.ts';
 import type { ClientResponse, InvariantContext } from '../../spec/invariant-options.ts';
 import type { Check } from './parse-checks.ts';
 import type { Attempt, CheckRead } from './run-state.ts';
-import type { LastRead } from '../../run/evidence.ts';
+import type { FailedAssertion, LastRead } from '../../run/evidence.ts';
 
 /** The process that evaluates the checks. */
 export interface Checker {
@@ -212,8 +212,8 @@ function interpretError(error: unknown): Verdict {
   if (!isFailedAssertion(error, true) || getRequestFailure(error) !== undefined)
     return { ...fault(`${error.name}: ${message}`), details: [], ...place };
   const values = formatComparison(error);
-  if (values === null) return { result: 'failed', message, ...place };
-  const [actual, expected] = values;
+  if (values === undefined) return { result: 'failed', message, ...place };
+  const { actual, expected } = values;
   // A custom message replaces the values, and campaigns show only the message.
   const isCustom = (error as { generatedMessage?: boolean }).generatedMessage === false;
   return isCustom && !message.includes('\n')
@@ -231,14 +231,21 @@ function interpretError(error: unknown): Verdict {
       };
 }
 
-function formatComparison(error: object): [actual: string, expected: string] | null {
+function formatComparison(error: object): FailedAssertion['compared'] {
   const source = ('matcherResult' in error ? error.matcherResult : error) as object;
   const { actual, expected, operator } = Object(source) as Readonly<Record<string, unknown>>;
   // The values of `assert.ok` and `assert.fail` say nothing.
-  if ((actual ?? expected) === undefined || (operator === '==' && expected === true)) return null;
+  if ((actual ?? expected) === undefined || (operator === '==' && expected === true))
+    return undefined;
   // @standard The operators of node:assert
   const relation = /^not|^!/.test(String(operator)) ? 'anything but ' : '';
-  return [formatValue(actual), relation + formatValue(expected)];
+  const isWhole = (value: unknown): boolean =>
+    formatValue(value) === inspect(value, { breakLength: Infinity, compact: true, depth: 4 });
+  return {
+    actual: formatValue(actual),
+    expected: relation + formatValue(expected),
+    isTruncated: !isWhole(actual) || !isWhole(expected),
+  };
 }
 
 /** Without compared values, what the check read last is the best evidence. */
