@@ -6,8 +6,16 @@ import { createStoreContract } from './store/store-contract.ts';
 import { createTransactionsContract } from './transactions/transactions-contract.ts';
 
 export const CONTRACTS: Readonly<Record<ContractName, ContractEntry>> = {
-  log: { suites: ['raft'], create: createLogContract },
-  store: { suites: ['raft', 'sequential', 'causal'], create: createStoreContract },
-  lock: { suites: ['redlock', 'zookeeper'], create: createLockContract },
-  transactions: { suites: ['2pc', 'tcc'], create: createTransactionsContract },
+  log: { suites: ['raft'], choices: ['server'], create: createLogContract },
+  store: {
+    suites: ['raft', 'sequential', 'causal'],
+    choices: ['server'],
+    create: createStoreContract,
+  },
+  lock: { suites: ['redlock', 'zookeeper'], choices: ['hold'], create: createLockContract },
+  transactions: {
+    suites: ['2pc', 'tcc'],
+    choices: ['server', 'refusedBy'],
+    create: createTransactionsContract,
+  },
 };

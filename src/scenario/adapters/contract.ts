@@ -52,6 +52,8 @@ export interface Contract<Monitor = unknown> extends Omit<
 export interface ContractEntry {
   /** The standard suites whose names select this contract. */
   readonly suites: readonly string[];
+  /** The keys that the `choices` of a step may have. */
+  readonly choices: readonly string[];
   /** @throws TypeError if the settings do not fit the contract. */
   create(settings: AdapterSettings): Contract;
 }

@@ -375,13 +375,21 @@ class Compilation {
   }
 
   #compileChoices(
-    { hold, ...choices }: NonNullable<StepEntry['choices']>,
+    written: NonNullable<StepEntry['choices']>,
     path: Path,
     { adapter }: RunSubject,
     servers: readonly string[],
   ): SuiteChoices {
     if (adapter === undefined)
       this.#problems.add(path, 'only a simulation with an `adapter` has choices', 'remove it');
+    else
+      for (const key of Object.keys(written).filter((one) => !adapter.choices.includes(one)))
+        this.#problems.add(
+          [...path, key],
+          `the contract "${adapter.contract}" does not make this choice`,
+          `use only ${adapter.choices.join(' and ')}`,
+        );
+    const { hold, ...choices } = written;
     if (choices.server !== undefined)
       this.#checkNode(choices.server, [...path, 'server'], servers, 'server');
     return { ...choices, ...(hold !== undefined && { holdUs: parseDurationUs(hold) }) };

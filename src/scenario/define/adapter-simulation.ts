@@ -162,6 +162,7 @@ function createSubject(parts: Parts): RunSubject {
     adapter: {
       contract: settings.contract,
       suites: CONTRACTS[settings.contract].suites,
+      choices: CONTRACTS[settings.contract].choices,
       agreement: findAgreement(definition.promises ?? ['linearizable']),
       throwMistake: throwAdapterMistake,
     },

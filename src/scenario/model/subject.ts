@@ -43,6 +43,8 @@ interface SubjectInterface<Monitor> extends Omit<
     readonly contract: string;
     /** The standard suites whose names select this contract. */
     readonly suites: readonly string[];
+    /** The keys that the `choices` of a step may have. */
+    readonly choices: readonly string[];
     readonly agreement: Agreement;
     /** @throws SetupError if the run was stopped because the adapter broke its contract. */
     throwMistake(simulation: Simulation): void;

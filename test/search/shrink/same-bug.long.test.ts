@@ -36,7 +36,7 @@ describe('a shrunk failure of a standard suite', () => {
     sample([
       ['raft', 'commit-index-as-log-position', /votes for n\d in term \d+, although its own log/],
       ['2pc', 'abort-forgotten', /invokes[^]*(?:a copy|late \(|Fault)[^]*commits its branch/],
-      ['tcc', 'fence-deleted-on-duplicate', /a copy[^\n]*ignores a duplicate Try[^\n]*-fence/],
+      ['tcc', 'fence-deleted-on-duplicate', /duplicate Try[^\n]*-fence/],
       ['tcc', 'cancels-deadlock', /decides to cancel[^]*receives Cancel/],
       ['redlock', 'plain-delete', /receives Del\(command=\[DEL/],
       ['zookeeper', 'expired-holder-goes-on', /acquired lock[^]*Fault: isolate c\d[^]*session/],

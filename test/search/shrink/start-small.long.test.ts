@@ -160,3 +160,14 @@ it("counts the checker's work, and checks only the failing level", () => {
   expect(history!.work).toBeGreaterThan(invariant!.work);
   expect([history!.isAbandoned, invariant!.isAbandoned]).toEqual([true, false]);
 });
+
+it('refuses a choice that the contract does not make', () => {
+  const { scenario, protocol } = simulation({ name: 'own', ...BUGS.store() });
+  const script = [{ at: '1ms', client: 'c1', do: 'read', key: 'x', choices: { hold: '1s' } }];
+  const subject = {
+    document: { ...scenario, script },
+    file: 'own.mjs',
+    protocols: { own: protocol },
+  };
+  expect(() => compileDocument(subject)).toThrow('choices.hold');
+});
