@@ -34,8 +34,14 @@ export function listCitedActions(
 ): Action[] {
   const { anomaly, reasons = [] } = property;
   const timed = findTimed(actions, anomaly === undefined ? reasons : [anomaly, ...reasons]);
-  if (focus.subject?.kind === 'operations')
-    return [...timed, ...findOperations(actions, focus.subject.indexes, result)];
+  if (focus.subject?.kind === 'operations') {
+    const { indexes } = focus.subject;
+    const results = findOperations(actions, indexes, result);
+    const responses = results.flatMap(({ cause, trigger }) =>
+      cause === undefined || cause.trigger.node === trigger.node ? [] : [cause],
+    );
+    return [...timed, ...results, ...responses.reverse()];
+  }
   const values = listFactValues(anomaly ?? []);
   const named = result.world.simulation.hosts.filter(({ name }) => values.includes(name));
   const about = actions.filter((action) => isAbout(action, focus));
@@ -50,7 +56,11 @@ export function listCitedActions(
     );
     return [carriers[0] ?? [], carriers.findLast(isNotable) ?? []].flat();
   });
-  return [...timed, ...findCommands(actions, timed, focus), ...ofNodes, ...ofValues];
+  // A sentence about the branches of a transaction need not name their nodes.
+  const isOfBranches = focus.subject?.kind === 'transaction' && named.length === 0;
+  const received = isOfBranches ? about.filter(({ trigger }) => trigger.kind === Kind.DELIVER) : [];
+  const ofBranches = new Map(received.map((action) => [action.trigger.node, action])).values();
+  return [...timed, ...findCommands(actions, timed, focus), ...ofNodes, ...ofValues, ...ofBranches];
 }
 
 function findTimed(actions: readonly Action[], facts: readonly Fact[]): Action[] {
@@ -109,5 +119,14 @@ function findCommands(
   const rows = (own.length > 1 ? own : grants).map(({ row }) => row);
   const between = commands.filter(({ row }) => row > Math.min(...rows) && row < Math.max(...rows));
   // The retries of other clients count once.
-  return [...own, ...[...groupBy(between.reverse(), getShape).values()].map(([latest]) => latest!)];
+  const distinct = [...groupBy(between.reverse(), getShape).values()].map(([latest]) => latest!);
+  // A release may rely on the command before it, as in GET and then DEL.
+  const checks = distinct.flatMap(({ row, notes }) => {
+    const sender = notes.find(({ isWrite }) => isWrite === true)?.peer ?? -1;
+    const before = actions.findLast(
+      (one) => one.row < row && one.notes.some(({ peer }) => peer === sender),
+    );
+    return before === undefined || commands.includes(before) ? [] : [before];
+  });
+  return [...own, ...distinct, ...checks];
 }

@@ -16,8 +16,11 @@ import {
   getShape,
   listElections,
   rankActions,
+  withoutBystanders,
   withoutIdleEnd,
 } from './select-actions.ts';
+
+const MAX_SHOWN_OPERATIONS = 5;
 
 /** Returns the steps and faults that led to a violation. The run needs a full trace and the probe. */
 export function findCausalPast(
@@ -70,7 +73,12 @@ export function findCausalPast(
     ...listCitedActions(all, property, focus, result),
     ...(departure === undefined ? listElections(actions, focus) : [repetition]),
   ].filter((action) => action !== undefined);
-  const ranked = rankActions(tip.isAct ? actions : withoutIdleEnd(actions), focus, cited, history);
+  const active = tip.isAct ? actions : withoutIdleEnd(actions);
+  // The steps of an adapter's clients would crowd out the messages, which alone show the cause.
+  const isCrowded =
+    scenario.subject.adapter !== undefined && history.length > MAX_SHOWN_OPERATIONS && tip.isAct;
+  const candidates = isCrowded ? withoutBystanders(active, cited, scenario.servers.length) : active;
+  const ranked = rankActions(candidates, focus, cited, history);
   const rankedFaults = ranked.flatMap(({ trigger: { kind, payload } }) =>
     kind === Kind.FAULT_START ? [(payload as FaultBegun).fault.id] : [],
   );

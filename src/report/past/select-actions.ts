@@ -42,6 +42,8 @@ export function rankActions(
   const scored = actions.flatMap((action, position) => {
     const worksForIt = [...action.operations].some((index) => operations.has(index));
     if (!worksForIt && !chain.includes(action) && isUnrelated(action)) return [];
+    const isLinked = chain.includes(action) || causes.has(action);
+    if (!isLinked && isNoise(action, worksForIt || about.has(action), subject)) return [];
     const isRoutine = [Kind.SYNCED, Kind.TIMER, Kind.WAKE].includes(action.trigger.kind);
     if (isEmpty(action) && isRoutine && action !== last && !isFault(action)) return [];
     const relevance =
@@ -93,6 +95,34 @@ export function listElections(actions: readonly Action[], { subject }: Focus): A
   const latest = wins.slice(0, 2);
   if (subject?.kind === 'operations') return latest;
   return [...wins.slice(0, MAX_ELECTIONS), ...latest.flatMap(({ cause }) => cause ?? [])];
+}
+
+/** A noisy network delays and copies many messages, most of them of other operations or in vain. */
+function isNoise(
+  action: Action,
+  isRelated: boolean,
+  subject: ViolationSubject | undefined,
+): boolean {
+  if (action.irregular === undefined && action.trigger.kind !== Kind.DROP) return false;
+  if (subject?.kind !== 'operations' && subject?.kind !== 'transaction') return false;
+  return !isRelated || (action.irregular?.isCopy === true && isEmpty(action));
+}
+
+/** Leaves out what the clients did that have no cited step or command, and their earlier operations. */
+export function withoutBystanders(
+  actions: readonly Action[],
+  cited: readonly Action[],
+  servers: number,
+): Action[] {
+  const nodes = new Set(
+    cited.flatMap((action) => [...action.nodes, ...action.notes.map(({ peer }) => peer)]),
+  );
+  const operations = new Set(cited.flatMap((action) => [...action.operations]));
+  return actions.filter((action) => {
+    if (action.nodes.some((node) => node < servers)) return true;
+    if (action.operations.size === 0) return action.nodes.some((node) => nodes.has(node));
+    return [...action.operations].some((index) => operations.has(index));
+  });
 }
 
 function byScore(a: { readonly score: number }, b: { readonly score: number }): number {

@@ -81,7 +81,12 @@ function listCallNotes(
   );
   if (received !== null && received.atUs - answered.atUs > lateUs)
     notes.push(
-      createInput(answered, received, from, fact`receives the reply ${reply} from ${receiver}`),
+      createInput(
+        answered,
+        received,
+        from,
+        fact`receives the reply ${reply} to ${request} from ${receiver}`,
+      ),
     );
   return notes;
 }

@@ -1,5 +1,5 @@
 import { IncarnationEnv, type ContextKey } from '../../../sim/index.ts';
-import { describeValue, isMapping } from '../../../util/index.ts';
+import { fact, describeValue, isMapping } from '../../../util/index.ts';
 import { TIMED_OUT, type AdapterNode } from '../adapter-node.ts';
 import { getChoiceRecords } from '../choices.ts';
 import type { Reply, Request } from '../transport.ts';
@@ -55,6 +55,7 @@ export class SuppliedAccounts {
       transfer: async (request) => {
         ledger.begin(request);
         const result = await coordinator.transfer(request);
+        this.#node.env.tell?.(() => fact`returns ${String(result)} for transfer ${request.id}`);
         ledger.setResult(request.id, result);
         this.#node.monitor?.onLedgerChange(request.id);
         return result;
