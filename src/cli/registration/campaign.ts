@@ -109,7 +109,7 @@ function addFuzz(program: Command, setExit: SetExit): void {
     )
     .option(
       '--shrink-runs <n>',
-      'number of runs for shrinking each failure (default: 4000, or 3 million events and checker states in all; 300 with an adapter; 50 for services)',
+      'number of runs for shrinking each failure (default: 4000, or 3 million events and checker states in all; 1000 or half a million with an adapter; 50 for services)',
       parsePositiveNumber,
     )
     .option('--no-files', 'do not save a failing run as last-failed')
@@ -225,7 +225,7 @@ function addShrink(program: Command, setExit: SetExit): void {
     )
     .option(
       '--runs <n>',
-      'number of runs for shrinking (default: 4000, or 3 million events in all; 300 with an adapter; 50 for services)',
+      'number of runs for shrinking (default: 4000, or 3 million events in all; 1000 or half a million with an adapter; 50 for services)',
       parsePositiveNumber,
     )
     .addOption(jsonOption())

@@ -23,9 +23,8 @@ import { displayName, measureWidest } from '../../util/index.ts';
 import { formatFailureName } from '../text/verdict-text.ts';
 import { formatFaultReport } from '../text/fault-lines.ts';
 import { splitExplanation, type Explanation } from '../explanation.ts';
-import { formatShortDuration } from '../text/store-metrics.ts';
 import { drawEvidence } from '../text/experiment-table.ts';
-import { listRecordingNodes } from '../../scenario/index.ts';
+import { writeDuration, listRecordingNodes } from '../../scenario/index.ts';
 import { formatOperations } from '../text/operation-lines.ts';
 import { createSection, type Section } from '../text/screen.ts';
 import { listViolationSections } from '../text/violation-sections.ts';
@@ -164,7 +163,9 @@ export function listFindings(
       indent(
         minimal
           ? []
-          : [`Shrinking ${describeStop(shrunk, flagPrefix)}, so a smaller run may exist.`],
+          : [
+              `Shrinking ${describeStop(shrunk, flagPrefix)}, so a smaller run may exist.${shrunk.stoppedBy === 'interrupted' ? ' Replay its file to see the steps.' : ''}`,
+            ],
         2,
       ),
     ),
@@ -226,20 +227,17 @@ function listNecessity(fault: FaultNecessity): string[] {
     ? `Required: the run passes without this fault.${others}`
     : NOT_NEEDED[unproven ?? 'same'];
   // Each range was measured with the other timings unchanged, so each gets its own sentence.
-  return [need, ...slack.map((range) => `Still fails if it ${describeSlack(range)}.`)];
+  return [need, ...slack.map(describeSlack)];
 }
 
+const TIME_VERBS = { at: 'starts at', for: 'lasts', after: 'follows its trigger by' } as const;
+
+/** Names only the times that were tried, because the run may pass between them. */
 function describeSlack({ of, fromUs, toUs, passesBelowUs, passesAboveUs }: Slack): string {
-  const [from, to] = [fromUs, toUs].map(formatShortDuration) as [string, string];
-  const pick = (start: string, length: string): string =>
-    of === 'at'
-      ? `starts ${start}`
-      : `${of === 'for' ? 'lasts' : 'follows its trigger by'} ${length}`;
-  if (passesBelowUs === null && passesAboveUs === null)
-    return pick('at any time', 'any length of time');
-  if (passesAboveUs === null) return pick(`at ${from} or later`, `${from} or more`);
-  if (passesBelowUs === null) return pick(`at ${to} or earlier`, `${to} or less`);
-  return pick(`between ${from} and ${to}`, `between ${from} and ${to}`);
+  const list = (timesUs: readonly (number | null)[]): string =>
+    timesUs.flatMap((us) => (us === null ? [] : writeDuration(us))).join(' or ');
+  const passing = list([passesBelowUs, passesAboveUs]);
+  return `A longer run has this failure if it ${TIME_VERBS[of]} ${list([fromUs, toUs])}${passing === '' ? '' : `, but not ${passing}`}.`;
 }
 
 /** Returns the comments for the shrunk scenario file. */

@@ -75,11 +75,14 @@ export function analyzeNecessity(
     // If more time cures the failure, each range would only reflect the end of the run.
     const longer = withLongerDuration(document);
     const measured = faults.length > 0 && trials.stillFails(longer) ? faults : [];
-    for (const [index, fault] of measured.entries())
+    for (const [index, fault] of measured.entries()) {
+      // If the failure also occurs without the fault, a longer run may fail at any of its times.
+      if (!known[index]!.needed || known[index]!.failWithout > 0) continue;
       for (const key of ['at', 'after', 'for'] as const) {
         const slack = measureSlack(longer, fault, key, trials);
         if (slack !== null) change(index, { slack: [...known[index]!.slack, slack] });
       }
+    }
     return { necessity: known, finished: true };
   } catch (error) {
     if (!(error instanceof BudgetError)) throw error;

@@ -41,7 +41,14 @@ export const shrinkOperations: Pass = (document, trials) => {
     ...document,
     script: [...steps],
   });
-  return withSteps(minimizeList(script, (some) => trials.fails(withSteps(some))));
+  const fails = (some: readonly StepEntry[]): boolean => trials.fails(withSteps(some));
+  // The operations on one key are spread over the script, so no chunk would remove them together.
+  const select = (keys: readonly unknown[]): StepEntry[] =>
+    script.filter(({ key }) => keys.includes(key));
+  const keys = minimizeList([...new Set(script.map(({ key }) => key))], (some) =>
+    fails(select(some)),
+  );
+  return withSteps(minimizeList(select(keys), fails));
 };
 
 /**

@@ -155,8 +155,9 @@ function resolveLimits(
   given: Partial<TrialLimits> = {},
 ): TrialLimits {
   const maxMs = given.maxMs ?? Infinity;
-  const maxRuns = kind === 'services' ? 50 : adapter === undefined ? MAX_RUNS : 300;
-  const maxEvents = kind === 'services' || given.maxRuns !== undefined ? Infinity : MAX_EVENTS;
+  const maxRuns = kind === 'services' ? 50 : adapter === undefined ? MAX_RUNS : 1_000;
+  const maxWork = adapter === undefined ? MAX_EVENTS : MAX_EVENTS / 6;
+  const maxEvents = kind === 'services' || given.maxRuns !== undefined ? Infinity : maxWork;
   return { maxRuns, maxEvents, maxMs, explainMs: maxMs, ...given };
 }
 

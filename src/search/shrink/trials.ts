@@ -278,14 +278,18 @@ export class Trials {
 
   /** Runs a valid document so that its network lists the `sentMessages`. */
   recordMessages(document: ScenarioDocument): RunResult | null {
-    return this.execute(this.compile(document)!, {
+    let sent: RunResult['world']['network']['sentMessages'] = null;
+    const result = this.execute(this.compile(document)!, {
       seed: this.seed,
       trace: 'events',
       onlyLevels: [],
       prepare: ({ network }) => {
-        network.sentMessages = [];
+        sent = network.sentMessages = [];
       },
     });
+    // With cached packages, the result comes from an identical run that had no observer.
+    if (result !== null) result.world.network.sentMessages = sent;
+    return result;
   }
 
   /** Returns null if the change made the scenario invalid. */

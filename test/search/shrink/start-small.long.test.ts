@@ -171,3 +171,23 @@ it('refuses a choice that the contract does not make', () => {
   };
   expect(() => compileDocument(subject)).toThrow('choices.hold');
 });
+
+it('lists the messages of a run that is repeated without its observer', () => {
+  const subject = readSubject(
+    '{ protocol: raft, bug: apply-on-append, workload: default }',
+    'own.yaml',
+  );
+  const result = runScenario(compileDocument(subject), { seed: '1' });
+  const first = { document: subject.document, result, failure: listViolations(result)[0] };
+  const limits = { maxRuns: 1, maxMs: Infinity, explainMs: Infinity };
+  const runs = {
+    *run(scenario, options) {
+      yield runScenario(scenario, options);
+      return runScenario(scenario, { seed: options.seed });
+    },
+  };
+  const recorded = new Trials(subject, '1', first, limits, undefined, runs).recordMessages(
+    subject.document,
+  );
+  expect(recorded.world.network.sentMessages.length).toBeGreaterThan(0);
+});
