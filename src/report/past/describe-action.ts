@@ -94,7 +94,7 @@ export function joinParts([first = fact`acts`, ...others]: readonly FactOrText[]
   return others.reduce<Fact>((all, part) => fact`${all}; ${part}`, fact`${first}`);
 }
 
-export function describeInputs(action: Action, result: RunResult, detail: Detail): Fact[] {
+function describeInputs(action: Action, result: RunResult, detail: Detail): Fact[] {
   return [
     ...(isRuntimeDetail(action.trigger, result) ? [] : describeTrigger(action, result, detail)),
     ...listNotes(action, 'input'),

@@ -17,14 +17,18 @@ import { formatChanges, formatValue } from './format-data.ts';
 const ENOUGH_LENGTH = 90;
 /** A shorter value is shown whole, and not only where it differs. */
 const MAX_WHOLE_LENGTH = 60;
+const MAX_RECORD_LENGTH = 110;
 
 export function describeDeparture(
   { action, actual, correct }: Departure,
   result: RunResult,
 ): Required<Pick<PastStep, 'text' | 'departure'>> {
   const name = result.world.simulation.nameOf(action.trigger.node);
+  const common = { ...subtract(action, actual), changes: [] };
+  // The version that does nothing more may be waiting for it.
+  const sync = common.acts.some(({ kind }) => kind === 'sync') ? [fact`starts an fsync`] : [];
   const departure = {
-    shared: fact`${name} ${describeAction({ ...subtract(action, actual), changes: [] }, result, true)}`,
+    shared: fact`${name} ${joinParts([describeAction(common, result, true), ...sync])}`,
     actual: describeVersion(actual, correct, result),
     correct: describeVersion(correct, actual, result),
   };
@@ -112,10 +116,10 @@ function describeAct(act: Action['acts'][number], other: Action, result: RunResu
       const [counterpart] = other.acts.flatMap((one) =>
         'file' in one && one.file === act.file ? [one.argument] : [],
       );
-      const record = formatValue(
-        keepDifferences(act.argument, counterpart),
-        getValueFormat(result),
-      );
+      const record = formatValue(keepDifferences(act.argument, counterpart), {
+        ...getValueFormat(result),
+        maxLength: MAX_RECORD_LENGTH,
+      });
       return fact`writes ${record} to the file ${act.file}`;
     }
   }

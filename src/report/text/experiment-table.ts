@@ -21,7 +21,7 @@ import { wrap } from './format.ts';
 import type { Item } from './screen.ts';
 
 /** The `kind` of a reason that is a line of a table, and is printed as it is. */
-export const TABLE_ROW = 'table row';
+const TABLE_ROW = 'table row';
 
 const WIDTH = 94;
 const COLUMN_WIDTH = 46;
