@@ -13,7 +13,7 @@ import { listReleasesWith, readPacked, readRecorded } from './release.ts';
 vi.mock('../../src/report/page/playground/engine/engine.ts', async () => {
   const { open } = await import('../report/page/playground/random-actions.ts');
   return {
-    Cancellation: class {},
+    Cancellation: class extends Error {},
     Engine: class {
       run = open;
       cancel() {}

@@ -180,6 +180,10 @@ function describeRemainingSettings({ document }: ShrinkFindings): string[] {
       ([key, value]) => `${group}.${key}=${formatSetting(value)}`,
     ),
   );
+  // The servers that are not healed get faults of their own.
+  const { heal, left } = typeof document.liveness === 'object' ? document.liveness : {};
+  for (const [key, value] of Object.entries({ heal, left }))
+    if (value !== undefined) settings.push(`liveness.${key}=${formatSetting(value)}`);
   return settings.length === 0 ? [] : [visible(`Settings: ${settings.join(' ')}`)];
 }
 

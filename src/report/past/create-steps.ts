@@ -6,6 +6,7 @@ import type { Departure } from './departure.ts';
 import { describeAction, describeFaultAction } from './describe-action.ts';
 import { describeDeparture } from './describe-departure.ts';
 import { isFault, isNotable, selectChanges, type Focus } from './select-actions.ts';
+import { Kind } from '../../sim/index.ts';
 
 const MAX_STEPS = 12;
 /** An adapter's library has no marks and no correct version, so its messages must show the cause. */
@@ -53,9 +54,10 @@ export function createSteps(
         result,
         isDecisive,
       );
-    // The receivers of a broadcast share a step if they react alike.
-    const key =
-      action === departure?.action ? '' : `${cause?.row ?? `at ${row}`} ${factText(words)}`;
+    // The receivers of a broadcast share a step if they react alike, as do nodes that restart together.
+    const origin =
+      trigger.kind === Kind.START ? `start ${trigger.timeUs}` : (cause?.row ?? `at ${row}`);
+    const key = action === departure?.action ? '' : `${origin} ${factText(words)}`;
     if (groups.get(key)?.nodes.add(nodes[0]!) !== undefined) continue;
     // Heartbeats recur, and replicas make the same change one after the other.
     const content =

@@ -4,7 +4,7 @@ export const markTexts: MarkTexts = {
   trying: ['starts the Try phase', 'starts the Try phase of transaction {gid}'],
   reserved: ['makes a reservation', 'makes a reservation for transaction {gid}'],
   confirmed: ['confirms a reservation', 'confirms its reservation for transaction {gid}'],
-  released: ['releases a reservation', 'releases its reservation for transaction {gid}'],
+  released: ['releases a reservation', 'releases the amounts of transaction {gid}'],
   'duplicate-ignored': [
     'ignores a duplicate call',
     'ignores a duplicate {call} of transaction {gid}',

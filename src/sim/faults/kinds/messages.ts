@@ -229,10 +229,10 @@ export const MESSAGES = {
           : fact`deliver ${type} #${nth} from ${from} to ${to} at ${arrives}`,
     describePast: ({ type, nth, from, to, arrives }, { arrivesUs, isCopy }) =>
       isCopy === true
-        ? `delivered a copy of ${type} #${nth} from ${from} to ${to} at ${arrives}`
+        ? `delivered a copy of ${type} #${nth} from ${from} to ${to} no earlier than ${arrives}`
         : arrivesUs.length === 0
           ? `dropped ${type} #${nth} from ${from} to ${to}`
-          : `delivered ${type} #${nth} from ${from} to ${to} at ${arrives}`,
+          : `delivered ${type} #${nth} from ${from} to ${to} no earlier than ${arrives}`,
     effectUnit: () => ['message', 'affected'],
   }),
 };

@@ -76,7 +76,7 @@ export const TRANSACTION_MARKS: Readonly<Record<string, string>> = {
   'starts the Try phase of transaction {0}': '开始事务 {0} 的 Try 阶段',
   'makes a reservation for transaction {0}': '为事务 {0} 预留资源',
   'confirms its reservation for transaction {0}': '确认为事务 {0} 预留的资源',
-  'releases its reservation for transaction {0}': '释放为事务 {0} 预留的资源',
+  'releases the amounts of transaction {0}': '释放事务 {0} 的资源',
   'ignores a duplicate {0} of transaction {1}': '忽略事务 {1} 重复的 {0}',
   'rejects the {0} of transaction {1}': '拒绝事务 {1} 的 {0}',
   'gets a database error in the {0} of transaction {1}': '在事务 {1} 的 {0} 中遇到数据库错误',
