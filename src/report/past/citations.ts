@@ -59,8 +59,15 @@ export function listCitedActions(
   // A sentence about the branches of a transaction need not name their nodes.
   const isOfBranches = focus.subject?.kind === 'transaction' && named.length === 0;
   const received = isOfBranches ? about.filter(({ trigger }) => trigger.kind === Kind.DELIVER) : [];
+  const ofServers = actions.filter(({ trigger }) => trigger.node < result.scenario.servers.length);
   const ofBranches = new Map(received.map((action) => [action.trigger.node, action])).values();
-  return [...timed, ...findCommands(actions, timed, focus), ...ofNodes, ...ofValues, ...ofBranches];
+  return [
+    ...timed,
+    ...findCommands(ofServers, timed, focus),
+    ...ofNodes,
+    ...ofValues,
+    ...ofBranches,
+  ];
 }
 
 function findTimed(actions: readonly Action[], facts: readonly Fact[]): Action[] {

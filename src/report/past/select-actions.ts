@@ -119,6 +119,7 @@ export function withoutBystanders(
   );
   const operations = new Set(cited.flatMap((action) => [...action.operations]));
   return actions.filter((action) => {
+    if (action.notes.some(({ peer = -1 }) => peer >= servers && !nodes.has(peer))) return false;
     if (action.nodes.some((node) => node < servers)) return true;
     if (action.operations.size === 0) return action.nodes.some((node) => nodes.has(node));
     return [...action.operations].some((index) => operations.has(index));
