@@ -118,7 +118,7 @@ function listNextSteps(
   const shrink = formatCommand('shrink', original, { signature, runs, time: time && `${time}ms` });
   return [
     createCommands([`  Written to  ${file}`]),
-    createSection('details', out === undefined ? [`  Reproduce   ${shrink}`] : []),
+    createSection('commands', out === undefined ? [`  Reproduce   ${shrink}`] : []),
     createSection('commands', [`  ${out === undefined ? 'Inspect  ' : 'Reproduce'}   ${replay}`]),
     createSection('details', [`  Save        ${formatCommand('corpus add', written)}`]),
   ];

@@ -120,7 +120,7 @@ function listSections(
     createSection('headline', [paint(style, isExpected ? 'cyan' : 'red', head)], ['']),
     ...listViolationSections({ sentence, because: [] }, stories?.[index] ?? null, style),
     createCommands([`  Written to  ${file}`]),
-    createSection('details', command === undefined ? [] : [`  Reproduce   ${command}`]),
+    createSection('commands', command === undefined ? [] : [`  Reproduce   ${command}`]),
     createSection('commands', [`  ${command === undefined ? 'Reproduce' : 'Inspect  '}   ${run}`]),
   ];
 }

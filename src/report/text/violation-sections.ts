@@ -24,7 +24,8 @@ export function listViolationSections(
       message,
       createSection('diagram', experiment.calls.map(indent), ['']),
       createSection('cause', indent({ lines: experiment.differences }).lines, ['']),
-      createSection('evidence', listReasons({ because: [], ...experiment }, style), ['']),
+      // The fix, and the line that accepts the difference, are the user's next step.
+      createSection('cause', listReasons({ because: [], ...experiment }, style), ['']),
     ];
   const reasons = listReasons(violation, style);
   const [first, ...rest] = reasons;
