@@ -1,3 +1,4 @@
+import { execFileSync } from 'node:child_process';
 import { join } from 'node:path';
 import { afterAll, describe, expect, it } from 'vitest';
 
@@ -42,7 +43,12 @@ describe('at 80 columns', () => {
   const env = { COLUMNS: '80' };
 
   it('the protocols fit a screen', async () => {
-    const { stdout } = await shop.cli(['list', '--protocols'], { env });
+    // Other tests may have registered protocols in this process.
+    const bin = join(import.meta.dirname, '../../bin/splitbrain.js');
+    const stdout = execFileSync(process.execPath, [bin, 'list', '--protocols'], {
+      env,
+      encoding: 'utf8',
+    });
     expect(countRows(stdout, 80)).toBeLessThanOrEqual(24);
   });
 

@@ -158,7 +158,7 @@ function nameFailedUpdates(history: History, index: number): Fact[] {
     );
   const last = failed.at(-1);
   if (last === undefined) return [];
-  const name = fact`${formatClient(last)}'s ${last.f} (#${last.index})`;
+  const name = fact`${formatClient(last)}'s ${last.f} (operation ${last.index}, not listed)`;
   return [
     because(
       'failed update',

@@ -77,7 +77,8 @@ export function analyzeNecessity(
     const measured = faults.length > 0 && trials.stillFails(longer) ? faults : [];
     for (const [index, fault] of measured.entries()) {
       // If the failure also occurs without the fault, a longer run may fail at any of its times.
-      if (!known[index]!.needed || known[index]!.failWithout > 0) continue;
+      const { needed, unproven, failWithout } = known[index]!;
+      if ((!needed && unproven === undefined) || failWithout > 0) continue;
       for (const key of ['at', 'after', 'for'] as const) {
         const slack = measureSlack(longer, fault, key, trials);
         if (slack !== null) change(index, { slack: [...known[index]!.slack, slack] });

@@ -38,6 +38,8 @@ const REMARKS = ['minimal', 'not minimal', 'settled'];
 function isTrue(reason: Fact, history: History, object: LiveObject): boolean | undefined {
   const { kind, parameters } = reason;
   const ops = history.operations();
+  if (kind === 'failed update')
+    return ops[(parameters.at(-1) as Fact).parameters[2] as number]!.status === 'fail';
   const ids = [...factText(reason).matchAll(/#(\d+)/g)].map((match) => ops[Number(match[1])]!);
   const [a, b] = ids as [Operation, Operation];
   const value = parameters[kind === 'shows' ? 2 : 1] as string;

@@ -297,6 +297,7 @@ export abstract class Decisions extends LoggedNode<CoordinatorRecord> {
       return;
     }
     if (transaction.state === 'onePhase') {
+      this.observer?.decided(this.env.id, gid, outcome, true);
       this.replyToClients(
         transaction,
         outcome,

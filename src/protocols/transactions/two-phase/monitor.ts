@@ -201,9 +201,9 @@ export class CommitMonitor implements CommitObserver {
     ghost.visibleDamage = this.#damage.sum();
   }
 
-  decided(node: NodeId, gid: string, outcome: Outcome): void {
+  decided(node: NodeId, gid: string, outcome: Outcome, isOnePhase?: boolean): void {
     const ghost = this.ghosts.get(gid);
-    if (ghost === undefined) return;
+    if (ghost === undefined || isOnePhase === true) return;
     if (outcome === 'abort') {
       this.decision(gid, 'abort');
       return;

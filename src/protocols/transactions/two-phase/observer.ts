@@ -15,7 +15,7 @@ export interface CommitObserver {
   /** Called when the coordinator accepts the results of a branch's work. */
   workAccepted?(node: NodeId, gid: string): void;
   /** Called when the coordinator has chosen an outcome, before it is durable. */
-  decided(node: NodeId, gid: string, outcome: Outcome): void;
+  decided(node: NodeId, gid: string, outcome: Outcome, isOnePhase?: boolean): void;
   /** Called when a resource manager is about to commit or roll back a branch. */
   resolved(node: NodeId, gid: string, outcome: Outcome, heuristic: boolean): void;
   /**

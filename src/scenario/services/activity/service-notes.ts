@@ -6,7 +6,7 @@ import type { PropertyResult, RunResult } from '../../run/run-result.ts';
 import { ServiceActivity, type NodeExit, type Request } from './service-activity.ts';
 import type { World } from '../../run/world.ts';
 import { writeDate } from '../../spec/dates.ts';
-import { groupBy, isInternalFrame } from '../../../util/index.ts';
+import { getRequestFailure, groupBy, isInternalFrame } from '../../../util/index.ts';
 
 const MAX_LOG_LINE_LENGTH = 200;
 
@@ -57,6 +57,8 @@ function listExitNotes(activity: ServiceActivity, reports: readonly PropertyResu
     .listExits(activity.services)
     .filter(({ event }) => reported.every((crash) => crash.event !== event));
   const lastExits = new Map(exits.map((exit) => [exit.node, exit]));
+  // The error of a request to the service already names its exit.
+  if (lastExits.size === 1 && getRequestFailure(failures[0]?.error) === 'peer-exited') return [];
   return [...lastExits.values()]
     .filter(
       ({ node }) =>
