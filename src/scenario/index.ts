@@ -343,7 +343,7 @@ export type {
   TransferBranch,
   TransferRequest,
 } from './adapters/transactions/types.ts';
-export { listUserFrames } from './checks/exceptions.ts';
+export { listUserFrames, RESTART_ADVICE } from './checks/exceptions.ts';
 export { formatMarkWords } from './monitors/key-events.ts';
 export {
   runSourceSchema,

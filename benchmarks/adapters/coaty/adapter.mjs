@@ -11,7 +11,13 @@ function openLog(directory, restore) {
   fs.writeFileSync(`${file}.new`, complete.join('\n'), { flush: true });
   fs.renameSync(`${file}.new`, file);
   fs.fsyncSync(fs.openSync(directory, 'r'));
-  return (record) => fs.appendFileSync(file, `\n${JSON.stringify(record)};`, { flush: true });
+  return (record) => {
+    try {
+      fs.appendFileSync(file, `\n${JSON.stringify(record)};`, { flush: true });
+    } catch {
+      process.exit(1);
+    }
+  };
 }
 
 export function server({ name: id, servers, directory, send, apply, lead }) {

@@ -1,4 +1,5 @@
 import { relative } from 'node:path';
+import { pathToFileURL } from 'node:url';
 
 import type {
   ClientContext,
@@ -10,6 +11,7 @@ import type {
 import type { HttpClient, ServiceProcess } from '../../services/runtime/index.ts';
 import {
   IncarnationEnv,
+  ProcessExit,
   type ContextKey,
   type Message,
   type NodeEnv,
@@ -17,10 +19,13 @@ import {
   type Simulation,
 } from '../../sim/index.ts';
 import { fact, describeValue, toError } from '../../util/index.ts';
+import { listUserFrames } from '../checks/exceptions.ts';
 import { getKernel, runtime } from '../services/lifecycle/service-runtime.ts';
 import { SetupError } from '../run/setup-error.ts';
 import { recordChoices } from './choices.ts';
 import type { AdapterConfig, Contract, Perform } from './contract.ts';
+import { findProgrammingError, isBrokenInput } from './errors.ts';
+import { AdapterExits, type WatchedNode } from './exits.ts';
 import type { AdapterContext, AdapterSettings } from './options.ts';
 import { Transport } from './transport.ts';
 
@@ -35,12 +40,6 @@ const MISTAKE: ContextKey<SetupError> = Symbol('mistake in the adapter');
 const DIRECTORY = '/splitbrain-data';
 /** The time that an operation waits for the client to start, in timeouts. */
 const START_TIMEOUTS = 4;
-
-const DISK_FAILED = 'its disk failed';
-
-/** Exiting is the right response to a failed fsync, so this error does not count as an exception. */
-const isDiskError = (error: unknown): boolean =>
-  (error as NodeJS.ErrnoException | null)?.code === 'EIO';
 
 /** @throws SetupError if the run was stopped because the adapter broke its contract. */
 export function throwAdapterMistake(simulation: Simulation): void {
@@ -70,9 +69,12 @@ export class AdapterNode<Monitor = unknown> implements ClientProgram {
   readonly #contract: Contract<Monitor>;
   readonly #node: NodeContext<Monitor>;
   readonly #process: ServiceProcess;
+  readonly #exits: AdapterExits;
+  readonly #watched: WatchedNode;
   #timers!: Pick<typeof globalThis, 'setTimeout' | 'clearTimeout'>;
   #exported!: Promise<Readonly<Record<string, unknown>>>;
-  #client: Promise<Perform> | null = null;
+  /** Resolves to the error message if `client()` throws. */
+  #client: Promise<Perform | string> | null = null;
   #requests = 0;
   #intervalsAtStart = Infinity;
 
@@ -110,12 +112,13 @@ export class AdapterNode<Monitor = unknown> implements ClientProgram {
       settings.env,
     );
     const host = IncarnationEnv.hostOf(env);
-    const { onUncaught } = host;
-    host.onUncaught = (error, ...rest) => {
-      if (!isDiskError(error)) return onUncaught!(error, ...rest);
-      host.crash('exit', DISK_FAILED);
-      return true;
-    };
+    this.#exits = AdapterExits.of(host.simulation);
+    this.#watched = this.#exits.watch(host);
+  }
+
+  /** Code that catches the exception of `process.exit` runs on, but must have no effect. */
+  get hasEnded(): boolean {
+    return this.#watched.host.env !== this.env;
   }
 
   async #main(open: (file: string) => unknown): Promise<void> {
@@ -128,8 +131,11 @@ export class AdapterNode<Monitor = unknown> implements ClientProgram {
     try {
       return (await open(this.#settings.entry)) as Readonly<Record<string, unknown>>;
     } catch (error) {
-      // After a restart, the cause can be a fault.
-      if (IncarnationEnv.hostOf(this.env).boots > 1) throw error;
+      const { host, activity, files } = this.#watched;
+      // The cause can be a fault once the file has used the network or the disk.
+      const mayBeFault =
+        host.boots > 1 || activity.connections.length > 0 || files.lastDiskError !== null;
+      if (mayBeFault || this.hasEnded) throw error;
       return this.reject(
         `it failed to load (${String(error)})`,
         'Correct the file, or install its packages',
@@ -162,6 +168,7 @@ export class AdapterNode<Monitor = unknown> implements ClientProgram {
         `Write \`${example}\``,
       );
     this.#intervalsAtStart = this.#process.countIntervals();
+    this.#watched.hasStarted = true;
     return result as Result;
   }
 
@@ -190,16 +197,37 @@ export class AdapterNode<Monitor = unknown> implements ClientProgram {
     IncarnationEnv.hostOf(this.env).simulation.limits.note({ kind: 'adapter', message });
   }
 
-  /** Logs an exception of the adapter that the contract allows, and returns its message. */
+  /** Handles an exception that `member` threw to the suite, and returns its message. */
   logError(member: string, thrown: unknown): string {
+    if (this.hasEnded) throw new ProcessExit('the process has ended');
     const error = toError(thrown);
-    if (error.name === 'ReferenceError')
-      this.reject(`${member}() threw ${String(error)}`, 'Correct the function');
-    // The code must not carry on with a write that may be lost.
-    if (isDiskError(error)) this.env.exit(DISK_FAILED);
+    const bug = findProgrammingError(error);
+    if (bug === undefined) this.#exits.onCaught(this.#watched, member, error);
+    else if (isBrokenInput(bug) && this.#exits.isDisturbed)
+      this.note(`${member}() threw a ${bug.name} that a broken connection can explain.`);
+    else if (bug.name === 'ReferenceError' || this.#isAdapterMistake(bug))
+      this.reject(`${member}() threw ${String(bug)}`, 'Correct the function');
+    else this.reportError(member, bug);
     this.env.log(() => `${member}() threw ${String(error)}`);
     this.env.tell?.(() => fact`gets "${String(error)}" from ${member}()`);
     return error.message;
+  }
+
+  /** A failed assertion, or an error in the library, is a finding that needs a seed and a replay. */
+  #isAdapterMistake(error: Error): boolean {
+    const { entry } = this.#settings;
+    const frame = listUserFrames(error).find((one) => !/node:|\(<anonymous>\)/.test(one)) ?? '';
+    return (
+      error.name !== 'AssertionError' &&
+      [entry, pathToFileURL(entry).href].some((file) => frame.includes(`${file}:`))
+    );
+  }
+
+  /** Fails the run, but leaves the process running. */
+  reportError(member: string, error: Error): void {
+    const { host } = this.#watched;
+    const summary = fact`${member}() threw on ${host.name}: ${error.name}: ${error.message}`;
+    if (!this.hasEnded) host.simulation.recordFailure(host, error, { summary });
   }
 
   /** Returns an id that is unique within the run. */
@@ -231,13 +259,11 @@ export class AdapterNode<Monitor = unknown> implements ClientProgram {
   }
 
   async #perform(operation: OperationRequest): Promise<Outcome> {
-    this.#client ??= this.#contract.startClient(this);
-    const started = await this.within(START_TIMEOUTS * this.timeoutMs, this.#client).catch(
-      (error: unknown) => {
-        this.#client = null;
-        return this.logError('client', error);
-      },
-    );
+    this.#client ??= this.#contract.startClient(this).catch((error: unknown) => {
+      this.#client = null;
+      return this.logError('client', error);
+    });
+    const started = await this.within(START_TIMEOUTS * this.timeoutMs, this.#client);
     if (typeof started === 'function')
       return started({ ...operation, choices: recordChoices(this.env, operation) });
     await this.sleep(this.timeoutMs / 4);

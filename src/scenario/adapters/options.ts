@@ -1,4 +1,5 @@
 import type { Model, ModelName } from '../../checker/index.ts';
+import type { RestartPolicy } from '../../project/index.ts';
 import type { ProtocolWorkload } from '../../protocols/index.ts';
 import type { HttpClient } from '../../services/runtime/index.ts';
 import type { Assumption } from './assumptions.ts';
@@ -21,6 +22,11 @@ export interface AdapterOptions {
   readonly timeout: string;
   /** The conditions that the code relies on. The summary names the faults that they leave out. */
   readonly assumes?: readonly Assumption[];
+  /**
+   * The restart policy of the servers and clients, as for a service. By default, a process may end
+   * only after a disk error.
+   */
+  readonly restart?: RestartPolicy;
   /** The number of servers that run the export `server`. By default each seed chooses 3 to 5. */
   readonly servers?: number;
   /**

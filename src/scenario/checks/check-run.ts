@@ -115,8 +115,12 @@ function checkInvariants(world: World): Findings {
 }
 
 /** Adds to each violation the assumptions about delays and disks that the run broke. */
-function nameBrokenAssumptions({ delays, exemptions }: World, findings: Findings): Findings {
-  const broken = [...(delays?.listBroken() ?? []), ...exemptions.listBroken()];
+function nameBrokenAssumptions({ delays, exemptions, exits }: World, findings: Findings): Findings {
+  const broken = [
+    ...(delays?.listBroken() ?? []),
+    ...exemptions.listBroken(),
+    ...(exits?.listHints() ?? []),
+  ];
   if (broken.length === 0) return findings;
   return findings.map(([name, result]) => {
     if (result?.anomaly === undefined) return [name, result];

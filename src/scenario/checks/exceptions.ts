@@ -12,6 +12,9 @@ import { findFunctionName, nameStatement } from './statement-name.ts';
 /** The maximum number of stack frames of node code to report for an exception. */
 const MAX_FRAMES = 5;
 
+/** The kind of the reasons that concern the exits of an adapter's processes. */
+export const RESTART_ADVICE = 'restart advice';
+
 /** Reports each distinct exception that escaped from a node's code. */
 export function checkExceptions(
   failures: readonly NodeFailure[],
@@ -90,12 +93,16 @@ function reportException(
   const summary = isAssertion ? fact`assertion failed in ${nameOf(node)}: ${error.message}` : crash;
   return {
     verdict: 'violated',
-    ...renderViolation({ ...summary, kind: describeThrowSite(error) + lines }, [
-      ...listCauses(error).map((cause) => because('caused by', fact`Caused by ${cause}`)),
-      ...listUserFrames(error).map((frame) => because(STACK_FRAME, fact`${frame}`)),
-      because('thrown at', fact`At event ${event}, ${formatDuration(timeUs)} into the run.`),
-      ...adviseOnConnection(error),
-    ]),
+    ...renderViolation(
+      { ...(failure.summary ?? summary), kind: describeThrowSite(error) + lines },
+      [
+        ...listCauses(error).map((cause) => because('caused by', fact`Caused by ${cause}`)),
+        ...listUserFrames(error).map((frame) => because(STACK_FRAME, fact`${frame}`)),
+        because('thrown at', fact`At event ${event}, ${formatDuration(timeUs)} into the run.`),
+        ...adviseOnConnection(error),
+        ...(failure.advice === undefined ? [] : [because(RESTART_ADVICE, failure.advice)]),
+      ],
+    ),
     ...(isAssertion && { assertionSite: lines }),
     nodes: [nameOf(node)],
     event,

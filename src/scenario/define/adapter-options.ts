@@ -4,6 +4,7 @@ import { z } from 'zod';
 import { ASSUMPTION_NAMES } from '../adapters/assumptions.ts';
 import { CONTRACTS } from '../adapters/catalogue.ts';
 import type { AdapterOptions } from '../adapters/options.ts';
+import { lifecycleShape } from '../spec/lifecycle-schema.ts';
 import { PARSE_OPTIONS, type Problems } from '../spec/problems.ts';
 import { listKeysAt } from '../spec/schema-keys.ts';
 import { count, duration } from '../spec/schema-values.ts';
@@ -32,6 +33,7 @@ const schema = z.object({
     assumes: z.array(z.enum(ASSUMPTION_NAMES)).optional(),
     servers: count.max(64).optional(),
     quorum: z.enum(['majority', 'all']).optional(),
+    restart: lifecycleShape.restart,
     maxIntervals: z.int().min(0).optional(),
     renews: z.boolean().optional(),
     finalWrite: z.string().optional(),

@@ -15,6 +15,7 @@ import { AdapterNode, throwAdapterMistake } from '../adapters/adapter-node.ts';
 import { describeUntested, listExcludedFaults } from '../adapters/assumptions.ts';
 import { CONTRACTS } from '../adapters/catalogue.ts';
 import type { AdapterConfig, AdapterOperation, Contract } from '../adapters/contract.ts';
+import { AdapterExits } from '../adapters/exits.ts';
 import { createIdleState } from '../adapters/idle-state.ts';
 import type { AdapterSettings } from '../adapters/options.ts';
 import { createMajorityRule, UNTESTED_QUORUM, withConvergence } from '../adapters/replication.ts';
@@ -165,6 +166,7 @@ function createSubject(parts: Parts): RunSubject {
       choices: CONTRACTS[settings.contract].choices,
       agreement: findAgreement(definition.promises ?? ['linearizable']),
       throwMistake: throwAdapterMistake,
+      createExitRules: (simulation, options) => new AdapterExits(simulation, settings, options),
     },
     serviceNodes: settings.programNodes,
     setupNodes: plan?.setupNodes ?? [],

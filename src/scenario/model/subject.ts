@@ -6,7 +6,7 @@
 
 import type { ProtocolDefinition } from '../../protocols/index.ts';
 import type { ClusterLayout, DiskArray, NodeHost, Simulation } from '../../sim/index.ts';
-import type { Supervision, SupervisorOptions } from './supervision.ts';
+import type { ExitRules, ExitRulesOptions, Supervision, SupervisorOptions } from './supervision.ts';
 import { isBuiltIn } from './registry.ts';
 import { readRolesFromView, RoleTracker, type NodeRoles } from './roles.ts';
 
@@ -48,6 +48,8 @@ interface SubjectInterface<Monitor> extends Omit<
     readonly agreement: Agreement;
     /** @throws SetupError if the run was stopped because the adapter broke its contract. */
     throwMistake(simulation: Simulation): void;
+    /** @internal */
+    createExitRules(simulation: Simulation, options: ExitRulesOptions): ExitRules;
   };
   /** True for an unmodified built-in protocol. */
   readonly isBuiltIn: boolean;

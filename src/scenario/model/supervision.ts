@@ -1,3 +1,5 @@
+import type { Fact } from '../../util/index.ts';
+
 export interface SupervisorOptions {
   /** The nodes that start when the set-up has ended. */
   readonly clients: readonly string[];
@@ -22,4 +24,22 @@ export interface Supervision {
   createReadyCheck(node: number): (() => boolean) | undefined;
   /** Calls `then` once every restarted service is stable, or one has failed again and again. */
   awaitRecovery(then: () => void): void;
+}
+
+export interface ExitRulesOptions extends Pick<SupervisorOptions, 'clients' | 'hasFaultActed'> {
+  /** Whether the links lose messages without any fault. */
+  readonly mayLose: boolean;
+  readonly runsToEnd: boolean;
+  /** The time after the heal in which a process may still fail for the sake of a dependency. */
+  readonly recoveryUs: number;
+}
+
+/** Decides what follows when a process of an adapter ends by itself. */
+export interface ExitRules {
+  /** Whether it is too early to tell a recovery from a crash loop. */
+  readonly isRecovering: boolean;
+  onNodeChange(node: number, change: string): void;
+  onHeal(unhealed: readonly string[]): void;
+  /** Lists the exits and survived errors that may explain a violation. */
+  listHints(): Fact[];
 }

@@ -34,7 +34,7 @@ import { Exemptions } from '../monitors/exemptions.ts';
 import type { HistoryFollower } from '../monitors/history-follower.ts';
 import { selectQuorumCore, healCore, type QuorumCore } from './healing.ts';
 import { isMarkNamed, listMoments } from './named-marks.ts';
-import type { Supervision } from '../model/supervision.ts';
+import type { ExitRules, Supervision } from '../model/supervision.ts';
 import type { NodeRoles } from '../model/roles.ts';
 import { QuorumMonitor } from '../monitors/quorum-monitor.ts';
 import type { OperationCount, RequestPeers } from '../metrics/operation-metrics.ts';
@@ -132,6 +132,8 @@ export class World {
   readonly partners?: RequestPeers | null;
   /** Starts and restarts services. Null if the simulation has no lifecycle options. */
   readonly supervisor: Supervision | null;
+  /** Set for an adapter. @internal */
+  readonly exits: ExitRules | undefined;
   readonly roles: NodeRoles;
   /** The client that emitted the latest mark. @internal */
   markingClient: NodeId | undefined;
@@ -206,6 +208,7 @@ export class World {
         ? new TrafficMonitor(this, (violation) => this.reportViolation(violation))
         : null;
     this.supervisor = this.#createSupervisor();
+    this.exits = this.#createExitRules();
     this.#observe();
     this.#setClocks();
     const { faults, aim, aimsAtOnDemandMarks }: FaultSchedule =
@@ -244,6 +247,17 @@ export class World {
       },
     });
     return supervisor ?? null;
+  }
+
+  #createExitRules(): ExitRules | undefined {
+    const { subject, clients, mayLose = false, runsToEnd = false, recovery } = this.scenario;
+    return subject.adapter?.createExitRules(this.simulation, {
+      clients,
+      mayLose,
+      runsToEnd,
+      recoveryUs: recovery!.boundUs,
+      hasFaultActed: () => this.faults.listEffectiveKinds().length > 0,
+    });
   }
 
   #createMonitor(): unknown {
@@ -568,6 +582,7 @@ export class World {
       onNodeChange: (node, change) => {
         if (monitor !== null) subject.onNodeChange?.(monitor, node, change);
         delays?.onNodeChange(node, change);
+        this.exits?.onNodeChange(node, change);
         if (change !== 'crash') return;
         this.#clients.onCrash(node);
         supervisor?.onCrash(node);
@@ -625,6 +640,9 @@ export class World {
       this.core = selectQuorumCore(this.scenario, this.simulation.streams.seed, this.#lastLeader);
     if (this.core === null) this.faults.heal();
     else healCore(this.core, this.faults, this.simulation, this.scenario);
+    this.exits?.onHeal(
+      this.scenario.servers.filter((name) => this.core?.core.includes(name) === false),
+    );
     this.enter('healed');
   }
 

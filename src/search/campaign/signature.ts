@@ -8,6 +8,7 @@ import {
   isFailure,
   isUserInvariant,
   LAST_ERROR,
+  RESTART_ADVICE,
   LIVENESS,
   SERVER_STATE,
   STICKY_ADVICE,
@@ -105,7 +106,9 @@ function findFirstInvariantEvent({ world, scenario }: RunResult): number {
 function findContext({ reasons = [] }: PropertyResult): Pick<Failure, 'states' | 'assumptions'> {
   const list = (wanted: string): string[] =>
     reasons.filter(({ kind }) => kind === wanted).map(factText);
-  const states = [SERVER_STATE, LAST_ERROR, CLIENT_MOVED, STICKY_ADVICE].flatMap(list);
+  const states = [SERVER_STATE, LAST_ERROR, CLIENT_MOVED, STICKY_ADVICE, RESTART_ADVICE].flatMap(
+    list,
+  );
   const assumptions = list(BROKEN_ASSUMPTION);
   return { ...(states.length > 0 && { states }), ...(assumptions.length > 0 && { assumptions }) };
 }

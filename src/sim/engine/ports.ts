@@ -1,3 +1,4 @@
+import type { Fact } from '../../util/index.ts';
 import type { FactOrText } from '../../util/index.ts';
 import type { Disk, DiskError, Message, NodeId } from './env.ts';
 import type { Simulation } from './simulation.ts';
@@ -78,6 +79,10 @@ export interface NodeFailure {
   readonly error: Error;
   /** The event of a socket that the process was handling, if any. @internal */
   readonly socketEvent?: SocketEvent;
+  /** Describes a failure other than an uncaught exception, such as an exit. @internal */
+  readonly summary?: Fact;
+  /** Names the declaration that would allow the failure. @internal */
+  readonly advice?: Fact;
 }
 
 /** @internal */

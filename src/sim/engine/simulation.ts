@@ -363,7 +363,7 @@ export class Simulation {
   }
 
   /** Records an uncaught exception of a node and notifies the observer. */
-  recordFailure(host: NodeHost, error: Error): void {
+  recordFailure(host: NodeHost, error: Error, details?: Partial<NodeFailure>): void {
     const socketEvent = this.socketEvents.get(host.id);
     const failure = {
       node: host.id,
@@ -372,6 +372,7 @@ export class Simulation {
       timeUs: this.elapsedUs,
       error,
       ...(socketEvent?.atUs === this.nowUs && { socketEvent }),
+      ...details,
     };
     this.failures.push(failure);
     this.observer?.onFailure?.(failure);

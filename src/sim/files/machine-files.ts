@@ -138,7 +138,7 @@ export class MachineFiles {
         name,
         () => {
           host.env?.tell(() => (fails ? FSYNC_FAILS : fact`completes an fsync`));
-          onDone(fails);
+          onDone(this.#recordOutcome(fails));
         },
         0,
       );
@@ -151,6 +151,14 @@ export class MachineFiles {
     this.host.compute(latencyUs);
     this.system.endSync(this.system.beginSync(inode), fails);
     if (fails) this.host.env?.tell(() => FSYNC_FAILS);
+    return this.#recordOutcome(fails);
+  }
+
+  /** The latest failed fsync that a process was told of. @internal */
+  lastDiskError: { readonly incarnation: number; atUs: number } | null = null;
+
+  #recordOutcome(fails: boolean): boolean {
+    if (fails) this.lastDiskError = { incarnation: this.host.incarnation, atUs: this.host.nowUs };
     return fails;
   }
 }

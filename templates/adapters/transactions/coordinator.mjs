@@ -46,7 +46,13 @@ export class Coordinator {
 
   sync() {
     const descriptor = openSync(this.directory);
-    fsyncSync(descriptor);
+    try {
+      fsyncSync(descriptor);
+    } catch (error) {
+      // The decision may or may not be durable, so only a restart can tell the outcome.
+      console.error(error);
+      process.exit(1);
+    }
     closeSync(descriptor);
   }
 }

@@ -88,6 +88,7 @@ describe('the contract lock', () => {
     ['mutual-exclusion-belief', 'never notices', 'pause'],
     ['token-monotone', 'equal tokens', 'pause'],
     ['token-monotone', 'falling tokens', 'pause'],
+    ['liveness', 'release fails', 'kill'],
     ['liveness', 'no expiry', 'kill'],
   ] as const)('reports %s for "%s"', async (property, variant, kind) => {
     expect(listViolated(await runLock(variant, kind, { liveness: '3s' }))).toContain(property);
@@ -108,6 +109,7 @@ describe('the contract lock', () => {
   test.each([
     ['no withLock', '`withLock`'],
     ['not awaited', 'withLock()'],
+    ['release typo', 'lease.unlock'],
     ['twice', 'work()'],
     ['signal', 'work()'],
     ['misspelled', '`isValid`'],

@@ -89,6 +89,8 @@ class Attempt implements Contender {
   readonly #node: LockNode;
   readonly #isRead: boolean;
   readonly #needsRenewal: boolean;
+  /** Without one release that succeeds, a lock that only ever expires would pass. */
+  readonly #needsRelease: boolean;
   readonly #polls: number;
   readonly #tokenAtRequest: number;
   #section: Promise<Outcome> | null = null;
@@ -98,6 +100,7 @@ class Attempt implements Contender {
 
   constructor(node: LockNode, { f, key, final }: AdapterOperation, polls: number) {
     this.#needsRenewal = final !== undefined && polls === LONG_HOLD_POLLS;
+    this.#needsRelease = final !== undefined && (node.monitor?.healUs ?? 0) > 0;
     this.key = key ?? '';
     this.#node = node;
     this.#isRead = f === 'read';
@@ -116,8 +119,9 @@ class Attempt implements Contender {
       return { type: 'fail', error: error === TIMED_OUT ? 'withLock() is still waiting' : error };
     }
     const outcome = await this.#section;
-    if (error === TIMED_OUT) await node.within(waitMs, call);
-    return outcome;
+    const end = error === TIMED_OUT ? await node.within(waitMs, call) : error;
+    if (!this.#needsRelease || this.#hasReturned || outcome.type !== 'ok') return outcome;
+    return { type: 'info', error: end === TIMED_OUT ? 'withLock() hangs after work()' : end };
   }
 
   /** Returns the operation's error in case `work` was not called. */

@@ -41,8 +41,14 @@ export async function startLogServer(node: AdapterNode<LogMonitor>): Promise<voi
         "Pass the string that propose() received, and skip the library's own entries",
       );
     const request = decodeCommand(command);
-    if (request === null)
-      throw new TypeError(`apply() got ${describeValue(command)}, which no client proposed`);
+    if (request === null) {
+      const error = new TypeError(
+        `apply() got ${describeValue(command)}, which no client proposed`,
+      );
+      // The library may catch it.
+      node.reportError('apply', error);
+      throw error;
+    }
     const outcome = machine.apply(request);
     replica.applied = machine.applied;
     env.tell?.(() => fact`applies ${command} as command ${machine.applied}`);

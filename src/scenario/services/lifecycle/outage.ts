@@ -15,9 +15,9 @@ const PROGRAMMING_ERRORS = [
 ];
 /**
  * The messages of the `TypeError` that `fetch` rejects with when a connection fails.
- * @standard Node.js's `fetch`
+ * @standard Node.js's `fetch`, and its polyfills
  */
-const FETCH_FAILURES = ['fetch failed', 'terminated'];
+const FETCH_FAILURES = ['fetch failed', 'terminated', 'Failed to fetch', 'Network request failed'];
 /** A call that has waited this long may have timed out. */
 const MIN_TIMEOUT_US = 100_000;
 /** A process that dies of a lost connection does so within this time. */
@@ -35,14 +35,21 @@ const PROGRAM_ERROR_CODES = [
 ];
 const MAX_CAUSE_DEPTH = 5;
 
+export function isFetchFailure({ message }: Error): boolean {
+  return FETCH_FAILURES.includes(message);
+}
+
+export function isProgrammingError(error: Error): boolean {
+  return PROGRAMMING_ERRORS.includes(error.name) && !isFetchFailure(error);
+}
+
 /**
  * Whether an uncaught exception is the result of an outage that the process has met. A service with
  * a restart policy may rely on being restarted after one. Any other exception is a bug.
  * @param isDisturbed A fault has had an effect, or the services are still starting.
  */
 export function isCausedByOutage(error: Error, node: NodeActivity, isDisturbed: boolean): boolean {
-  if (PROGRAMMING_ERRORS.includes(error.name) && !FETCH_FAILURES.includes(error.message))
-    return false;
+  if (isProgrammingError(error)) return false;
   const { id, simulation } = node.machine.host;
   if (node.connections.some(({ end }) => end.peer !== id && simulation.hosts[end.peer]?.isDown))
     return true;
@@ -50,7 +57,7 @@ export function isCausedByOutage(error: Error, node: NodeActivity, isDisturbed: 
   const byPeer = [...groupBy(own, ({ end }) => end.peer).values()];
   return (
     isDisturbed &&
-    (isSystemError(error, 0) || byPeer.some((one) => isFailing(one, node.machine.nowUs)))
+    (isSystemError(error) || byPeer.some((one) => isFailing(one, node.machine.nowUs)))
   );
 }
 
@@ -87,7 +94,7 @@ function hasServerFailed({ received, response, protocol, http }: Call): boolean 
 }
 
 /** Node.js names the system call in the errors of sockets, DNS lookups and files. */
-function isSystemError(thrown: unknown, depth: number): boolean {
+export function isSystemError(thrown: unknown, depth = 0): boolean {
   if (typeof thrown !== 'object' || thrown === null || depth > MAX_CAUSE_DEPTH) return false;
   const { syscall, code = '', cause } = thrown as NodeJS.ErrnoException;
   return (

@@ -1,3 +1,4 @@
+import type { NodeActivity } from '../../../services/runtime/index.ts';
 import type { NodeHost, Simulation } from '../../../sim/index.ts';
 import { findFinalExit, ServiceActivity } from '../activity/service-activity.ts';
 import type { RestartPolicy } from '../../../project/index.ts';
@@ -8,11 +9,18 @@ const MAX_DELAY_US = 60_000_000;
 const STABLE_UPTIME_US = 10_000_000;
 /** A process that a fault restarted is watched for this long, in case it fails on what it finds. */
 const FAULT_UPTIME_US = 1_000_000;
-const MIN_LOOP_FAILURES = 4;
+export const MIN_LOOP_FAILURES = 4;
 /** The time that dependencies have to recover in a run without a liveness phase. */
 const RECOVERY_US = 5_000_000;
 
 const restarters = new WeakMap<NodeHost, Restarter>();
+
+/** Whether a policy restarts a process that exits with `code` after `count` earlier restarts. */
+export function allowsRestart(policy: RestartPolicy, code: number, count: number): boolean {
+  if (!policy.startsWith('on-failure')) return policy !== 'no';
+  // As in Docker, `on-failure:0` has no limit.
+  return code !== 0 && count < (Number(policy.split(':')[1] ?? 0) || Infinity);
+}
 
 /** Restarts the process of one node according to its policy. */
 export class Restarter {
@@ -26,17 +34,17 @@ export class Restarter {
   /** The end of the liveness bound, once it has passed. */
   deadlineUs: number | null = null;
   readonly #host: NodeHost;
-  readonly #maxRestarts: number;
+  readonly #activity: NodeActivity | undefined;
   #delayUs = 0;
   #lastFailureUs = 0;
   /** The incarnation whose restart is pending. */
   #pending = -1;
 
-  constructor(host: NodeHost, policy: RestartPolicy) {
+  /** @param activity The record of a node that is not a service. */
+  constructor(host: NodeHost, policy: RestartPolicy, activity?: NodeActivity) {
     this.#host = host;
     this.policy = policy;
-    // As in Docker, `on-failure:0` has no limit.
-    this.#maxRestarts = Number(policy.split(':')[1] ?? 0) || Infinity;
+    this.#activity = activity;
     restarters.set(host, this);
   }
 
@@ -56,7 +64,8 @@ export class Restarter {
   /** Whether it is too early to tell if the service has recovered. */
   get isRecovering(): boolean {
     const host = this.#host;
-    const activity = ServiceActivity.find(this.#simulation)?.services.get(host.id);
+    const activity =
+      this.#activity ?? ServiceActivity.find(this.#simulation)?.services.get(host.id);
     if (activity === undefined || host.keptDown) return false;
     if (host.isDown)
       return this.#isPending ? this.failures > 0 : findFinalExit(activity) === undefined;
@@ -79,8 +88,9 @@ export class Restarter {
     if (uptimeUs >= STABLE_UPTIME_US) this.forgetFailures();
     this.failures = code === 0 ? 0 : this.failures + 1;
     if (code !== 0) this.#lastFailureUs = simulation.elapsedUs;
-    this.hasGivenUp = code !== 0 && this.count >= this.#maxRestarts;
-    if (this.hasGivenUp || (code === 0 && this.policy.startsWith('on-failure'))) return false;
+    const isAllowed = allowsRestart(this.policy, code, this.count);
+    this.hasGivenUp = code !== 0 && !isAllowed;
+    if (!isAllowed) return false;
     this.count += 1;
     this.#delayUs = Math.min(Math.max(FIRST_DELAY_US, 2 * this.#delayUs), MAX_DELAY_US);
     const { incarnation, name, nowUs } = this.#host;

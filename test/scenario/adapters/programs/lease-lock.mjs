@@ -13,6 +13,9 @@ const VARIANTS = {
   misspelled: (work, { isValid }) => work({ isValid }),
   'boolean isHeld': (work) => work({ isHeld: true }),
   'async isHeld': (work) => work({ isHeld: async () => true }),
+  'release typo': (work, lease) => VARIANTS.correct(work, lease).then(() => lease.unlock()),
+  'release fails': (work, lease) =>
+    VARIANTS.correct(work, lease).then(() => Promise.reject(new Error('NOSCRIPT'))),
   'missing token': (work) => work({ token: undefined }),
 };
 

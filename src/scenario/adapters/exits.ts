@@ -1,0 +1,241 @@
+// Decides which exits of an adapter's processes fail the run. The services' `Restarter` restarts them.
+
+import { because, fact, type Fact } from '../../checker/index.ts';
+import type { NodeActivity, ProcessExitRecord } from '../../services/runtime/index.ts';
+import {
+  CallLog,
+  type ContextKey,
+  type MachineFiles,
+  type NodeHost,
+  type Simulation,
+} from '../../sim/index.ts';
+import { getOrCreate, isInternalFrame, toError } from '../../util/index.ts';
+import { RESTART_ADVICE } from '../checks/exceptions.ts';
+import type { ExitRules, ExitRulesOptions } from '../model/supervision.ts';
+import { findFinalExit } from '../services/activity/service-activity.ts';
+import { isCausedByOutage } from '../services/lifecycle/outage.ts';
+import { allowsRestart, MIN_LOOP_FAILURES, Restarter } from '../services/lifecycle/restarter.ts';
+import { getKernel, runtime } from '../services/lifecycle/service-runtime.ts';
+import { parseDurationUs } from '../spec/units.ts';
+import { findProgrammingError, hasDiskErrorCode } from './errors.ts';
+import type { AdapterSettings } from './options.ts';
+
+const EXITS: ContextKey<AdapterExits> = Symbol('exits of the adapter');
+/** A process that gives up on its disk may need this long to shut down. */
+const SHUTDOWN_TIMEOUTS = 2;
+/** Enough to get past the simulator's frames to the caller of `process.exit`. */
+const EXIT_STACK_FRAMES = 30;
+const EXIT_ON_EIO = "if (error.code === 'EIO') process.exit(1);";
+
+/** The record of one node, across its processes. */
+export interface WatchedNode {
+  readonly host: NodeHost;
+  readonly activity: NodeActivity;
+  readonly files: MachineFiles;
+  readonly restarter: Restarter;
+  /** Whether `server` or `client` has returned in the current process. */
+  hasStarted: boolean;
+  pausedAtUs: number;
+  /** The exits that no disk error explains. */
+  crashes: number;
+  /** Those of them that neither a fault nor a dependency explains. */
+  unprovokedCrashes: number;
+  isLooping: boolean;
+}
+
+export class AdapterExits implements ExitRules {
+  readonly #simulation: Simulation;
+  readonly #settings: AdapterSettings;
+  readonly #options: ExitRulesOptions;
+  readonly #nodes = new Map<number, WatchedNode>();
+  readonly #hints = new Map<string, Fact>();
+  /** Null until the heal. */
+  #unhealed: readonly string[] | null = null;
+
+  static of(simulation: Simulation): AdapterExits {
+    return simulation.context.get(EXITS)!;
+  }
+
+  constructor(simulation: Simulation, settings: AdapterSettings, options: ExitRulesOptions) {
+    this.#simulation = simulation;
+    this.#settings = settings;
+    this.#options = options;
+    simulation.context.getOrCreate(EXITS, () => this);
+    // The calls show whether a dependency was failing at a crash.
+    if (settings.restart !== undefined) CallLog.of(simulation);
+  }
+
+  /** Whether a fault or a lossy link may have disturbed the code so far. */
+  get isDisturbed(): boolean {
+    return this.#options.mayLose || this.#options.hasFaultActed();
+  }
+
+  get isRecovering(): boolean {
+    return [...this.#nodes.values()].some(
+      (node) => this.#mayLoop(node) && node.restarter.isRecovering,
+    );
+  }
+
+  /** Call it at the start of each process. */
+  watch(host: NodeHost): WatchedNode {
+    const node = getOrCreate(this.#nodes, host.id, () => {
+      const { tcp, files } = getKernel(host.env!);
+      const activity = runtime.loaded.getActivity(tcp);
+      activity.observe('service');
+      // A crash that fails the run is restarted too, or it would hide the bugs that follow it.
+      const restarter = new Restarter(host, 'always', activity);
+      const counts = { pausedAtUs: 0, crashes: 0, unprovokedCrashes: 0 };
+      return { host, activity, files, restarter, ...counts, hasStarted: false, isLooping: false };
+    });
+    node.hasStarted = false;
+    return node;
+  }
+
+  onNodeChange(id: number, change: string): void {
+    const node = this.#nodes.get(id);
+    if (node === undefined) return;
+    const { nowUs } = this.#simulation;
+    if (change === 'crash') this.#onEnd(node);
+    if (change === 'pause') node.pausedAtUs = nowUs;
+    // A paused process cannot react to the error.
+    if (change === 'resume' && node.files.lastDiskError !== null)
+      node.files.lastDiskError.atUs += nowUs - node.pausedAtUs;
+  }
+
+  onHeal(unhealed: readonly string[]): void {
+    this.#unhealed = unhealed;
+    for (const { restarter } of this.#nodes.values()) {
+      restarter.deadlineUs = this.#simulation.elapsedUs + this.#options.recoveryUs;
+      restarter.onHeal();
+    }
+  }
+
+  listHints(): Fact[] {
+    return [...this.#hints.values()].map((hint) => because(RESTART_ADVICE, hint));
+  }
+
+  /** Call it with an error that `member` threw to the suite, after which the process carries on. */
+  onCaught(node: WatchedNode, member: string, error: Error): void {
+    if (!this.followsDiskError(node, error)) return;
+    getOrCreate(
+      this.#hints,
+      'survived disk error',
+      () =>
+        fact`${node.host.name} kept running after a disk error in ${member}(). To be restarted, catch the error there and add: ${EXIT_ON_EIO}`,
+    );
+  }
+
+  /** Whether the disk gave this process an error just now, or earlier if `error` passes it on. */
+  followsDiskError({ host, files }: WatchedNode, error: Error): boolean {
+    const last = files.lastDiskError;
+    if (last?.incarnation !== host.incarnation) return false;
+    const shutdownUs = SHUTDOWN_TIMEOUTS * parseDurationUs(this.#settings.timeout);
+    return this.#simulation.nowUs - last.atUs <= shutdownUs || hasDiskErrorCode(error);
+  }
+
+  #onEnd(node: WatchedNode): void {
+    const { host, activity, restarter } = node;
+    const { restart } = this.#settings;
+    const { failures } = this.#simulation;
+    const last = failures.at(-1);
+    const isThrown =
+      last?.node === host.id && last.incarnation === host.incarnation && last.summary === undefined;
+    const exit = findFinalExit(activity);
+    if (exit === undefined && !isThrown) return;
+    const error = isThrown ? last.error : createExitError(exit!);
+    const isForDisk =
+      restart !== 'no' &&
+      findProgrammingError(error) === undefined &&
+      this.followsDiskError(node, error);
+    if (isThrown && (isForDisk || exit !== undefined)) failures.pop();
+    // A fault has asked the process to stop, and restarts it.
+    if (exit === undefined) return;
+    const isRestarted = isForDisk || this.#mayRestart(host);
+    if (isRestarted) restarter.onExit(1, exit.uptimeUs);
+    if (isForDisk) return;
+    const advice = this.#findObjection(node, exit, error, isThrown);
+    node.crashes += 1;
+    if (advice === null) this.#tolerate(host, error);
+    else
+      this.#simulation.recordFailure(host, error, {
+        advice,
+        ...(!isThrown && { summary: fact`${host.name} ${error.message}` }),
+      });
+    if (isRestarted) this.#checkLoop(node, error);
+  }
+
+  /** A restart that the user has not declared must not break an assumption. */
+  #mayRestart({ name }: NodeHost): boolean {
+    const { restart, assumes = [] } = this.#settings;
+    if (restart !== undefined) return restart !== 'no';
+    return this.#options.clients.includes(name) || !assumes.includes('keeps no state on disk');
+  }
+
+  /** Returns the advice for a crash that fails the run, or null if the restart policy allows it. */
+  #findObjection(
+    node: WatchedNode,
+    { code }: ProcessExitRecord,
+    error: Error,
+    isThrown: boolean,
+  ): Fact | null {
+    const { restart = 'no' } = this.#settings;
+    if (findProgrammingError(error) !== undefined)
+      return fact`No restart policy allows a programming error. To search past it, use --known.`;
+    if (isThrown && !this.isDisturbed && !this.#needsDependency(node, error))
+      return fact`No restart policy allows an exception without a fault. To search past it, use --known.`;
+    if (allowsRestart(restart, code, node.crashes)) return null;
+    const policy = code === 0 ? 'always' : 'on-failure';
+    return fact`If your deployment restarts this process every time, set adapter.restart to '${policy}'.`;
+  }
+
+  #needsDependency({ hasStarted, activity }: WatchedNode, error: Error): boolean {
+    return !hasStarted || isCausedByOutage(error, activity, true);
+  }
+
+  #tolerate({ name }: NodeHost, error: Error): void {
+    const role = this.#options.clients.includes(name) ? 'client' : 'server';
+    this.#simulation.limits.note({
+      kind: 'adapter',
+      message: `A ${role} crashed (${error.name}) and was restarted, as \`adapter.restart\` allows.`,
+    });
+    this.#hints.set('last restart', fact`Last restart: ${name}, after ${String(error)}`);
+  }
+
+  /** Without a policy, the first crash has failed the run, unless it is a known failure. */
+  #mayLoop({ host, crashes, isLooping }: WatchedNode): boolean {
+    if (crashes === 0 || isLooping || this.#unhealed?.includes(host.name) === true) return false;
+    return (
+      this.#mayRestart(host) && (this.#settings.restart !== undefined || this.#options.runsToEnd)
+    );
+  }
+
+  #checkLoop(node: WatchedNode, cause: Error): void {
+    const { host, restarter } = node;
+    const isCalm = this.#unhealed?.length === 0 || !this.isDisturbed;
+    if (isCalm && !this.#needsDependency(node, cause)) node.unprovokedCrashes += 1;
+    if (!this.#mayLoop(node)) return;
+    node.isLooping =
+      node.unprovokedCrashes >= MIN_LOOP_FAILURES || restarter.isCrashLooping(Infinity);
+    if (!node.isLooping) return;
+    const error = new Error('the process keeps crashing', { cause });
+    this.#simulation.recordFailure(host, Object.assign(error, { name: 'CrashLoop', stack: '' }), {
+      summary: fact`${host.name} is in a crash loop: it keeps crashing although no fault affects it`,
+    });
+  }
+}
+
+/** Call it during the exit, so that the stack tells one call of `process.exit` from another. */
+function createExitError(exit: ProcessExitRecord): Error {
+  const log = exit.lastLogLine === null ? '' : `. Last log line: ${exit.lastLogLine}`;
+  const { stackTraceLimit } = Error;
+  Error.stackTraceLimit = EXIT_STACK_FRAMES;
+  const error = new Error(
+    `exited with code ${exit.code}${log}`,
+    'uncaughtError' in exit ? { cause: toError(exit.uncaughtError) } : {},
+  );
+  Error.stackTraceLimit = stackTraceLimit;
+  const [heading, ...frames] = error.stack!.split('\n');
+  const caller = frames.findIndex((frame) => !isInternalFrame(frame));
+  const stack = [heading, ...(caller < 0 ? [] : frames.slice(caller))].join('\n');
+  return Object.assign(error, { name: 'Exit', stack });
+}
