@@ -218,6 +218,8 @@ export type {
   LockHold,
   LogContext,
   LogServer,
+  MaelstromOptions,
+  MaelstromWorkload,
   MessageReceiver,
   ReplicaContext,
   StoreOperations,

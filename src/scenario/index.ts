@@ -328,6 +328,8 @@ export type {
   AdapterTransport,
   ContractName,
   Isolation,
+  MaelstromOptions,
+  MaelstromWorkload,
 } from './adapters/options.ts';
 export type { StoreOperations, StoreRequest } from './adapters/store/store-contract.ts';
 export { CONTRACTS } from './adapters/catalogue.ts';

@@ -26,7 +26,7 @@ import { compareText, formatTable, packagePath, visible } from '../../util/index
 
 export interface InitOptions extends ChosenFiles {
   readonly example?: boolean;
-  readonly adapter?: ContractName;
+  readonly adapter?: ContractName | 'maelstrom';
   /** Files with recorded requests. */
   readonly requests?: readonly string[];
 }
@@ -109,7 +109,7 @@ export async function init(folder: string, options: InitOptions): Promise<number
 }
 
 /** Copies the template of a contract, which passes its suite as it is. */
-function initAdapter(folder: string, contract: ContractName): number {
+function initAdapter(folder: string, contract: ContractName | 'maelstrom'): number {
   const template = `templates/adapters/${contract}`;
   const own = readdirSync(packagePath(template))
     .sort(compareText)
@@ -117,12 +117,15 @@ function initAdapter(folder: string, contract: ContractName): number {
   const target = `${EXAMPLE_FOLDER}/${contract}`;
   for (const file of [...own, ...(contract === 'log' ? EXAMPLE_RAFT : [])])
     createFile(join(folder, target, basename(file)), readText(packagePath(file)));
-  const suite = CONTRACTS[contract].suites[0]!;
+  const isNode = contract === 'maelstrom';
+  const suite = isNode ? '' : `${CONTRACTS[contract].suites[0]!} --protocol `;
   printNextSteps([
     ...listFolderChange(folder),
     ...listInstallSteps(findUp(INSTALLED, folder) === null ? ['splitbrain'] : []),
-    [`npx splitbrain fuzz ${suite} --protocol ${target}/simulation.mjs`, 'test the example'],
-    [`edit ${target}/adapter.mjs`, 'call your own code'],
+    [`npx splitbrain fuzz ${suite}${target}/simulation.mjs`, 'test the example'],
+    isNode
+      ? [`edit ${target}/node.mjs`, 'or name your own node in simulation.mjs']
+      : [`edit ${target}/adapter.mjs`, 'call your own code'],
     [`edit ${target}/simulation.mjs`, 'state its timeout and assumptions'],
   ]);
   return EXIT.ok;

@@ -34,7 +34,7 @@ export function addInit(program: Command, setExit: SetExit): void {
         '--adapter <contract>',
         'write an adapter that puts your own code under a standard suite',
       )
-        .choices(['log', 'store', 'lock', 'transactions'])
+        .choices(['log', 'store', 'lock', 'transactions', 'maelstrom'])
         .conflicts(['compose', 'openapi', 'requests', 'example']),
     )
     .addHelpText(

@@ -71,6 +71,8 @@ export class AdapterNode<Monitor = unknown> implements ClientProgram {
   readonly #process: ServiceProcess;
   readonly #exits: AdapterExits;
   readonly #watched: WatchedNode;
+  /** The program may change its own working directory. */
+  readonly #projectFolder = process.cwd();
   #timers!: Pick<typeof globalThis, 'setTimeout' | 'clearTimeout'>;
   #exported!: Promise<Readonly<Record<string, unknown>>>;
   /** Resolves to the error message if `client()` throws. */
@@ -121,8 +123,14 @@ export class AdapterNode<Monitor = unknown> implements ClientProgram {
     return this.#watched.host.env !== this.env;
   }
 
+  get program(): ServiceProcess {
+    return this.#process;
+  }
+
   async #main(open: (file: string) => unknown): Promise<void> {
-    this.#exported = this.#load(open);
+    this.#exported = Promise.resolve(
+      this.#contract.createExports?.(this, open) ?? this.#load(open),
+    );
     await this.#exported;
     if (!('complete' in this.#node)) await this.#contract.startServer!(this);
   }
@@ -184,7 +192,7 @@ export class AdapterNode<Monitor = unknown> implements ClientProgram {
   /** Ends the command with an error about the adapter, even if its library catches the exception. */
   reject(problem: string, fix: string): never {
     const { simulation } = IncarnationEnv.hostOf(this.env);
-    const file = relative(this.#process.process.cwd(), this.#settings.entry);
+    const file = relative(this.#projectFolder, this.#settings.entry);
     simulation.stop();
     throw simulation.context.getOrCreate(
       MISTAKE,

@@ -1,6 +1,7 @@
 import type { ContractEntry } from './contract.ts';
 import { createLockContract } from './lock/lock-contract.ts';
 import { createLogContract } from './log/log-contract.ts';
+import { createMaelstromContract } from './maelstrom/maelstrom-contract.ts';
 import type { ContractName } from './options.ts';
 import { createStoreContract } from './store/store-contract.ts';
 import { createTransactionsContract } from './transactions/transactions-contract.ts';
@@ -10,7 +11,10 @@ export const CONTRACTS: Readonly<Record<ContractName, ContractEntry>> = {
   store: {
     suites: ['raft', 'sequential', 'causal'],
     choices: ['server'],
-    create: createStoreContract,
+    create: (settings) =>
+      settings.maelstrom === undefined
+        ? createStoreContract(settings)
+        : createMaelstromContract(settings),
   },
   lock: { suites: ['redlock', 'zookeeper'], choices: ['hold'], create: createLockContract },
   transactions: {

@@ -10,6 +10,7 @@ import type {
   Outcome,
   ProtocolOptions,
 } from '../../protocols/index.ts';
+import type { ScenarioFile } from '../spec/schema.ts';
 import type { AdapterNode } from './adapter-node.ts';
 import type { ChoiceRecord } from './choices.ts';
 import type { AdapterSettings } from './options.ts';
@@ -36,7 +37,13 @@ export interface Contract<Monitor = unknown> extends Omit<
   /** The default weights of the operations. */
   readonly mix: Readonly<Record<string, number>>;
   /** Defaults of the workload that the suite must not vary. */
-  readonly fixedWorkload?: { readonly keys: number; readonly think?: [string, string] };
+  readonly fixedWorkload?: Partial<NonNullable<ScenarioFile['workload']>>;
+  /** The same for the links, the number of clients, and the servers. */
+  readonly fixedNetwork?: ScenarioFile['network'];
+  readonly fixedClients?: number;
+  readonly serverNames?: readonly string[];
+  /** Stands in for the exports of the adapter's file. `open` runs a file as the main module. */
+  createExports?(node: AdapterNode, open: (file: string) => unknown): Record<string, unknown>;
   /** The default of the option `quorum`, if it is not `all`. */
   readonly quorum?: 'majority';
   /** Whether only the final reads can show that the replicas have caught up. */

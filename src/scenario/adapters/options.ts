@@ -10,6 +10,21 @@ export type ContractName = 'log' | 'store' | 'lock' | 'transactions';
 /** The isolation of an audit from the transfers that run beside it. */
 export type Isolation = 'none' | 'snapshot' | 'strict-serializable';
 
+/** The workloads of Maelstrom that splitbrain runs. */
+export type MaelstromWorkload = 'lin-kv' | 'broadcast' | 'g-set' | 'g-counter';
+
+/** Describes a node that speaks Maelstrom's protocol on stdin and stdout. */
+export interface MaelstromOptions {
+  readonly workload: MaelstromWorkload;
+  /** Whether the node keeps its state in files. It then gets crashes, power losses and disk faults. */
+  readonly keepsState?: boolean;
+  /**
+   * `all` adds lost, late and duplicated messages, pauses and clock faults.
+   * @defaultValue `partitions`, as in Maelstrom.
+   */
+  readonly faults?: 'partitions' | 'all';
+}
+
 /** The option `adapter` of `simulation()`, which puts your own code under a standard suite. */
 export interface AdapterOptions {
   readonly contract: ContractName;
@@ -57,6 +72,8 @@ export interface AdapterOptions {
   readonly isolation?: Isolation;
   /** For `store`: generates the argument of an operation. By default, arguments are numbers. */
   readonly generateValue?: ProtocolWorkload['generateValue'];
+  /** For `store`: `entry` is a Maelstrom node, in JavaScript or in Go compiled to WebAssembly. */
+  readonly maelstrom?: MaelstromOptions;
   /** The environment variables of the adapter's processes. */
   readonly env?: Readonly<Record<string, string>>;
 }

@@ -12,6 +12,8 @@ export type SessionScope = 'roaming' | 'sticky' | 'redirected';
 interface RetryOptions {
   /** @defaultValue `roaming` */
   readonly sessions?: SessionScope;
+  /** The servers that this client asks. @defaultValue All. */
+  readonly servers?: readonly string[];
   attempt(server: string, request: Request): Promise<Reply>;
   /** Whether the request may be sent again after an unknown outcome. */
   isRepeatable(request: Request): boolean;
@@ -27,9 +29,8 @@ const SWITCH_PPM = 50_000;
 
 /** Creates a client that keeps to a server while it responds, and otherwise tries the others in turn. */
 export function createRetryingClient(node: AdapterNode, options: RetryOptions): Perform {
-  const { servers } = node.context;
   const random = node.env.random('servers');
-  const { sessions = 'roaming' } = options;
+  const { sessions = 'roaming', servers = node.context.servers } = options;
   let home = random.below(servers.length);
   return async ({ final, choices, ...operation }) => {
     const request = { id: node.createId(), ...operation };

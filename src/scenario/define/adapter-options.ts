@@ -3,6 +3,8 @@ import { z } from 'zod';
 
 import { ASSUMPTION_NAMES } from '../adapters/assumptions.ts';
 import { CONTRACTS } from '../adapters/catalogue.ts';
+import { GO_BUILD } from '../adapters/maelstrom/program-file.ts';
+import { WORKLOADS } from '../adapters/maelstrom/protocol.ts';
 import type { AdapterOptions } from '../adapters/options.ts';
 import { lifecycleShape } from '../spec/lifecycle-schema.ts';
 import { PARSE_OPTIONS, type Problems } from '../spec/problems.ts';
@@ -42,6 +44,13 @@ const schema = z.object({
     generateValue: z
       .custom((value) => typeof value === 'function', 'expected a function')
       .optional(),
+    maelstrom: z
+      .strictObject({
+        workload: z.string(),
+        keepsState: z.boolean().optional(),
+        faults: z.enum(['partitions', 'all']).optional(),
+      })
+      .optional(),
     env: z.record(z.string(), z.string()).optional(),
   }),
   workload: scenarioSchema.shape.workload.unwrap().partial().optional(),
@@ -60,6 +69,7 @@ const OWN_OPTIONS = [
   ['generateValue', 'store'],
   ['finalWrite', 'store'],
   ['sessions', 'store'],
+  ['maelstrom', 'store'],
   ['renews', 'lock'],
 ] as const;
 
@@ -85,7 +95,9 @@ export function checkAdapterOptions(options: WorkloadOptions, problems: Problems
     problems.add(
       ['adapter', 'entry'],
       `file not found: ${file}`,
-      "write its path from the working directory, or new URL('./adapter.js', import.meta.url)",
+      file.endsWith('.wasm')
+        ? `install Go, and run \`${GO_BUILD}\` in the node's folder`
+        : "write its path from the working directory, or new URL('./adapter.js', import.meta.url)",
     );
   problems.throwIfAny();
 }
@@ -95,6 +107,7 @@ function checkContractOptions(options: WorkloadOptions, problems: Problems): voi
   for (const [key, contract] of OWN_OPTIONS)
     if (adapter[key] !== undefined && adapter.contract !== contract)
       problems.add(['adapter', key], `it applies only to the contract "${contract}"`, 'remove it');
+  if (adapter.maelstrom !== undefined) checkMaelstromOptions(options, problems);
   if (adapter.contract !== 'transactions') return;
   if (adapter.isolation === undefined)
     problems.add(
@@ -109,4 +122,29 @@ function checkContractOptions(options: WorkloadOptions, problems: Problems): voi
         'the contract "transactions" has its own model',
         'use `adapter.isolation`',
       );
+}
+
+function checkMaelstromOptions(options: WorkloadOptions, problems: Problems): void {
+  const adapter = options.adapter!;
+  const { workload: name } = adapter.maelstrom!;
+  if (!Object.hasOwn(WORKLOADS, name)) {
+    const fix = `use ${Object.keys(WORKLOADS).join(', ')}, or test this node with Maelstrom`;
+    problems.add(['adapter', 'maelstrom', 'workload'], `"${name}" is not supported`, fix);
+    return;
+  }
+  const refuse = (path: readonly string[], owner: object, keys: readonly string[]): void => {
+    for (const [key, value] of Object.entries(owner))
+      if (keys.includes(key) && value !== undefined)
+        problems.add([...path, key], `it does not apply to Maelstrom's ${name}`, 'remove it');
+  };
+  const { workload = {} } = options;
+  const { mix = {} } = workload;
+  const strays = Object.keys(mix).filter((f) => !Object.hasOwn(WORKLOADS[name].mix, f));
+  refuse(['workload', 'mix'], mix, strays);
+  refuse(['adapter'], adapter, ['generateValue', 'sessions']);
+  refuse([], options, ['model', 'services', 'compose']);
+  if (name === 'lin-kv') return;
+  // There is one collection or counter, and one client for each node.
+  refuse([], options, ['clients']);
+  refuse(['workload'], workload, ['keys', 'keyNames', 'values']);
 }

@@ -109,12 +109,13 @@ function createDocument(
   const { liveness = 'none' } = written;
   const isBound = typeof liveness === 'string' && liveness !== 'none';
   const spec = isBound ? { ...written, liveness: { within: liveness } } : written;
-  const { name, title = name, clients, workload = {} } = definition;
+  const { name, title = name, clients = contract.fixedClients, workload = {} } = definition;
   const named = listNodeNames(services.nodes);
   const count = contract.startServer === undefined ? 0 : (settings.servers ?? MIN_SERVERS);
   // The suite still varies the weights of the operations.
   const own = {
     ...spec,
+    ...(contract.fixedNetwork && { network: { ...contract.fixedNetwork, ...spec.network } }),
     workload: { ...contract.fixedWorkload, ...omit(workload, 'mix') },
   };
   const pinned = [
@@ -139,13 +140,15 @@ function createDocument(
     tags: [SUITE_TAG],
     ...(pinned.length > 0 && { pinned }),
     topology: {
-      servers: named.length === 0 ? count : [...named, ...expandNames(count, 'n')],
+      servers:
+        contract.serverNames?.slice() ??
+        (named.length === 0 ? count : [...named, ...expandNames(count, 'n')]),
       clients: (clients as number | undefined) ?? DEFAULT_CLIENTS,
     },
     duration: writeDuration(contract.durationInTimeouts * parseDurationUs(settings.timeout)),
     ...(spec.faults === undefined && { nemesis: 'default' }),
-    ...spec,
-    ...(isOrdered && { network: { fifo: true, ...spec.network } }),
+    ...omit(own, 'workload'),
+    ...(isOrdered && { network: { fifo: true, ...own.network } }),
     workload: {
       ...contract.fixedWorkload,
       keys: workload.keyNames?.length ?? contract.fixedWorkload?.keys ?? 2,
@@ -215,6 +218,10 @@ function createProtocol({ definition, settings, contract, services }: Parts): Pr
       'quorum',
       'readsMustAgree',
       'fixedWorkload',
+      'fixedNetwork',
+      'fixedClients',
+      'serverNames',
+      'createExports',
       'durationInTimeouts',
       'startServer',
       'startClient',
@@ -279,7 +286,7 @@ function createProtocol({ definition, settings, contract, services }: Parts): Pr
         contract.startServer === undefined &&
         programNodes.length === 0 &&
         services.clusters?.length === 0,
-      requiredNodes: Object.keys(builders),
+      requiredNodes: contract.serverNames ?? Object.keys(builders),
     },
   });
   return {

@@ -1,3 +1,5 @@
+import { StringDecoder } from 'node:string_decoder';
+
 import { PRINT, Trace, type NodeEnv, type NodeHost } from '../../sim/index.ts';
 
 /** Adds a line to the node's log and to the trace. */
@@ -19,24 +21,28 @@ export function printLine(host: NodeHost, env: NodeEnv, line: string): void {
 
 /** Splits a process's stdout and stderr into lines. */
 export class LogLines {
-  readonly #onLine: (line: string) => void;
+  readonly #onLine: (line: string, descriptor: number) => void;
   readonly #partial: Record<number, string> = {};
+  /** A write may end in the middle of a character. */
+  #decoders: Record<number, StringDecoder> = {};
 
-  constructor(onLine: (line: string) => void) {
+  constructor(onLine: (line: string, descriptor: number) => void) {
     this.#onLine = onLine;
   }
 
   readonly print = (descriptor: number, bytes: Uint8Array): void => {
-    const lines = `${this.#partial[descriptor] ?? ''}${Buffer.from(bytes).toString()}`.split('\n');
+    const text = (this.#decoders[descriptor] ??= new StringDecoder()).write(bytes);
+    const lines = `${this.#partial[descriptor] ?? ''}${text}`.split('\n');
     this.#partial[descriptor] = lines.pop()!;
-    for (const line of lines) this.#onLine(line);
+    for (const line of lines) this.#onLine(line, descriptor);
   };
 
   /** Flushes unterminated lines when the process exits. */
   end(): void {
+    this.#decoders = {};
     for (const [descriptor, line] of Object.entries(this.#partial)) {
       this.#partial[Number(descriptor)] = '';
-      if (line !== '') this.#onLine(line);
+      if (line !== '') this.#onLine(line, Number(descriptor));
     }
   }
 }

@@ -53,6 +53,10 @@ export class ServiceProcess implements NodeProgram {
   readonly process: NodeJS.Process;
   /** Called when the process ends. Returns true if the node stays up to run another process. */
   onExit: ((code: number, crash: Crash | null) => boolean) | undefined;
+  /** Gets each line of stdout and stderr. Returns true if the line is no part of the log. */
+  onLine: ((line: string, descriptor: number) => boolean) | undefined;
+  /** Writes to the process's stdout or stderr. */
+  readonly print: LogLines['print'];
   readonly #context: ProcessContext;
   readonly #entry: string;
   readonly #preloads: NodeStart['preloads'];
@@ -70,6 +74,7 @@ export class ServiceProcess implements NodeProgram {
   /** Advice for each external host that the process tried to reach. */
   readonly #advice = new Map<string, string>();
   #main: ServiceStart['main'];
+  #hasStdin = false;
   #lifecycle!: ProcessLifecycle;
   #observer: ProcessObserver | undefined;
 
@@ -97,11 +102,13 @@ export class ServiceProcess implements NodeProgram {
     this.#entry = entry;
     this.#preloads = start.preloads ?? { require: [], import: [] };
     this.#main = main;
-    this.#lines = new LogLines((line) => {
+    this.#lines = new LogLines((line, descriptor) => {
+      if (!context.hasEnded && this.onLine?.(line, descriptor) === true) return;
       if (!context.hasEnded) getActivity(context.tcp).recordLogLine(line);
       this.#print(line);
     });
     const print = thread?.print ?? this.#lines.print;
+    this.print = print;
     this.#threads = thread?.group ?? new ThreadGroup(context, clocks);
     const rng = new ProcessRng(context);
     const {
@@ -199,6 +206,8 @@ export class ServiceProcess implements NodeProgram {
   /** Returns false if state from this run would leak into the next one. */
   get isReusable(): boolean {
     return (
+      // A package that stays loaded would keep reading the old stream.
+      !this.#hasStdin &&
       this.#threads.startedCount === 0 &&
       this.#isolation.isReusable &&
       !this.#builtIns.hasSubscribers()
@@ -213,6 +222,7 @@ export class ServiceProcess implements NodeProgram {
     this.#context.moveTo(machines, env);
     this.#main = main;
     this.onExit = undefined;
+    this.onLine = undefined;
     this.#resetProcess();
     this.#graph.unloadUserModules();
     this.#packages.start(machines.pool!.resetsVariables);
@@ -350,6 +360,15 @@ export class ServiceProcess implements NodeProgram {
   /** Null while the process is running, or if it was killed. */
   get exitCode(): number | null {
     return this.#lifecycle.exitCode;
+  }
+
+  /** Replaces the empty stdin with a pipe. Call it before the program loads. */
+  openStdin(): NodeJS.WritableStream {
+    const { PassThrough } = this.process.getBuiltinModule('stream');
+    const stdin = Object.assign(new PassThrough(), { fd: 0 });
+    Object.defineProperty(this.process, 'stdin', { value: stdin, enumerable: true });
+    this.#hasStdin = true;
+    return stdin;
   }
 
   countIntervals(): number {

@@ -41,7 +41,7 @@ const WITHOUT_RESULT: readonly string[] = ['write', 'put', 'set', 'enqueue', 'pu
 const KV_WITHOUT_RESULT: readonly string[] = ['append', 'add', 'delete'];
 const REGISTERS: readonly unknown[] = ['kv', 'register', 'cas-register'];
 const UNUSED_FIX = 'Add it to `workload.mix`';
-const ATTEMPT_TIMEOUTS = 2;
+export const ATTEMPT_TIMEOUTS = 2;
 /** A TCP connection can back off for as long as the longest fault has lasted. */
 const RECOVERY_TIMEOUTS = 40;
 

@@ -1,0 +1,105 @@
+// The contract `store` for a program that speaks Maelstrom's protocol, which needs no adapter file.
+
+import { NEMESIS_KINDS, selectFaults, type NemesisKind } from '../../../sim/index.ts';
+import type { AdapterNode } from '../adapter-node.ts';
+import { listExcludedFaults } from '../assumptions.ts';
+import type { Contract } from '../contract.ts';
+import { startReplica, type LeaderMonitor, type ReplicaContext } from '../leaders.ts';
+import type { AdapterSettings, MaelstromOptions } from '../options.ts';
+import { createRetryingClient } from '../retries.ts';
+import { ATTEMPT_TIMEOUTS, createStoreContract } from '../store/store-contract.ts';
+import { startGoProgram } from './go-program.ts';
+import { connectClient } from './maelstrom-client.ts';
+import { MaelstromServer } from './maelstrom-server.ts';
+import { readProgramFile } from './program-file.ts';
+import { nameNodes, WORKLOADS } from './protocol.ts';
+
+const UNTESTED_RESTARTS =
+  'Nodes never crash or lose power. If they keep their state in files, set `maelstrom.keepsState`.';
+const UNTESTED_FAULTS =
+  "As in Maelstrom, messages are lost only in partitions, and there are no duplicates, pauses or clock faults. To add them, set `maelstrom.faults` to 'all'.";
+
+/** @throws TypeError if the program cannot run. */
+export function createMaelstromContract(settings: AdapterSettings): Contract<LeaderMonitor> {
+  const { entry, quorum } = settings;
+  const options = settings.maelstrom!;
+  const { model, mix } = WORKLOADS[options.workload];
+  const isEventual = model !== 'kv';
+  const serverNames = nameNodes(settings.servers ?? (isEventual ? 5 : 3));
+  const build = readProgramFile(entry);
+  const store = createStoreContract({
+    ...settings,
+    model,
+    operations: settings.operations ?? Object.keys(mix),
+    ...(model === 'g-counter' && {
+      generateValue: (f, _key, _keys, random) => (f === 'read' ? null : random.below(5)),
+    }),
+  });
+  const staysWithNode = isEventual && quorum !== 'majority';
+  const keys = settings.workload.keys ?? (isEventual ? 1 : 2);
+  return {
+    ...store,
+    mix,
+    serverNames,
+    // Only the last read at each node shows that it has caught up.
+    ...(isEventual && { fixedClients: serverNames.length }),
+    ...(options.faults !== 'all' && { fixedNetwork: { loss: '0%', duplicate: '0%' } }),
+    fixedWorkload: { keys, keyNames: Array.from({ length: keys }, (_, key) => `k${key}`), mix },
+    checks: {
+      ...store.checks,
+      model,
+      ...(isEventual && { invariants: [], listSkipped: () => [] }),
+    },
+    search: { fatalFaults: () => listUnexpectedFaults(options) },
+    createExports: (node, open) => ({
+      server: (context: ReplicaContext) =>
+        new MaelstromServer(node, context, options, () =>
+          build === null ? startScript(node, entry, open) : startGoProgram(node, build, open),
+        ),
+    }),
+    startServer: async (node) => {
+      if (options.keepsState !== true) node.note(UNTESTED_RESTARTS);
+      if (options.faults !== 'all') node.note(UNTESTED_FAULTS);
+      await startReplica(node, { term: null }, {}, []);
+    },
+    startClient: (node) =>
+      Promise.resolve(
+        createRetryingClient(node, {
+          attempt: connectClient(node, options.workload),
+          isRepeatable: () => false,
+          attemptMs: ATTEMPT_TIMEOUTS * node.timeoutMs,
+          ...(staysWithNode && { servers: [findOwnNode(node)] }),
+        }),
+      ),
+  };
+}
+
+/** Goes by the client's name, which stays when shrinking removes other clients. */
+function findOwnNode({ env, context: { servers } }: AdapterNode): string {
+  const number = /[1-9]\d*$/.exec(env.name)?.[0] ?? env.id + 1;
+  return servers[(Number(number) - 1) % servers.length]!;
+}
+
+function listUnexpectedFaults({ keepsState, faults }: MaelstromOptions): NemesisKind[] {
+  const restarts = listExcludedFaults(['keeps no state on disk']);
+  const others = selectFaults(
+    faults === 'all' ? ['!needs-sockets'] : ['cuts-links', 'hits-servers', '!cuts-one-way'],
+  );
+  return NEMESIS_KINDS.filter((kind) =>
+    restarts.includes(kind) ? keepsState !== true : !others.includes(kind),
+  );
+}
+
+function startScript(
+  { program }: AdapterNode,
+  entry: string,
+  open: (file: string) => unknown,
+): (text: string) => void {
+  const stdin = program.openStdin();
+  program.process.argv[1] = entry;
+  // A module that reads stdin with a top-level await never finishes loading.
+  void open(entry);
+  return (text) => {
+    program.process.nextTick(() => stdin.write(text));
+  };
+}

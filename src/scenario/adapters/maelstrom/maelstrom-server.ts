@@ -1,0 +1,163 @@
+import { IncarnationEnv, type ContextKey } from '../../../sim/index.ts';
+import { describeValue, fact, isMapping } from '../../../util/index.ts';
+import { TIMED_OUT, type AdapterNode } from '../adapter-node.ts';
+import type { ReplicaContext } from '../leaders.ts';
+import type { MaelstromOptions } from '../options.ts';
+import { createGrid, nameNodes, SERVICES, type Body } from './protocol.ts';
+
+/** Holds the whole line in a message whose body alone would not restore it. */
+const LINE = '$line';
+/** `JSON.parse` rounds 64-bit integers, and the transport reserves keys that begin with `$`. */
+const INEXACT = /[:,[]\s*-?\d{16}|"\$/;
+/** On stderr, so that the node still runs under Maelstrom. */
+const LEADER_HINT = /splitbrain: (?:leader (\d+)|follower)\s*$/;
+/** The sender of `init` and `topology`. The clients of the workload begin with c1. */
+const SETUP_CLIENT = 'c0';
+const SETUP_TIMEOUT_MS = 10_000;
+const STDOUT = 1;
+
+const DELIVERED: ContextKey<Set<string>> = Symbol('requests delivered to Maelstrom nodes');
+const ANSWERED: ContextKey<Set<unknown>> = Symbol('types of set-up requests with a reply');
+
+/** Connects the stdin and stdout of one node to the simulated network. */
+export class MaelstromServer {
+  readonly #node: AdapterNode;
+  readonly #context: ReplicaContext;
+  readonly #options: MaelstromOptions;
+  readonly #write: (text: string) => void;
+  readonly #waiting = new Map<unknown, (reply: Body) => void>();
+  /** Messages wait for the set-up, unless they come from peers and the node has written to one. */
+  readonly #held: [from: string, body: Body][] = [];
+  #hears: 'nobody' | 'peers' | 'all' = 'nobody';
+
+  /** @param start Starts the program, and returns a function that writes to its stdin. */
+  constructor(
+    node: AdapterNode,
+    context: ReplicaContext,
+    options: MaelstromOptions,
+    start: () => (text: string) => void,
+  ) {
+    this.#node = node;
+    this.#context = context;
+    this.#options = options;
+    const { servers, directory } = context;
+    if (servers.join() !== nameNodes(servers.length).join())
+      node.reject(
+        `Maelstrom's nodes are n0, n1 and so on, but the topology has ${servers.join(', ')}`,
+        'Set `adapter.servers` instead of `topology.servers`',
+      );
+    node.program.process.chdir(directory);
+    node.program.onLine = (line, descriptor) => {
+      if (descriptor === STDOUT) this.#route(line);
+      else this.#readHint(line);
+      return descriptor === STDOUT;
+    };
+    this.#write = start();
+    void this.#setUp();
+  }
+
+  receive(from: string, body: Body): void {
+    const { name, servers } = this.#context;
+    const isPeer = servers.includes(from);
+    if (this.#hears === 'nobody' || (this.#hears === 'peers' && !isPeer))
+      this.#held.push([from, body]);
+    else if (isPeer || this.#isFirstCopy(`${from} ${String(body['msg_id'])}`))
+      this.#write(
+        `${(body[LINE] as string | undefined) ?? JSON.stringify({ src: from, dest: name, body })}\n`,
+      );
+  }
+
+  /** A node need not recognize a copy of a client's request. */
+  #isFirstCopy(id: string): boolean {
+    const delivered = this.#getShared(DELIVERED);
+    return delivered.size < delivered.add(id).size;
+  }
+
+  #getShared<Item>(key: ContextKey<Set<Item>>): Set<Item> {
+    const { context } = IncarnationEnv.hostOf(this.#node.env).simulation;
+    return context.getOrCreate(key, () => new Set());
+  }
+
+  #listen(hears: 'peers' | 'all'): void {
+    this.#hears = hears;
+    for (const [from, body] of this.#held.splice(0)) this.receive(from, body);
+  }
+
+  async #setUp(): Promise<void> {
+    const { name, servers } = this.#context;
+    await this.#call('init', { node_id: name, node_ids: servers });
+    if (this.#options.workload === 'broadcast')
+      await this.#call('topology', { topology: createGrid(servers) });
+    this.#listen('all');
+  }
+
+  async #call(type: string, fields: Body): Promise<void> {
+    const node: AdapterNode = this.#node;
+    const body = { type, msg_id: this.#waiting.size + 1, ...fields };
+    const replied = new Promise<Body>((resolve) => this.#waiting.set(body.msg_id, resolve));
+    this.#write(`${JSON.stringify({ src: SETUP_CLIENT, dest: node.env.name, body })}\n`);
+    const isLate = (await node.within(SETUP_TIMEOUT_MS, replied)) === TIMED_OUT;
+    const answered = this.#getShared(ANSWERED);
+    // A fault can hold up or break one start. If no start has succeeded, the program is wrong.
+    const fix = `Write a line to stdout whose body has "type": "${type}_ok" and "in_reply_to": ${body.msg_id}`;
+    if (isLate && !answered.has(type)) node.reject(`it did not reply to \`${type}\` in 10 s`, fix);
+    const reply = await replied;
+    if (reply['type'] === `${type}_ok`) answered.add(type);
+    else {
+      const problem = `it replied to \`${type}\` with ${JSON.stringify(reply)}`;
+      if (!answered.has(type)) node.reject(problem, fix);
+      node.env.tell?.(() => fact`gets no requests, because ${problem}`);
+      await new Promise(() => undefined);
+    }
+  }
+
+  #readHint(line: string): void {
+    const hint = LEADER_HINT.exec(line);
+    if (hint !== null) this.#context.lead(hint[1] === undefined ? null : Number(hint[1]));
+  }
+
+  #route(line: string): void {
+    const { name, servers, send } = this.#context;
+    const { src, dest, body } = this.#parse(line);
+    const fields = isMapping(body) ? body : {};
+    if (dest === SETUP_CLIENT) {
+      this.#waiting.get(fields['in_reply_to'])?.(fields);
+      return;
+    }
+    // A node forwards a request by keeping its `src`.
+    const isPlain = src === name && isMapping(body) && !INEXACT.test(line);
+    send(dest, isPlain ? body : { ...fields, [LINE]: line });
+    if (this.#hears === 'nobody' && servers.includes(dest)) this.#listen('peers');
+  }
+
+  #parse(line: string): { src: string; dest: string; body: unknown } {
+    const node: AdapterNode = this.#node;
+    let message: unknown;
+    try {
+      message = JSON.parse(line);
+    } catch {
+      node.reject(
+        `it wrote a line to stdout that is not JSON: ${describeValue(line)}`,
+        'Write one message on each line of stdout, and logs to stderr',
+      );
+    }
+    const { src, dest, body } = isMapping(message) ? message : ({} as Body);
+    if (typeof src !== 'string' || typeof dest !== 'string' || body === undefined)
+      node.reject(
+        `it wrote ${describeValue(line)} to stdout`,
+        'Give each message the strings `src` and `dest`, and a `body`',
+      );
+    if (SERVICES.includes(dest))
+      node.reject(
+        `it sent a message to Maelstrom's service ${dest}, which splitbrain does not provide`,
+        'Keep the data in the nodes, or test this node with Maelstrom',
+      );
+    const { hosts } = IncarnationEnv.hostOf(node.env).simulation;
+    if (dest !== SETUP_CLIENT && !hosts.some((host) => host.name === dest))
+      node.reject(
+        `it sent a message to ${describeValue(dest)}, which does not exist`,
+        'Use the `node_ids` of `init`, or raise `adapter.servers`',
+      );
+    return { src, dest, body };
+  }
+}
