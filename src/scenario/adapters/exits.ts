@@ -166,8 +166,9 @@ export class AdapterExits implements ExitRules {
 
   /** A restart that the user has not declared must not break an assumption. */
   #mayRestart({ name }: NodeHost): boolean {
-    const { restart, assumes = [] } = this.#settings;
+    const { restart, assumes = [], maelstrom } = this.#settings;
     if (restart !== undefined) return restart !== 'no';
+    if (maelstrom !== undefined && maelstrom.keepsState !== true) return false;
     return this.#options.clients.includes(name) || !assumes.includes('keeps no state on disk');
   }
 

@@ -4,6 +4,7 @@ import type { MaelstromWorkload } from '../options.ts';
 import type { Reply, Request } from '../transport.ts';
 import {
   DEFINITE_ERRORS,
+  expectsMissingKey,
   KEY_DOES_NOT_EXIST,
   MALFORMED_REQUEST,
   NOT_SUPPORTED,
@@ -29,7 +30,7 @@ export function connectClient(
   };
   return async (server, request) => {
     const body: Body = { type: request.f, ...WORKLOADS[workload].toFields(request) };
-    if (body['from'] === null) return { type: 'fail', error: 'cas cannot expect a missing key' };
+    if (expectsMissingKey(request)) return { type: 'fail', error: 'cas cannot expect a missing key' };
     node.transport.send(server, { ...body, msg_id: ++lastId });
     return new Promise((resolve) =>
       waiting.set(lastId, (from, reply) => {

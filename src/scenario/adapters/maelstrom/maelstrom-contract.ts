@@ -12,7 +12,7 @@ import { startGoProgram } from './go-program.ts';
 import { connectClient } from './maelstrom-client.ts';
 import { MaelstromServer } from './maelstrom-server.ts';
 import { readProgramFile } from './program-file.ts';
-import { nameNodes, WORKLOADS } from './protocol.ts';
+import { expectsMissingKey, nameNodes, WORKLOADS } from './protocol.ts';
 
 const UNTESTED_RESTARTS =
   'Nodes never crash or lose power. If they keep their state in files, set `maelstrom.keepsState`.';
@@ -49,6 +49,13 @@ export function createMaelstromContract(settings: AdapterSettings): Contract<Lea
       ...store.checks,
       model,
       ...(isEventual && { invariants: [], listSkipped: () => [] }),
+    },
+    workload: {
+      ...store.workload,
+      createFinalWrite: (context) => {
+        const write = store.workload.createFinalWrite!(context);
+        return write !== null && expectsMissingKey(write) ? context.generate(['write']) : write;
+      },
     },
     search: { fatalFaults: () => listUnexpectedFaults(options) },
     createExports: (node, open) => ({

@@ -55,6 +55,11 @@ export const WORKLOADS: Readonly<Record<MaelstromWorkload, Workload>> = {
   },
 };
 
+/** Maelstrom's `cas` cannot create a key, so this operation has no request. */
+export function expectsMissingKey({ f, value }: OperationRequest): boolean {
+  return f === 'cas' && (value as unknown[])[0] === null;
+}
+
 /** Maelstrom's `--node-count` starts at n0, and many nodes rely on that. */
 export function nameNodes(count: number): string[] {
   return Array.from({ length: count }, (_, index) => `n${index}`);
