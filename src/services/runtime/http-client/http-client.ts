@@ -60,7 +60,8 @@ export interface PortHint {
 type Send = (method: string, request: ParsedRequest, site: CallSite) => Promise<HttpAnswer>;
 
 export function createHttpClient(context: ClientContext): HttpClient {
-  const send = createSender(context);
+  // Loading `node:http` is slow, and most adapters never send a request.
+  let send: Send | undefined;
   const validate = <Result>(method: string, parse: () => Result): Result | null => {
     try {
       return parse();
@@ -77,6 +78,7 @@ export function createHttpClient(context: ClientContext): HttpClient {
         if (request === null || context.activity.isClosing) return new Promise(() => undefined);
         const site = {};
         Error.captureStackTrace(site, sendRequest);
+        send ??= createSender(context);
         return send(method.toUpperCase(), request, site);
       };
     return {

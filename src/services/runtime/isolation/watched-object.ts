@@ -1,4 +1,7 @@
+import { compileFunction } from 'node:vm';
+
 type Properties = ReadonlyMap<PropertyKey, PropertyDescriptor>;
+type CheckFactory = (...constants: unknown[]) => () => boolean;
 
 /** One change to a shared object. An undefined `property` means that the key was deleted. */
 export interface Patch {
@@ -9,7 +12,7 @@ export interface Patch {
 
 // This code runs while a process's patches are in place, so it captures the original functions.
 const { defineProperty, deleteProperty, getOwnPropertyDescriptor, ownKeys } = Reflect;
-const { is, keys } = Object;
+const { create, is, keys } = Object;
 
 /**
  * Tracks changes to a shared object, relative to the baseline properties that a fresh process sees.
@@ -19,9 +22,9 @@ export class WatchedObject {
   isSuspect = false;
   readonly #object: Record<PropertyKey, unknown>;
   #baseline: Properties = new Map();
-  #writableKeys: PropertyKey[] = [];
-  #writableValues: unknown[] = [];
-  #enumerableCount = 0;
+  #passesQuickCheck = (): boolean => false;
+  /** By source text, so that a baseline with new values keeps its optimized code. */
+  readonly #checkFactories = new Map<string, CheckFactory>();
 
   constructor(object: object) {
     this.#object = object as Record<PropertyKey, unknown>;
@@ -33,13 +36,11 @@ export class WatchedObject {
 
   /** Records the current properties as the baseline. */
   resetBaseline(): void {
+    makePropertiesFast(this.#object);
     if (this.#baseline.size > 0 && !this.#hasChanged(true)) return;
     this.isSuspect = false;
     this.#baseline = this.#readProperties();
-    const writable = [...this.#baseline].filter(([, property]) => property.writable === true);
-    this.#writableKeys = writable.map(([key]) => key);
-    this.#writableValues = writable.map(([, property]) => property.value as unknown);
-    this.#enumerableCount = keys(this.#object).length;
+    this.#passesQuickCheck = this.#compileQuickCheck();
   }
 
   /** Restores the baseline and appends what differed from it to `patches`. */
@@ -66,12 +67,30 @@ export class WatchedObject {
    * keys.
    */
   #hasChanged(isThorough: boolean): boolean {
-    const object = this.#object;
-    if (this.isSuspect || keys(object).length !== this.#enumerableCount) return true;
-    const names = this.#writableKeys;
-    for (let at = 0; at < names.length; at += 1)
-      if (!is(object[names[at]!], this.#writableValues[at])) return true;
-    return isThorough && ownKeys(object).length !== this.#baseline.size;
+    if (this.isSuspect || !this.#passesQuickCheck()) return true;
+    return isThorough && ownKeys(this.#object).length !== this.#baseline.size;
+  }
+
+  /**
+   * Returns a function that compares the number of keys and each writable value with the baseline.
+   * Generated code gives each property its own inline cache, which a loop over the keys cannot. One
+   * function for all objects would be slower, because V8 would discard it whenever one changes.
+   */
+  #compileQuickCheck(): () => boolean {
+    const constants: unknown[] = [];
+    const name = (value: unknown): string => `c${constants.push(value) - 1}`;
+    const object = name(this.#object);
+    const tests = [`${name(keys)}(${object}).length === ${keys(this.#object).length}`];
+    for (const [key, { writable, value }] of this.#baseline) {
+      if (writable !== true) continue;
+      const keyText = typeof key === 'string' ? JSON.stringify(key) : name(key);
+      tests.push(`${object}[${keyText}] === ${name(value)}`);
+    }
+    const source = `'use strict'; return () => ${tests.join(' && ')}`;
+    const parameters = constants.map((_, at) => `c${at}`);
+    const factory = this.#checkFactories.get(source) ?? (compileFunction(source, parameters) as CheckFactory);
+    this.#checkFactories.set(source, factory);
+    return factory(...constants);
   }
 
   #readProperties(): Properties {
@@ -83,6 +102,14 @@ export class WatchedObject {
     if (property === undefined) deleteProperty(this.#object, key);
     else defineProperty(this.#object, key, property);
   }
+}
+
+/**
+ * V8 stores a prototype that is unused, or has lost a property, as a hash table, whose keys it must
+ * sort each time. Enumerating an object that inherits from it restores the cached list of keys.
+ */
+function makePropertiesFast(object: object): void {
+  for (const _key in create(object)) break;
 }
 
 function isSame(one: PropertyDescriptor | undefined, other: PropertyDescriptor): boolean {
