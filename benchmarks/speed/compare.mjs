@@ -2,10 +2,11 @@
 //
 //   npm run bench:compare -- COMMIT_OR_BUILT_CHECKOUT [--pairs 3] [--seeds N] [--only core,ci,fuzz,run]
 //
+// `--only log,store,lock,transactions` measures the templates of `init --adapter`.
 // It needs GNU `time`.
 
 import { execFileSync } from 'node:child_process';
-import { existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
+import { existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, symlinkSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { parseArgs } from 'node:util';
@@ -32,14 +33,21 @@ function defineCampaign(scenario, defaultSeeds, env = {}) {
   };
 }
 
+function defineAdapter(template) {
+  return { ...defineCampaign(`simulation/${template}/simulation.mjs`, '100'), template };
+}
+
 const COMMANDS = {
   core: defineCampaign('core', '100'),
   ci: defineCampaign('core', '50', { CI: 'true' }),
   fuzz: defineCampaign('default-faults', '1000'),
   // Start-up takes nearly all the time of one run, so its events are not counted.
   run: { args: ['run', 'showcase'], env: {}, pairs: SHORT_COMMAND_FACTOR * Number(values.pairs) },
+  ...Object.fromEntries(
+    ['log', 'store', 'lock', 'transactions'].map((name) => [name, defineAdapter(name)]),
+  ),
 };
-const selected = values.only?.split(',') ?? Object.keys(COMMANDS);
+const selected = values.only?.split(',') ?? ['core', 'ci', 'fuzz', 'run'];
 
 /** Returns the folder of a built checkout. A commit is built in `scratch` first. */
 function prepareBaseline(name, scratch) {
@@ -55,8 +63,20 @@ function prepareBaseline(name, scratch) {
   return folder;
 }
 
-function measure(checkout, { args, env }, scratch) {
+/** Each checkout runs its own version of the template. */
+function writeTemplate(checkout, template, cwd) {
+  mkdirSync(join(cwd, 'node_modules'));
+  symlinkSync(checkout, join(cwd, 'node_modules/splitbrain'));
+  execFileSync(
+    process.execPath,
+    [join(checkout, 'bin/splitbrain.js'), 'init', '--adapter', template],
+    { cwd },
+  );
+}
+
+function measure(checkout, { args, env, template }, scratch) {
   const cwd = mkdtempSync(join(scratch, 'run-'));
+  if (template !== undefined) writeTemplate(checkout, template, cwd);
   const report = join(cwd, 'time.txt');
   const command = [process.execPath, join(checkout, 'bin/splitbrain.js'), ...args];
   const stdout = execFileSync('time', ['-f', '%U %S %M', '-o', report, ...command], {
@@ -103,6 +123,8 @@ function compare(checkouts, command, scratch) {
   console.log(`${[...variables, ...args].join(' ')}: median of ${pairs.length} pairs`);
   printRatio('CPU time, s', pairs, ({ cpuSeconds }) => cpuSeconds);
   if (countEvents !== undefined) {
+    const seeds = Number(args[args.indexOf('--seeds') + 1]);
+    printRatio('CPU time per seed, ms', pairs, ({ cpuSeconds }) => (1e3 * cpuSeconds) / seeds);
     printRatio('events, millions', pairs, (one) => countEvents(one) / 1e6);
     printRatio('CPU time per event, µs', pairs, (one) => (1e6 * one.cpuSeconds) / countEvents(one));
   }

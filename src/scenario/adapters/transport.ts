@@ -128,5 +128,7 @@ function decode(value: unknown): unknown {
   if (Array.isArray(value)) return value.map(decode);
   if (!isMapping(value)) return value;
   if (typeof value[BYTES] === 'string') return Buffer.from(value[BYTES], 'hex');
-  return Object.fromEntries(Object.entries(value).map(([key, inner]) => [key, decode(inner)]));
+  const copy = { ...value };
+  for (const key of Object.keys(copy)) copy[key] = decode(copy[key]);
+  return copy;
 }

@@ -32,7 +32,13 @@ import { displayName, suggest, type Path, withFields } from '../../util/index.ts
 import { PARSE_OPTIONS, type Problems } from '../spec/problems.ts';
 import { DECLARABLE_PROPERTIES, resolvePropertyName } from '../model/property-names.ts';
 import { computeRecoveryBound, createRecoveryContext } from './recovery-bound.ts';
-import type { Declared, Scenario, ScriptStep, SuiteChoices } from '../model/scenario.ts';
+import {
+  MAX_DURATION_FACTOR,
+  type Declared,
+  type Scenario,
+  type ScriptStep,
+  type SuiteChoices,
+} from '../model/scenario.ts';
 import {
   scenarioSchema,
   type ScenarioFile,
@@ -182,6 +188,8 @@ class Compilation {
         'the duration is 0, so the workload and random faults cannot start',
         'set the length of the fault phase, such as 5s',
       );
+    const maxDurationUs =
+      file.workload?.minSuccesses !== undefined ? MAX_DURATION_FACTOR * durationUs : durationUs;
     const maxEvents = file.maxEvents ?? DEFAULT_MAX_EVENTS;
     const script = file.script ?? [];
     const stepIds = script.map((step, index) => step.id ?? `op${index + 1}`);
@@ -220,7 +228,7 @@ class Compilation {
       maxEvents,
       endUs: entries
         .filter(({ kind }) => kind === 'extend-duration')
-        .reduce((us, { extendBy = '0us' }) => us + parseDurationUs(extendBy), durationUs),
+        .reduce((us, { extendBy = '0us' }) => us + parseDurationUs(extendBy), maxDurationUs),
     };
     const moments = new StartConditionCompiler(known, this.#problems);
     const compiler = new FaultCompiler(known, this.#problems, moments);

@@ -31,6 +31,8 @@ import { omitSetupNodes } from '../model/subject.ts';
 /** The faults that are known before a run, and how it draws further ones. */
 export interface FaultSchedule {
   readonly faults: Fault[];
+  /** Draws the faults of an extension of the fault phase. */
+  readonly drawMore?: (fromUs: number, untilUs: number) => Fault[];
   readonly aim?: AimOptions;
   readonly aimsAtOnDemandMarks?: boolean;
 }
@@ -82,12 +84,21 @@ export function createFaultSchedule(scenario: Scenario, simulation: Simulation):
     ...scheduled,
     ...[...timed, ...long.map((fault) => aimAtHolder(fault, roles))].map(adapt),
   ];
+  let extensions = 0;
+  const drawMore = (startUs: number, endUs: number): Fault[] => {
+    const name = `more${++extensions}`;
+    const lastUs =
+      nemesis.untilUs === durationUs ? endUs : Math.min(endUs, nemesis.untilUs ?? endUs);
+    return generateSchedule(profile, startUs, lastUs, createStream(name), omitted).map((fault) =>
+      adapt({ ...fault, id: `${name}-${fault.id}` }),
+    );
+  };
   const isOwn = subject.kind === 'protocol' && !isBasedOnBuiltIn(subject);
   const { aimedPpm = isOwn && nemesis.hasOwnWeights !== true ? OWN_PROTOCOL_AIMED_PPM : 0 } =
     nemesis;
   const stream = createStream('aimed');
   const bag = fillBag(profile, SHORT_KINDS).filter((kind) => !omitted.includes(kind));
-  if (bag.length === 0 || !stream.chance(aimedPpm)) return { faults: combine(short) };
+  if (bag.length === 0 || !stream.chance(aimedPpm)) return { faults: combine(short), drawMore };
   const [drawMessageUs, drawSyncUs] = [scenario.network.latency, scenario.disk.syncLatency].map(
     createLatencySampler,
   );
@@ -95,6 +106,7 @@ export function createFaultSchedule(scenario: Scenario, simulation: Simulation):
   const keptPpm = stream.pick(TIMED_SHARES_PPM);
   return {
     faults: combine(short.filter(() => stream.chance(keptPpm))),
+    drawMore,
     aim: {
       profile,
       bag,

@@ -62,6 +62,7 @@ export function compileWorkload(
     );
   return {
     operations: workload.operations ?? Infinity,
+    ...(workload.minSuccesses !== undefined && { minSuccesses: workload.minSuccesses }),
     mix,
     keys: countKeys(workload),
     ...(keyNames.length === 0 ? {} : { keyNames }),

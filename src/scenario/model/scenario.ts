@@ -49,6 +49,8 @@ export interface SuiteChoices {
 
 /** The random operations that each client performs. */
 export interface WorkloadPlan {
+  /** The fault phase is extended until this many operations have succeeded. */
+  readonly minSuccesses?: number;
   /** The number of operations for each client. Infinity means until the fault phase ends. */
   readonly operations: number;
   readonly mix: readonly { readonly f: string; readonly weight: number }[];
@@ -146,7 +148,10 @@ export interface Scenario {
   readonly startDateMs?: number;
   readonly clocks: readonly ClockPlan[];
   readonly ties: 'fifo' | 'shuffled';
+  /** In the scenario of a result, it includes the extension for `workload.minSuccesses`. */
   readonly durationUs: number;
+  /** The duration before that extension, with which a repeated run starts. @internal */
+  readonly plannedDurationUs?: number;
   /** The liveness bound, or null if there is no liveness phase. */
   readonly livenessUs: number | null;
   /** Whether that bound starts again whenever the protocol's backlog shrinks. */
@@ -211,3 +216,6 @@ export interface Scenario {
   /** Problems that do not prevent the scenario from running. */
   readonly warnings?: readonly ScenarioProblem[];
 }
+
+/** `workload.minSuccesses` extends the fault phase to at most this many times `duration`. */
+export const MAX_DURATION_FACTOR = 4;

@@ -80,7 +80,8 @@ export interface LocatedViolation extends InvariantViolation {
  * to each other, and to the subject's monitor.
  */
 export class World {
-  readonly scenario: Scenario;
+  /** It is replaced when the fault phase is extended. */
+  scenario: Scenario;
   readonly simulation: Simulation;
   readonly network: Network;
   /** Receives the on-demand marks, without changing the run. Set it before the start. @internal */
@@ -139,6 +140,7 @@ export class World {
   markingClient: NodeId | undefined;
   /** Why the run could not continue after a violation. @internal */
   obstacle: string | null = null;
+  readonly #plan: FaultSchedule;
   readonly #hub: TriggerHub;
   readonly #clients: Clients;
   readonly #onStart: (() => void)[] = [];
@@ -150,7 +152,10 @@ export class World {
   /** Set when the first server starts, because the schedule is drawn after the nodes are added. */
   #needsOnDemandMarks: boolean | undefined;
 
-  constructor(scenario: Scenario, options: WorldOptions) {
+  constructor(given: Scenario, options: WorldOptions) {
+    const { plannedDurationUs } = given;
+    const scenario =
+      plannedDurationUs === undefined ? given : { ...given, durationUs: plannedDurationUs };
     this.scenario = scenario;
     const { subject } = scenario;
     switchToSubject(subject.name);
@@ -211,15 +216,17 @@ export class World {
     this.exits = this.#createExitRules();
     this.#observe();
     this.#setClocks();
-    const { faults, aim, aimsAtOnDemandMarks }: FaultSchedule =
+    this.#plan =
       options.schedule === null
         ? createFaultSchedule(scenario, simulation)
         : { faults: [...options.schedule] };
+    const { faults, aim, aimsAtOnDemandMarks } = this.#plan;
     this.schedule = faults;
     if (aimsAtOnDemandMarks === true) this.#needsOnDemandMarks = true;
     this.core = selectQuorumCore(scenario, options.seed);
     this.#hub.expect(listMoments(scenario, this.schedule));
     this.faults = this.createFaultEngine(this.schedule);
+    if (scenario.workload?.minSuccesses !== undefined) this.faults.horizonUs = scenario.durationUs;
     this.whenStarted(() => {
       this.faults.prepare();
       const waiting =
@@ -604,6 +611,15 @@ export class World {
   /** @internal */
   createFaultEngine(schedule: readonly Fault[]): FaultEngine {
     return new FaultEngine(createFaultWorld(this), this.#hub, schedule);
+  }
+
+  /** @internal */
+  extendFaultPhase(untilUs: number, drawsFaults: boolean): void {
+    const { durationUs, plannedDurationUs = durationUs } = this.scenario;
+    this.scenario = { ...this.scenario, durationUs: untilUs, plannedDurationUs };
+    const drawn = drawsFaults ? (this.#plan.drawMore?.(durationUs, untilUs) ?? []) : [];
+    this.#plan.faults.push(...drawn);
+    this.faults.moveHorizon(untilUs, drawn);
   }
 
   /** The end of the fault phase: `duration`, unless a fault has extended it. @internal */

@@ -12,6 +12,7 @@ import { hasBrokenInvariant } from '../run/stop-rule.ts';
 import { World } from '../run/world.ts';
 import { HostProgramError, runPhase } from '../../util/index.ts';
 import { findServiceChecks, finishRun } from '../checks/service-checks.ts';
+import { scheduleHeal } from './fault-phase.ts';
 
 /** One run of a scenario, which the caller advances in batches of events. */
 export class ActiveRun {
@@ -48,10 +49,8 @@ export class ActiveRun {
             options.verdictsOnly !== true || !world.required.idle,
           );
     world.whenStarted(() => {
-      world.simulation.control(world.simulation.nowUs + scenario.durationUs, 'heal', () => {
-        world.faults.afterExtensions(() => {
-          this.#heal();
-        });
+      scheduleHeal(world, () => {
+        this.#heal();
       });
     });
   }
@@ -129,7 +128,7 @@ export class ActiveRun {
     const ended = world.ended();
     const properties = checkRun(world, ended.history, this.#liveness, truncated, onlyLevels);
     return Object.assign(new MeasuredRun(world, ended.history), {
-      scenario: this.#scenario,
+      scenario: world.scenario,
       seed: this.#options.seed,
       ...(plannedRun !== undefined && { plannedRun }),
       ...ended,

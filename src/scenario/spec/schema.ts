@@ -93,6 +93,11 @@ const workload = z.strictObject({
   operations: count
     .describe('operations per client; default: as many as fit in `duration`')
     .optional(),
+  minSuccesses: count
+    .describe(
+      'extends the fault phase, to at most 4 times `duration`, until this many operations have succeeded, including a read and a write',
+    )
+    .optional(),
   mix: z
     .record(z.string(), weight)
     .describe('the weight of each operation, by name; default: an equal mix'),

@@ -71,6 +71,20 @@ export function withEffectiveFaults(
     : withExplicitFaults(document, effective);
 }
 
+/** Replaces `workload.minSuccesses` with the duration that it led to. An extended run changes its hash. */
+export function withExplicitDuration(
+  document: ScenarioDocument,
+  { scenario }: RunResult,
+): ScenarioDocument {
+  const { workload } = document;
+  if (workload?.minSuccesses === undefined) return document;
+  return {
+    ...document,
+    duration: writeDuration(scenario.durationUs),
+    workload: omit(workload, 'minSuccesses'),
+  };
+}
+
 /**
  * Replaces the workload with a script of the operations that it generated, at their original times.
  * This changes the random draws and the hash, so the caller must check that the failure remains.
@@ -79,7 +93,7 @@ export function withExplicitOperations(
   document: ScenarioDocument,
   result: RunResult,
 ): ScenarioDocument {
-  const { workload, ...rest } = document;
+  const { workload, ...rest } = withExplicitDuration(document, result);
   if (workload === undefined) return rest;
   const { scenario, history } = result;
   const taken = new Set([

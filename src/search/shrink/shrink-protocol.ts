@@ -6,6 +6,7 @@ import type { ScenarioDocument, Subject } from '../documents/document.ts';
 import {
   withEffectiveFaults,
   withExplicitCore,
+  withExplicitDuration,
   withExplicitFaults,
   withExplicitOperations,
 } from '../documents/explicit.ts';
@@ -113,6 +114,14 @@ const listOperations: Pass = (document, trials) => {
   return trials.fails(checked) ? checked : document;
 };
 
+/** Otherwise a smaller workload would make the run longer. */
+const fixDuration: Pass = (document, trials) => {
+  if (document.workload?.minSuccesses === undefined) return document;
+  const result = trials.recall(document)?.result;
+  const fixed = result && withExplicitDuration(document, result);
+  return fixed !== undefined && trials.fails(fixed) ? fixed : document;
+};
+
 const MIN_RECOVERY_MS = 125;
 const MAX_ROUNDS = 8;
 
@@ -155,6 +164,7 @@ export function shrinkProtocol(
   const removals = [
     shortenRecovery,
     listOperations,
+    fixDuration,
     removeJitter,
     withoutAnyFault,
     resolveDependencies,

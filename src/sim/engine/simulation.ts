@@ -344,10 +344,15 @@ export class Simulation {
   /**
    * Schedules `action` as an event at `atUs`. `label` identifies it in the trace and the hash. A
    * time in the past means now, because a fault's end time may precede the trigger that started it.
+   * @param relabel Called before `action`, for an event whose meaning is only then known. It does not affect the hash.
    */
-  control(atUs: number, label: string, action: () => void): void {
+  control(atUs: number, label: string, action: () => void, relabel?: () => string): void {
     const digest = this.digester.ofString(label);
-    this.schedule(Math.max(atUs, this.nowUs), CONTROL, -1, -1, 0, digest, { label, action });
+    this.schedule(Math.max(atUs, this.nowUs), CONTROL, -1, -1, 0, digest, {
+      label,
+      action,
+      relabel,
+    });
   }
 
   /** Adds a row to the trace at the current time. */
@@ -609,8 +614,12 @@ export class Simulation {
   }
 
   #onControl(slot: number): void {
-    const { label, action } = this.queue.payload[slot] as { label: string; action: () => void };
-    this.record(CONTROL, -1, -1, 0, this.queue.digest[slot]!, label);
+    const { label, action, relabel } = this.queue.payload[slot] as {
+      label: string;
+      action: () => void;
+      relabel?: () => string;
+    };
+    this.record(CONTROL, -1, -1, 0, this.queue.digest[slot]!, relabel?.() ?? label);
     action();
   }
 }

@@ -56,6 +56,11 @@ export class FaultEngine {
   healed = false;
   /** Number of active faults. */
   active = 0;
+  /**
+   * Faults that start later wait for {@link moveHorizon}. A replay therefore schedules them at the
+   * same event as the run that drew them.
+   */
+  horizonUs = Infinity;
 
   constructor(world: FaultWorld, hub: TriggerHub, schedule: readonly Fault[]) {
     this.#world = world;
@@ -98,8 +103,23 @@ export class FaultEngine {
     });
   }
 
+  get hasLaterFaults(): boolean {
+    return this.#faults.some((running) => this.#isLater(running));
+  }
+
+  moveHorizon(untilUs: number, added: readonly Fault[]): void {
+    this.#faults.push(...added.map(createPendingFault));
+    const later = this.#faults.filter((running) => this.#isLater(running));
+    this.horizonUs = untilUs;
+    this.#schedule(later);
+  }
+
+  #isLater({ fault: { start } }: RunningFault): boolean {
+    return 'atUs' in start && start.atUs >= this.horizonUs;
+  }
+
   #schedule(faults: readonly RunningFault[]): void {
-    for (const running of faults)
+    for (const running of faults.filter((one) => !this.#isLater(one)))
       this.at(running.fault.start, `fault ${running.fault.id}`, (request) => {
         this.#begin(running, request);
       });

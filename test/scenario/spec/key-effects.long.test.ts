@@ -155,6 +155,7 @@ const KEYS: Record<string, [value: unknown, context?: object]> = {
   'nemesis.from': ['300ms', profile],
   'nemesis.until': ['300ms', profile],
   'workload.operations': [1],
+  'workload.minSuccesses': [1_000],
   'workload.mix': [{ read: 1 }],
   'workload.keys': [3],
   'workload.keyNames': [['cart']],

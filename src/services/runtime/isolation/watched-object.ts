@@ -1,5 +1,7 @@
 import { compileFunction } from 'node:vm';
 
+import { serviceGlobal } from './service-global.ts';
+
 type Properties = ReadonlyMap<PropertyKey, PropertyDescriptor>;
 type CheckFactory = (...constants: unknown[]) => () => boolean;
 
@@ -12,7 +14,14 @@ export interface Patch {
 
 // This code runs while a process's patches are in place, so it captures the original functions.
 const { defineProperty, deleteProperty, getOwnPropertyDescriptor, ownKeys } = Reflect;
-const { create, is, keys } = Object;
+const { create, getOwnPropertySymbols, is, keys } = Object;
+
+/** Listing the symbols of every object would triple the time of the quick check. */
+const CHECKED_FOR_SYMBOLS: ReadonlySet<object> = new Set(
+  (['Object', 'Function', 'Array', 'String', 'Map', 'Set', 'Promise', 'Error'] as const).map(
+    (name) => serviceGlobal[name].prototype as object,
+  ),
+);
 
 /**
  * Tracks changes to a shared object, relative to the baseline properties that a fresh process sees.
@@ -64,7 +73,7 @@ export class WatchedObject {
 
   /**
    * Runs at every switch between processes. Only a thorough check detects added or removed symbol
-   * keys.
+   * keys, except on {@link CHECKED_FOR_SYMBOLS}.
    */
   #hasChanged(isThorough: boolean): boolean {
     if (this.isSuspect || !this.#passesQuickCheck()) return true;
@@ -80,7 +89,10 @@ export class WatchedObject {
     const constants: unknown[] = [];
     const name = (value: unknown): string => `c${constants.push(value) - 1}`;
     const object = name(this.#object);
-    const tests = [`${name(keys)}(${object}).length === ${keys(this.#object).length}`];
+    const listers = CHECKED_FOR_SYMBOLS.has(this.#object) ? [keys, getOwnPropertySymbols] : [keys];
+    const tests = listers.map(
+      (list) => `${name(list)}(${object}).length === ${list(this.#object).length}`,
+    );
     for (const [key, { writable, value }] of this.#baseline) {
       if (writable !== true) continue;
       const keyText = typeof key === 'string' ? JSON.stringify(key) : name(key);
@@ -88,7 +100,8 @@ export class WatchedObject {
     }
     const source = `'use strict'; return () => ${tests.join(' && ')}`;
     const parameters = constants.map((_, at) => `c${at}`);
-    const factory = this.#checkFactories.get(source) ?? (compileFunction(source, parameters) as CheckFactory);
+    const factory =
+      this.#checkFactories.get(source) ?? (compileFunction(source, parameters) as CheckFactory);
     this.#checkFactories.set(source, factory);
     return factory(...constants);
   }

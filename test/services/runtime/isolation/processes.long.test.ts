@@ -21,6 +21,7 @@ const CHANGES: Readonly<Record<string, readonly [change: string, isChanged: stri
     "Reflect.defineProperty(Reflect, Symbol.for('s'), {})",
     "Symbol.for('s') in Reflect",
   ],
+  'an assigned symbol': ["Array.prototype[Symbol.for('s')] = 1", "Symbol.for('s') in []"],
   'Date.prototype': ['Date.prototype.toJSON = () => 1', "JSON.stringify(new Date(0)) === '1'"],
   'Date.now': ['Date.now = () => 1', 'Date.now() === 1'],
   Error: ['Error.stackTraceLimit = 77', 'Error.stackTraceLimit === 77'],
