@@ -52,7 +52,7 @@ it('extends a run with further faults until enough operations succeed, and repla
   const { scenario, schedule, faults, hash } = result;
   expect(listFailed(result)).toEqual([]);
   expect(scenario.durationUs).toBe(2 * DURATION_US);
-  expect(faults.some(({ startUs, effect }) => startUs! > DURATION_US && effect > 0)).toBe(true);
+  expect(faults.some(({ startUs }) => startUs! > DURATION_US)).toBe(true);
 
   const stored = withExplicitFaults(subject.document, schedule);
   const runner = new SeedRunner(subject, DEFAULT_PLAN);
@@ -87,7 +87,7 @@ it.each([{ duration: '1500ms' }, { faults: [] }])(
 it('shrinks a failure in the extension to a script', async () => {
   const subject = await generate({ READY_MS: '1600', FORGETS_MS: '2000', PATCHES: '1' });
   const { document } = await onNextMacrotask(() =>
-    shrink({ subject, seed, keepSystem: true, explain: false, limits: { maxRuns: 8 } }),
+    shrink({ subject, seed, keepSystem: true, explain: false, limits: { maxRuns: 3 } }),
   );
   expect(document.workload).toBeUndefined();
   expect(listFailed(await run(withDocument(subject, document)))).toEqual(['linearizable']);

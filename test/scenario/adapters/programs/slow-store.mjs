@@ -11,7 +11,7 @@ function patchBuiltIns(name) {
       const seen = [[].mark, {}[MARK], ''.bold === bold ? undefined : ''.bold];
       if (typeof bold !== 'function' || seen.some((one) => one !== own))
         throw new Error(`${name} sees ${seen}`);
-      own = own === undefined && performance.now() < 1_000 ? name : undefined;
+      own = own === undefined && performance.now() < 250 ? name : undefined;
       String.prototype.bold = own ?? bold;
       if (own === undefined) {
         delete Array.prototype.mark;
