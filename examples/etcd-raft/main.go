@@ -24,13 +24,14 @@ type body struct {
 	Value     *int     `json:"value,omitempty"`
 	From      int      `json:"from,omitempty"`
 	To        int      `json:"to,omitempty"`
-	// Raft is an encoded message of the library. The fields before it make a trace readable.
+	// Raft is an encoded message of the library. Its "$" keeps it out of the steps of a failure,
+	// which show the fields before it.
 	Term    uint64 `json:"term,omitempty"`
 	Index   uint64 `json:"index,omitempty"`
 	Entries int    `json:"entries,omitempty"`
 	Commit  uint64 `json:"commit,omitempty"`
 	Reject  bool   `json:"reject,omitempty"`
-	Raft    []byte `json:"raft,omitempty"`
+	Raft    []byte `json:"$raft,omitempty"`
 }
 
 // Maelstrom's error codes.

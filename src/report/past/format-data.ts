@@ -35,6 +35,9 @@ export function getFields(message: unknown): Fields {
   return body['value'] === null ? omit(body, 'value') : body;
 }
 
+/** A field such as `$raft` holds an encoded message. A bare buffer has nothing else to show. */
+const isOpaque = (name: string): boolean => name.startsWith('$') && name !== '$bytes';
+
 /** Formats the message of a row with the fields that fit: `Vote(gid=n1.1.2 vote=yes)`. */
 export function formatMessage(
   { kind, node, peer, payload }: TraceRow,
@@ -44,7 +47,8 @@ export function formatMessage(
   const { type } = payload as Message;
   const sender = kind === Kind.DELIVER ? peer : node;
   const all = Object.entries(getFields(payload)).filter(
-    ([name, value]) => value !== type && !(name.endsWith('Id') && value === sender),
+    ([name, value]) =>
+      !isOpaque(name) && value !== type && !(name.endsWith('Id') && value === sender),
   );
   let room = FIELD_LENGTHS[detail];
   const fields = formatFields(all, format);

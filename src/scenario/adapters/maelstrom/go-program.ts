@@ -90,7 +90,8 @@ export function startGoProgram(
 
 /** Converts a panic to an error with Go's stack. Returns null if the output has no panic. */
 function parsePanic(output: string): Error | null {
-  const [, name, message, stack] = /^(panic|fatal error): (.*)([^]*)/m.exec(output) ?? [];
+  const [, name, message, stack] =
+    /^(?:panic: )?(runtime error|panic|fatal error): (.*)([^]*)/m.exec(output) ?? [];
   if (stack === undefined) return null;
   const frames = [...stack.matchAll(/([^/\n]+)\([^()]*\)\n\t(.+:\d+)/g)]
     // Otherwise every call of log.Panicf would look like the same crash.

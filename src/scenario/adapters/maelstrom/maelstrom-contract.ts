@@ -44,7 +44,13 @@ export function createMaelstromContract(settings: AdapterSettings): Contract<Lea
     // Only the last read at each node shows that it has caught up.
     ...(isEventual && { fixedClients: serverNames.length }),
     ...(options.faults !== 'all' && { fixedNetwork: { loss: '0%', duplicate: '0%' } }),
-    fixedWorkload: { keys, keyNames: Array.from({ length: keys }, (_, key) => `k${key}`), mix },
+    fixedWorkload: {
+      keys,
+      keyNames: Array.from({ length: keys }, (_, key) => `k${key}`),
+      mix,
+      // Such a node replies at once, and each write becomes many messages.
+      ...(isEventual && { think: ['1ms', settings.timeout] }),
+    },
     checks: {
       ...store.checks,
       model,

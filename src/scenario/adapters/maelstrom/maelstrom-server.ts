@@ -7,8 +7,8 @@ import { createGrid, nameNodes, SERVICES, type Body } from './protocol.ts';
 
 /** Holds the whole line in a message whose body alone would not restore it. */
 const LINE = '$line';
-/** `JSON.parse` rounds 64-bit integers, and the transport reserves keys that begin with `$`. */
-const INEXACT = /[:,[]\s*-?\d{16}|"\$/;
+/** `JSON.parse` rounds 64-bit integers, and two keys are reserved. */
+const INEXACT = /[:,[]\s*-?\d{16}|"\$(?:bytes|line)"/;
 /** On stderr, so that the node still runs under Maelstrom. */
 const LEADER_HINT = /splitbrain: (?:leader (\d+)|follower)\s*$/;
 /** The sender of `init` and `topology`. The clients of the workload begin with c1. */

@@ -12,6 +12,8 @@ const PROGRAMMING_ERRORS = [
   'RangeError',
   'SyntaxError',
   'AssertionError',
+  // Go's name for a nil pointer or an index out of range.
+  'runtime error',
 ];
 /**
  * The messages of the `TypeError` that `fetch` rejects with when a connection fails.
