@@ -62,6 +62,7 @@ function identifyException(
     const isHelper =
       isLost ||
       isFailedAssertion(error, isClient) ||
+      error.name === 'panic' ||
       callers[0] !== frames[0] ||
       /Error\((?!'[^']*'\))/.test(statement);
     return { kind, place: { service, function: isHelper ? nameStatements(callers) : statement } };

@@ -31,7 +31,7 @@ export function createMaelstromContract(settings: AdapterSettings): Contract<Lea
     ...settings,
     model,
     operations: settings.operations ?? Object.keys(mix),
-    ...(model === 'g-counter' && {
+    ...(options.workload === 'g-counter' && {
       generateValue: (f, _key, _keys, random) => (f === 'read' ? null : random.below(5)),
     }),
   });

@@ -42,13 +42,13 @@ export const WORKLOADS: Readonly<Record<MaelstromWorkload, Workload>> = {
     toFields: ({ f, value }) => (f === 'read' ? {} : { message: value }),
   },
   'g-set': {
-    model: 'g-set',
+    model: 'set-full',
     mix: { add: 1, read: 1 },
     result: { field: 'value', type: 'list' },
     toFields: ({ f, value }) => (f === 'read' ? {} : { element: value }),
   },
   'g-counter': {
-    model: 'g-counter',
+    model: 'eventual-counter',
     mix: { add: 1, read: 1 },
     result: { field: 'value', type: 'number' },
     toFields: ({ f, value }) => (f === 'read' ? {} : { delta: value }),
