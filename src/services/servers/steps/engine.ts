@@ -67,3 +67,6 @@ export interface DatabaseEngine {
    */
   readonly maxWaitUs: number | null;
 }
+
+/** Stands for a prepared transaction among the holders of a lock, because it has no connection. */
+export const PREPARED_HOLDER = -1;

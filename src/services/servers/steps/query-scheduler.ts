@@ -1,6 +1,6 @@
 import { getEpochMs, type NodeEnv } from '../../../sim/index.ts';
 import type { Connection } from '../connection.ts';
-import type { DatabaseEngine, EngineResponse } from './engine.ts';
+import { PREPARED_HOLDER, type DatabaseEngine, type EngineResponse } from './engine.ts';
 
 const RESPONSE_US = 300;
 /** A lock wait that lasts this long is logged. */
@@ -124,7 +124,9 @@ export class QueryScheduler {
     const isLockWait = this.#engine.listHolders(client.id).length > 0;
     const { maxWaitUs } = this.#engine;
     const waitReason = isLockWait ? 'which holds a lock' : this.#engine.waitReason;
-    const message = `${client.name} waits for ${this.#clients.get(holder)?.name ?? 'another'}, ${waitReason}`;
+    const holderName =
+      holder === PREPARED_HOLDER ? 'a prepared transaction' : this.#clients.get(holder)?.name;
+    const message = `${client.name} waits for ${holderName ?? 'another'}, ${waitReason}`;
     if (kind === WAIT) {
       this.#env.log(() => message);
       if (isLockWait) return;

@@ -1,7 +1,7 @@
 import type { NodeHost, SuspectPeriod, UnsupportedFeature } from '../../../../sim/index.ts';
 import type { EngineResponse } from '../../steps/engine.ts';
 import type { DatabaseClient, WaitObserver } from '../../steps/query-scheduler.ts';
-import { getMessageType, splitMessages } from '../../../wire/index.ts';
+import { getMessageType, readField, splitMessages } from '../../../wire/index.ts';
 import type { PgliteEngine } from './engine.ts';
 import { StatementRaces } from './statement-races.ts';
 
@@ -63,6 +63,12 @@ export class PgliteLimits implements WaitObserver {
     if (wait !== undefined) wait.untilUs = elapsedUs;
     this.#waits.delete(client.id);
     const error = splitMessages(bytes).find((one) => getMessageType(one) === 'E');
+    if (error !== undefined && readField(error, 'M') === 'prepared transactions are disabled')
+      limits.reject({
+        node: client.name,
+        feature: 'PREPARE TRANSACTION in PGlite',
+        message: `${client.name} uses PREPARE TRANSACTION on ${this.#host.name}, which PGlite does not support. ${ADVICE}`,
+      });
     const extension = MISSING_EXTENSION.exec(error?.toString() ?? '')?.[1];
     if (extension === undefined) return;
     // Some ORMs try to create extensions and continue without them.

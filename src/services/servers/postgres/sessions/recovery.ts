@@ -11,10 +11,18 @@ const runAsServer = (code: string): string => `
   commit;
   discard sequences;`;
 
+/** These locks outlast a restart, which must not wait for them. */
+const PREPARED_LOCKS = `select from pg_lock_status() where pid is null and mode <> 'SIReadLock'`;
+
+export const HAS_PREPARED_UNLOGGED = `exists (${PREPARED_LOCKS}
+  and relation in (select oid from pg_class where relpersistence = 'u'))`;
+
 /** `position` is an expression for the new `last_value`. `setval` also sets `log_cnt` to 0. */
 const moveSequences = (position: string): string => `
   for one in select seqrelid::regclass as name, seqincrement from pg_sequence
-    join pg_class on oid = seqrelid where relpersistence = 'p' order by oid
+    join pg_class on oid = seqrelid where relpersistence = 'p'
+    and not exists (${PREPARED_LOCKS} and relation = seqrelid and mode in ('ShareRowExclusiveLock', 'AccessExclusiveLock'))
+    order by oid
   loop
     execute format('select setval($1, ${position}) from %s where log_cnt > 0 and is_called', one.name)
     using one.name, one.seqincrement;
@@ -22,6 +30,7 @@ const moveSequences = (position: string): string => `
 
 /** A partition that a logged table references cannot be truncated. */
 const RESET_UNLOGGED = `
+  if ${HAS_PREPARED_UNLOGGED} then return; end if;
   for one in select oid::regclass as name, relispartition from pg_class
     where relpersistence = 'u' and relkind = 'r' order by oid
   loop

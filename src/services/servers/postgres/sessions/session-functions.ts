@@ -1,7 +1,7 @@
 import { getMessageType, readField } from '../../../wire/index.ts';
 
 /** The SQLSTATE of the messages in which a replaced function tells the simulator what to do. */
-const EVENT_CODE = 'SB000';
+export const EVENT_CODE = 'SB000';
 
 /** PL/pgSQL that sends an event. INFO ignores `client_min_messages`. */
 export const raiseEvent = (words: string): string =>

@@ -256,6 +256,12 @@ export class Sessions implements ScheduledEngine {
           if (action === 'sleep') this.#startSleep(connection, Number(value));
           else if (action === 'refuse')
             this.#host.reject(connection, readRefusal(one)!, HOST_ACCESS_ADVICE);
+          else if (action === 'prepared-unlogged')
+            this.#host.tolerate(
+              connection,
+              'PREPARE TRANSACTION with an unlogged table',
+              'While it is prepared, a crash empties no unlogged table. Use a logged table.',
+            );
           else if (action === 'cancel' || action === 'terminate')
             this.#env.setTimer(`${TIMER} ${action} ${value!}`, 1);
           else if (session.setsTimeouts && getMessageType(one) === 'C')

@@ -39,6 +39,7 @@ const SETTINGS = {
   max_parallel_workers_per_gather: '0',
   shared_buffers: '16MB',
   max_connections: '200',
+  max_prepared_transactions: '200',
   TimeZone: 'UTC',
   log_timezone: 'UTC',
   deadlock_timeout: '24d',

@@ -7,6 +7,7 @@ import {
 } from '../sessions/session-functions.ts';
 import { DYNAMIC_SQL_FUNCTION } from './dynamic-sql.ts';
 import { CANCEL_ERROR_FUNCTION } from './cancel-errors.ts';
+import { PREPARED_VIEW } from './prepared-transactions.ts';
 
 /**
  * Reads a line of a backend's file: 1 is the transaction's start time, 2 the statement's, 3 the
@@ -86,11 +87,11 @@ const TIME_CASES = Object.entries(TIME_COLUMNS).map(
     `when '${column}' then $column$case when ${column} is not null then ${readTime(line, 'pid')} end as ${column}$column$`,
 );
 
-/** Replaces a view with one that shows simulated process IDs and times, and only the clients' backends. */
+/** Replaces a view with one that shows simulated process IDs and times, and only the clients' backends. A prepared transaction has no process. */
 const defineView = (name: string): string => `
   alter view pg_catalog.${name} rename to host_${name};
   do $$ begin execute (
-    select format('create view pg_catalog.${name} as select %s from host_${name} where splitbrain_pid(pid) is not null order by splitbrain_pid(pid)',
+    select format('create view pg_catalog.${name} as select %s from host_${name} where pid is null or splitbrain_pid(pid) is not null order by splitbrain_pid(pid)',
       string_agg(case attname when 'pid' then 'splitbrain_pid(pid) as pid' ${TIME_CASES.join(' ')} else quote_ident(attname) end, ', ' order by attnum))
     from pg_attribute where attrelid = 'host_${name}'::regclass and attnum > 0); end $$;
   grant select on pg_catalog.${name} to public;`;
@@ -132,7 +133,7 @@ export const HOST_FUNCTIONS = `
   ${replaceFunction(
     'pg_blocking_pids',
     'int',
-    `(int) returns int[] language sql as $$ select array(select splitbrain_pid(holder)
+    `(int) returns int[] language sql as $$ select array(select case holder when 0 then 0 else splitbrain_pid(holder) end
       from host_pg_stat_activity, unnest(host_pg_blocking_pids(pid)) holder where splitbrain_pid(pid) = $1 order by 1) $$`,
   )}
   ${replaceFunction(
@@ -159,6 +160,7 @@ export const HOST_FUNCTIONS = `
     `() returns uuid language sql volatile as
     $$ select overlay(overlay(md5(random()::text || random()::text) placing '4' from 13) placing '8' from 17)::uuid $$`,
   )}
+  ${PREPARED_VIEW}
   ${UUID_TRIGGER}
   ${CANCEL_ERROR_FUNCTION}
   ${LIBRARY_GUARDS}

@@ -5,7 +5,7 @@ import { constants, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 
 import { CHECK_INVARIANTS, invariant } from '../../../../sim/index.ts';
-import type { Login } from '../../steps/engine.ts';
+import { PREPARED_HOLDER, type Login } from '../../steps/engine.ts';
 import { Pauses } from '../../steps/pauses.ts';
 import type { CancelError, ServerSteps, Step, StepResponse } from '../../steps/serve-steps.ts';
 import { getSessionSeed, SESSION_SEED_LIMIT } from '../../steps/session-seed.ts';
@@ -21,6 +21,7 @@ import { quoteLiteral } from '../sessions/rewrite-sql.ts';
 import { readEvent } from '../sessions/session-functions.ts';
 import { withCancelError } from './cancel-errors.ts';
 import type { RunningServer } from './embedded-server.ts';
+import { checkPrepared, recordPreparedTimes, USES_PREPARED } from './prepared-transactions.ts';
 import { RealSession } from './real-session.ts';
 import { keepWhole, splitRequest, type SplitRequest } from './split-request.ts';
 
@@ -77,6 +78,7 @@ export class PostgresStepper implements ServerSteps {
   /** Connection numbers start again after a crash, but their pauses should not repeat. */
   #crashes = 0;
   #nowUs = 0;
+  #usesPrepared = false;
   #monitor: RealSession | null = null;
 
   constructor(server: RunningServer, seed: number) {
@@ -144,6 +146,7 @@ export class PostgresStepper implements ServerSteps {
     if (bytes.length === 0) return this.#finishStep(await this.#wake(client));
     const messages = splitMessages(Buffer.from(bytes));
     client.listens ||= messages.some((one) => /listen/i.test(getSql(one)));
+    this.#usesPrepared ||= messages.some((one) => USES_PREPARED.test(getSql(one)));
     if (!client.isInTransaction) client.beganUs = nowUs;
     client.requestUs = nowUs;
     this.#writeTime(client);
@@ -251,6 +254,8 @@ export class PostgresStepper implements ServerSteps {
             bytes: Buffer.concat(notifications.map((one) => this.#hideHostIds(one))),
           });
       }
+    if (this.#usesPrepared)
+      await recordPreparedTimes(this.#monitor!, this.#server.clocks, formatTime(this.#nowUs));
     if (CHECK_INVARIANTS) for (const client of this.#clients.values()) checkInvariants(client);
     const waits = [...this.#clients.values()]
       .filter(isWaiting)
@@ -264,9 +269,11 @@ export class PostgresStepper implements ServerSteps {
   async #settle(client: Client): Promise<StepResponse[]> {
     const { session, connection } = client;
     const request = client.request!;
-    const hasRival = [...this.#clients.values()].some(
-      (other) => other !== client && (other.isInTransaction || other.request !== null),
-    );
+    const hasRival =
+      this.#usesPrepared ||
+      [...this.#clients.values()].some(
+        (other) => other !== client && (other.isInTransaction || other.request !== null),
+      );
     for (;;) {
       let timer: NodeJS.Timeout | undefined;
       await new Promise<void>((resolve) => {
@@ -278,7 +285,7 @@ export class PostgresStepper implements ServerSteps {
       session.sleepEvent = null;
       if (session.hasResponse) {
         request.responses = request.responses.concat(session.takeResponse());
-        if (request.unsent.length === 0) return [this.#finishRequest(client, request)];
+        if (request.unsent.length === 0) return [await this.#finishRequest(client, request)];
         if (await this.#pausesAfterPart(client, request)) return [pause(client, 'parts')];
         session.send(request.unsent.shift()!);
       } else if (event !== null) {
@@ -321,14 +328,15 @@ export class PostgresStepper implements ServerSteps {
       `select unnest(host_pg_blocking_pids(${client.session.pid}))`,
     );
     client.holders = readValues(Buffer.concat(rows))
-      .map((pid) => this.#connections.get(Number(pid)) ?? 0)
+      .map((pid) => (pid === '0' ? PREPARED_HOLDER : (this.#connections.get(Number(pid)) ?? 0)))
       .sort((a, b) => a - b);
     return client.holders.length > 0;
   }
 
-  #finishRequest(client: Client, request: Request): StepResponse {
+  async #finishRequest(client: Client, request: Request): Promise<StepResponse> {
     const { connection } = client;
-    const responses = request.restore(request.responses);
+    const events = this.#usesPrepared ? await checkPrepared(this.#monitor!, request.responses) : [];
+    const responses = events.concat(request.restore(request.responses));
     client.request = null;
     client.pauses.endRequest(this.#nowUs);
     const last = responses.at(-1);
@@ -352,11 +360,7 @@ export class PostgresStepper implements ServerSteps {
   }
 
   #writeTime({ session, connection, beganUs, requestUs, endedSleeps, openedUs }: Client): void {
-    const lines = [beganUs, requestUs, this.#nowUs, openedUs].map((us) => {
-      const ms = Math.floor(us / 1_000);
-      const rest = String(us - ms * 1_000).padStart(3, '0');
-      return new Date(ms).toISOString().replace('Z', `${rest}+00`);
-    });
+    const lines = [beganUs, requestUs, this.#nowUs, openedUs].map(formatTime);
     lines.splice(3, 0, ...[connection, endedSleeps].map((count) => String(count).padStart(9, '0')));
     // The length never changes. Truncating the file would make ext4 flush it to the disk.
     const flag = constants.O_WRONLY | constants.O_CREAT;
@@ -378,6 +382,12 @@ export class PostgresStepper implements ServerSteps {
       .replaceAll(PROCESS, (pid) => String(this.#connections.get(Number(pid)) ?? 0));
     return message(type, Buffer.from(text, 'latin1'));
   }
+}
+
+function formatTime(us: number): string {
+  const ms = Math.floor(us / 1_000);
+  const rest = String(us - ms * 1_000).padStart(3, '0');
+  return new Date(ms).toISOString().replace('Z', `${rest}+00`);
 }
 
 const isPaused = ({ request }: Client): boolean => request !== null && request.pause !== null;

@@ -24,7 +24,8 @@ export type BeginCall = Extract<ServerCall, { readonly call: 'begin' }>;
 
 /** The snapshot changes whenever a transaction that wrote ends. */
 const PROGRESS = `select concat_ws(' ', host_pg_current_wal_insert_lsn() - '0/0',
-  pg_current_snapshot(), (pg_last_committed_xact()).xid)`;
+  pg_current_snapshot(), (select coalesce(string_agg(transaction::text, ','), '') from pg_prepared_xact()),
+  (pg_last_committed_xact()).xid)`;
 const REPLAYED = `select host_pg_last_wal_replay_lsn() - '0/0'`;
 /** The number of polls after which a replay that has not finished is examined. */
 const POLLS_PER_CHECK = 20;
@@ -42,6 +43,7 @@ export class PhysicalMember {
   #replayedLsn = 0;
   #snapshot = '';
   #lastCommit = '';
+  #preparedIds = '';
   #status = '';
 
   constructor(server: EmbeddedServer) {
@@ -102,13 +104,16 @@ export class PhysicalMember {
     await keepRowVersions(this.#server.folder, lsn!, xmin);
   }
 
-  /** Adds an entry to the primary's timeline if a transaction has ended since the last call. */
+  /** Adds an entry to the primary's timeline if a transaction has ended or was prepared since the last call. */
   async recordProgress(): Promise<MemberResult['ended']> {
     const [snapshot, lastCommit] = [this.#snapshot, this.#lastCommit];
+    const earlierIds = this.#preparedIds;
     const lsn = await this.#readProgress();
-    if (this.#snapshot === snapshot) return null;
+    // PREPARE TRANSACTION and ROLLBACK PREPARED wait for synchronous standbys, as a commit does.
+    const hasSamePrepared = this.#preparedIds === earlierIds;
+    if (this.#snapshot === snapshot && hasSamePrepared) return null;
     this.timeline!.ends.push(lsn);
-    return this.#lastCommit === lastCommit ? 'abort' : 'commit';
+    return this.#lastCommit === lastCommit && hasSamePrepared ? 'abort' : 'commit';
   }
 
   /** Waits until the primary's files hold its WAL up to `lsn`. Only a commit writes it at once. */
@@ -196,8 +201,11 @@ export class PhysicalMember {
   }
 
   async #readProgress(): Promise<number> {
-    const [lsn, snapshot, lastCommit = ''] = (await this.#session!.value(PROGRESS))!.split(' ');
+    const [lsn, snapshot, prepared, lastCommit = ''] = (await this.#session!.value(
+      PROGRESS,
+    ))!.split(' ');
     [this.#snapshot, this.#lastCommit] = [snapshot!, lastCommit];
+    this.#preparedIds = prepared!;
     return toRecordEnd(Number(lsn));
   }
 
