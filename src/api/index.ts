@@ -216,6 +216,7 @@ export type {
   ContractName,
   LockClient,
   LockHold,
+  ElectionServer,
   LogContext,
   LogServer,
   MaelstromOptions,

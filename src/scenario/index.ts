@@ -320,6 +320,7 @@ export { replayFile } from './services/lifecycle/replay.ts';
 export { SUITE_TAG } from './model/scenario.ts';
 export type { Assumption } from './adapters/assumptions.ts';
 export type { MessageReceiver, ReplicaContext } from './adapters/leaders.ts';
+export type { ElectionServer } from './adapters/lock/election-server.ts';
 export type { LockClient, LockHold } from './adapters/lock/lock-client.ts';
 export type { LogContext, LogServer } from './adapters/log/log-server.ts';
 export type {

@@ -44,6 +44,8 @@ export interface Contract<Monitor = unknown> extends Omit<
   readonly serverNames?: readonly string[];
   /** Stands in for the exports of the adapter's file. `open` runs a file as the main module. */
   createExports?(node: AdapterNode, open: (file: string) => unknown): Record<string, unknown>;
+  /** Replaces {@link ContractEntry.choices}. */
+  readonly choices?: readonly string[];
   /** The default of the option `quorum`, if it is not `all`. */
   readonly quorum?: 'majority';
   /** Whether only the final reads can show that the replicas have caught up. */

@@ -121,7 +121,7 @@ export class AdapterExits implements ExitRules {
       this.#hints,
       'survived disk error',
       () =>
-        fact`${node.host.name} kept running after a disk error in ${member}(). To be restarted, catch the error there and add: ${EXIT_ON_EIO}`,
+        fact`${node.host.name} kept running after a disk error in ${member}(). Assume 'fsync never fails', or catch the error there and exit, to be restarted: ${EXIT_ON_EIO}`,
     );
   }
 

@@ -1,4 +1,4 @@
-// The part that the contracts `log` and `store` share: servers that exchange messages and lead terms.
+// The part that logs, stores and elections share: servers that exchange messages and lead terms.
 
 import { fact, renderViolation } from '../../checker/index.ts';
 import type {
@@ -33,6 +33,8 @@ export interface MessageReceiver {
 export interface Replica {
   /** The term that it claims to lead, or null. */
   term: number | null;
+  /** The last result of an election's `isLeader()`. */
+  isLeader?: boolean;
   /** The number of commands that a log has applied. */
   applied?: number;
 }
@@ -116,7 +118,7 @@ export async function startReplica<Server extends MessageReceiver>(
         `lead() got ${describeValue(term)}`,
         'Pass the term as a number, or null after stepping down',
       );
-    if (term === replica.term) return;
+    if (term === replica.term || node.hasEnded) return;
     replica.term = term;
     if (term === null) {
       env.tell?.(() => fact`steps down`);
@@ -157,10 +159,15 @@ const findReplica = (program: NodeProgram): Replica | undefined =>
 export function readReplicaLane(program: NodeProgram): LaneState | null {
   const replica = findReplica(program);
   if (replica === undefined) return null;
-  const { term } = replica;
-  return term === null
+  const { term, isLeader = term !== null } = replica;
+  return !isLeader
     ? { tone: 'rest', role: 'follower', label: '', fields: { ...replica } }
-    : { tone: 'lead', role: 'leader', label: `t${term}`, fields: { ...replica } };
+    : {
+        tone: 'lead',
+        role: 'leader',
+        label: term === null ? '' : `t${term}`,
+        fields: { ...replica },
+      };
 }
 
 export const REPLICA_VIEW: ServerView = {

@@ -47,7 +47,7 @@ export interface AdapterOptions {
   /**
    * The servers that the code needs to serve its clients. With `majority`, some runs leave the others
    * faulty for good.
-   * @defaultValue `majority` for `log`, and otherwise `all`.
+   * @defaultValue `majority` for `log` and an election among peers, and otherwise `all`.
    */
   readonly quorum?: 'majority' | 'all';
   /**
@@ -57,6 +57,8 @@ export interface AdapterOptions {
   readonly maxIntervals?: number;
   /** For `lock`: an undisturbed holder must keep its lock for three times `timeout`. */
   readonly renews?: boolean;
+  /** For an election among peers: false if leaders may overlap for a while, as in the bully algorithm. */
+  readonly exclusive?: boolean;
   /**
    * For `store`: the operation that must succeed after the faults, whatever the state.
    * @defaultValue The writes of a built-in model.

@@ -37,6 +37,7 @@ const schema = z.object({
     quorum: z.enum(['majority', 'all']).optional(),
     restart: lifecycleShape.restart,
     maxIntervals: z.int().min(0).optional(),
+    exclusive: z.boolean().optional(),
     renews: z.boolean().optional(),
     finalWrite: z.string().optional(),
     sessions: z.enum(['sticky', 'roaming']).optional(),
@@ -70,6 +71,7 @@ const OWN_OPTIONS = [
   ['finalWrite', 'store'],
   ['sessions', 'store'],
   ['maelstrom', 'store'],
+  ['exclusive', 'lock'],
   ['renews', 'lock'],
 ] as const;
 

@@ -83,12 +83,6 @@ export function createAdapterSimulation(
     operations: mix && Object.keys(mix),
   };
   const contract = CONTRACTS[adapter.contract].create(settings);
-  if (adapter.servers !== undefined && contract.startServer === undefined)
-    problems.add(
-      ['adapter', 'servers'],
-      `the contract "${adapter.contract}" runs no \`server\` function`,
-      'remove it',
-    );
   const parts = { definition, settings, contract, services };
   const subject = createSubject(parts);
   const scenario = createDocument(
@@ -166,7 +160,7 @@ function createSubject(parts: Parts): RunSubject {
     adapter: {
       contract: settings.contract,
       suites: CONTRACTS[settings.contract].suites,
-      choices: CONTRACTS[settings.contract].choices,
+      choices: parts.contract.choices ?? CONTRACTS[settings.contract].choices,
       agreement: findAgreement(definition.promises ?? ['linearizable']),
       throwMistake: throwAdapterMistake,
       createExitRules: (simulation, options) => new AdapterExits(simulation, settings, options),
@@ -215,6 +209,7 @@ function createProtocol({ definition, settings, contract, services }: Parts): Pr
     ...omit(
       contract,
       'mix',
+      'choices',
       'quorum',
       'readsMustAgree',
       'fixedWorkload',

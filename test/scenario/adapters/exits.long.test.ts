@@ -144,9 +144,12 @@ describe('a crash', () => {
 });
 
 describe('an exception of an operation', () => {
-  test.each(['typo', 'wrapped typo', 'late typo'])('ends the command for a %s', async (ON_READ) => {
-    await expect(run({ ON_READ })).rejects.toThrow(/read\(\).*TypeError/);
-  });
+  test.each(['typo', 'wrapped typo', 'refused typo', 'late typo'])(
+    'ends the command for a %s',
+    async (ON_READ) => {
+      await expect(run({ ON_READ })).rejects.toThrow(/read\(\).*TypeError/);
+    },
+  );
 
   test('fails the run, but ends no process, for a TypeError in the library', async () => {
     const result = await run({ ON_EIO: 'library typo' }, { faults: [FSYNC] });

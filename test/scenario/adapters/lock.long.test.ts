@@ -130,8 +130,8 @@ describe('the contract lock', () => {
     expect(outage!.endUs! - outage!.startUs!).toBeGreaterThan(1_000_000);
   });
 
-  test('needs a server', () => {
-    expect(() => simulation({ name: 'test', adapter: createAdapter('correct') })).toThrow(
+  test('needs a server', async () => {
+    await expect(runLock('correct', 'kill', { services: {}, faults: [] })).rejects.toThrow(
       'services',
     );
   });

@@ -34,7 +34,7 @@ type LockNode = AdapterNode<LockMonitor>;
 /** The time after which a client stops waiting for an acquisition or a release. */
 export const WAIT_TIMEOUTS = 6;
 export const MAX_HOLD_TIMEOUTS = 3;
-const POLLS_PER_TIMEOUT = 20;
+export const POLLS_PER_TIMEOUT = 20;
 const LONG_HOLD_POLLS = MAX_HOLD_TIMEOUTS * POLLS_PER_TIMEOUT;
 /** The lengths of holds. Most are brief, one ends near the first expiry, and one needs renewals. */
 const HOLD_POLLS = [1, 1, 2, 6, POLLS_PER_TIMEOUT - 1, LONG_HOLD_POLLS];
@@ -48,8 +48,8 @@ export async function startLockClient(node: LockNode, renews: boolean): Promise<
     );
   if (await node.hasExport('server'))
     node.reject(
-      'it exports `server`, which the contract "lock" does not run',
-      'Move the lock server to `services`',
+      'it exports `server`, but only the services run',
+      'Move a lock server to `services`, or set `adapter.servers` for an election among peers',
     );
   const client = await node.start<LockClient>('client', {}, ['withLock']);
   return async (operation) => {
@@ -222,20 +222,22 @@ function parseHold(node: LockNode, hold: unknown): ParsedHold {
       'Pass an integer from 0 to 2^53 - 1 that increases with each grant, or leave it out',
     );
   return {
-    isHeld: 'isHeld' in hold ? () => callIsHeld(node, isHeld as () => unknown) : null,
+    isHeld: 'isHeld' in hold ? () => callPredicate(node, 'isHeld', isHeld as () => unknown) : null,
     token: 'token' in hold ? Number(token) : null,
   };
 }
 
-function callIsHeld(node: LockNode, isHeld: () => unknown): boolean {
-  const fix = 'Return true or false synchronously, from what the client already knows';
+/** Calls the adapter's function `name`, which must return a boolean. */
+export function callPredicate(node: AdapterNode, name: string, predicate: () => unknown): boolean {
+  const fix = 'Return true or false synchronously, from what the process already knows';
   let result: unknown;
   try {
-    result = isHeld();
+    result = predicate();
   } catch (error) {
-    node.reject(`isHeld() threw ${String(error)}`, fix);
+    if (node.hasEnded) throw error;
+    node.reject(`${name}() threw ${String(error)}`, fix);
   }
   return typeof result === 'boolean'
     ? result
-    : node.reject(`isHeld() returned ${describeValue(result)}`, fix);
+    : node.reject(`${name}() returned ${describeValue(result)}`, fix);
 }

@@ -23,13 +23,13 @@ const TONES = { waiter: 'bid', holder: 'lead', 'former holder': 'rest' } as cons
 
 /** A lock or a leader election, whose servers are the simulation's services. */
 export function createLockContract({
-  serviceNodes,
+  exclusive,
   timeout,
   renews = false,
 }: AdapterSettings): Contract<LockMonitor> {
-  if (serviceNodes.length === 0)
+  if (exclusive !== undefined)
     throw new TypeError(
-      'the contract "lock" needs a server that keeps the locks: add one, such as `services: { cache: redis() }`',
+      '`adapter.exclusive` applies only to an election among peers: remove it, or set `adapter.servers`',
     );
   return {
     mix: { increment: 1 },

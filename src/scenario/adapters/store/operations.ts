@@ -1,6 +1,7 @@
 // The part that the contracts `store` and `transactions` share: one function for each operation,
 // which runs on the clients or inside the servers.
 
+import { isError } from '../../../util/index.ts';
 import type { AdapterNode } from '../adapter-node.ts';
 import type { AdapterSettings } from '../options.ts';
 import type { Reply } from '../transport.ts';
@@ -16,7 +17,7 @@ export interface OperationAttempt {
 class Refusal extends Error {}
 
 function refuse(reason: unknown = 'refused'): never {
-  throw new Refusal(String(reason));
+  throw new Refusal(String(reason), { cause: reason });
 }
 
 export function hasServerNodes({ servers, serviceNodes }: AdapterSettings): boolean {
@@ -49,6 +50,8 @@ export async function callOperation(
   try {
     return { type: 'ok', value: await call({ server, refuse }) };
   } catch (error) {
+    // `.catch(refuse)` must not turn a programming error into a refusal.
+    if (error instanceof Refusal && isError(error.cause)) node.logError(name, error.cause);
     return error instanceof Refusal
       ? { type: 'refused', error: error.message, isByAdapter: true }
       : { type: 'info', error: node.logError(name, error) };

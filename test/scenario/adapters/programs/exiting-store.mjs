@@ -15,6 +15,7 @@ const ACTIONS = {
   panic: () => new Promise(() => process.nextTick(raise, 'panic')),
   typo: () => fs.missing(),
   'wrapped typo': () => Promise.resolve().then(ACTIONS.typo).catch(ACTIONS.wrap),
+  'refused typo': (refuse) => Promise.resolve().then(ACTIONS.typo).catch(refuse),
   'late typo': () => new Promise((resolve) => setTimeout(resolve, 500)).then(ACTIONS.typo),
   'uncaught typo': () => new Promise(() => process.nextTick(ACTIONS.typo)),
   'handled typo': () => process.on('uncaughtException', ACTIONS.exit) && ACTIONS['uncaught typo'](),
@@ -45,8 +46,8 @@ export async function server({ directory }) {
   const later = isRestart ? ON_RESTART : LATER;
   if (later) setTimeout(ACTIONS[later], 1000);
   return {
-    async read({ key }) {
-      await ACTIONS[ON_READ]?.();
+    async read({ key, refuse }) {
+      await ACTIONS[ON_READ]?.(refuse);
       return data[key];
     },
     write({ key, value }) {
