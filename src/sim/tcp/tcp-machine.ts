@@ -23,6 +23,7 @@ export class TcpMachine implements SocketFaults {
   readonly segmentationStream: RandomStream;
   readonly #dependencies: TcpDependencies;
   readonly #ends = new Map<string, TcpEnd>();
+  readonly #acceptedConnections = new Set<number>();
   readonly #listeners: TcpListener[] = [];
   /** Connections in TIME_WAIT, and the time until which late segments are still acknowledged. */
   readonly #timeWait = new Map<string, number>();
@@ -221,6 +222,8 @@ export class TcpMachine implements SocketFaults {
       this.send(from, new Segment('tcp-rst', route, NO_NUMBERS));
       return;
     }
+    // A late copy would get a new initial sequence number, so its old data could not be replayed.
+    if (this.#acceptedConnections.has(route.connection)) return;
     // Drop the SYN if the backlog is full. The client will retransmit it.
     if (listener.isFull) return;
     const end = new TcpEnd(this, from, route);
@@ -292,6 +295,7 @@ export class TcpMachine implements SocketFaults {
   }
 
   accepted(end: TcpEnd): void {
+    this.#acceptedConnections.add(end.route.connection);
     if (this.#listeners.some((listener) => listener.completeHandshake(end)))
       this.acceptedConnections += 1;
     else end.reset();
