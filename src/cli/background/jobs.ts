@@ -109,12 +109,12 @@ export const JOBS = {
   explainSeed: async (input: GenerateInput & Bucket): Promise<Explanation | null> => {
     const { replayStory } = await import('../../report/story/replay-story.ts');
     const { compileDocument } = await import('../../search/documents/document.ts');
-    const { subject, seed, hash, events, property } = input;
+    const { subject, seed, hash, events, property, sentence } = input;
     const scenario = compileDocument(
       withDocument(fromSubjectData(subject), await JOBS.draw(input)),
     );
     return onNextMacrotask(() =>
-      replayStory({ scenario, options: { seed }, hash, events, property }),
+      replayStory({ scenario, options: { seed }, hash, events, property, sentence }),
     );
   },
   verify: async ({ subject, pinned, ...options }: VerifyInput): Promise<VerifiedEntry> => {

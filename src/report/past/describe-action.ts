@@ -191,7 +191,9 @@ function describeEffect(row: TraceRow, result: RunResult): Fact[] {
 }
 
 function describeCrash({ node, event, a, payload }: TraceRow, { failures }: RunResult): Fact {
-  const error = failures.find((failure) => failure.node === node && failure.event === event)?.error;
+  const error = failures.find(
+    (failure) => failure.node === node && failure.event === event && failure.summary === undefined,
+  )?.error;
   if (error !== undefined) return fact`crashes (${`${error.name}: ${error.message}`})`;
   return CRASH_CAUSES[a] === 'exit' ? fact`exits (${String(payload)})` : fact`goes down`;
 }

@@ -30,6 +30,8 @@ interface FailedRun {
   readonly events: number;
   /** The violated property to explain. */
   readonly property: string;
+  /** Selects one of several violations of that property, such as the crash after a known one. */
+  readonly sentence?: string;
   /** With it, the replay need not check the history again. */
   readonly violation?: PropertyResult;
 }
@@ -69,7 +71,14 @@ export function toFailedRun(result: RunResult, options: RunOptions): FailedRun |
 export function shrunkToFailedRun(shrunk: ShrunkRun): FailedRun {
   const { subject, document, seed, hash, after, failure } = shrunk;
   const scenario = compileDocument(withDocument(subject, document));
-  return { scenario, options: { seed }, hash, events: after.events, property: failure.property };
+  return {
+    scenario,
+    options: { seed },
+    hash,
+    events: after.events,
+    property: failure.property,
+    sentence: failure.sentence,
+  };
 }
 
 /** Repeats a failed run to explain it. Returns null if it is too long, or if the replay differs. */
@@ -89,5 +98,11 @@ export function replayStory(run: FailedRun | null): Explanation | null {
     replay.properties.find(
       ({ name, verdict }) => name === run.property && verdict === 'violated',
     ) ?? run.violation;
-  return property === undefined ? null : findCausalPast(replay, probe, property);
+  if (property === undefined) return null;
+  const all = [property, ...(property.further ?? [])];
+  return findCausalPast(
+    replay,
+    probe,
+    all.find(({ sentence }) => sentence === run.sentence) ?? property,
+  );
 }

@@ -133,6 +133,8 @@ export class AdapterNode<Monitor = unknown> implements ClientProgram {
     );
     await this.#exported;
     if (!('complete' in this.#node)) await this.#contract.startServer!(this);
+    // A crash loop must show even if no further operation arrives.
+    else if (this.#watched.crashes > 0) await this.#startClient();
   }
 
   async #load(open: (file: string) => unknown): Promise<Readonly<Record<string, unknown>>> {
@@ -266,12 +268,16 @@ export class AdapterNode<Monitor = unknown> implements ClientProgram {
     });
   }
 
-  async #perform(operation: OperationRequest): Promise<Outcome> {
+  #startClient(): Promise<Perform | string> {
     this.#client ??= this.#contract.startClient(this).catch((error: unknown) => {
       this.#client = null;
       return this.logError('client', error);
     });
-    const started = await this.within(START_TIMEOUTS * this.timeoutMs, this.#client);
+    return this.#client;
+  }
+
+  async #perform(operation: OperationRequest): Promise<Outcome> {
+    const started = await this.within(START_TIMEOUTS * this.timeoutMs, this.#startClient());
     if (typeof started === 'function')
       return started({ ...operation, choices: recordChoices(this.env, operation) });
     await this.sleep(this.timeoutMs / 4);

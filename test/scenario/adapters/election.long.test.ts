@@ -42,7 +42,7 @@ describe('an election among peers', () => {
     ['bully', []],
     ['never elects again', ['liveness']],
   ])('"%s" violates %o if its leader stays away', async (variant, violated) => {
-    const liveness = { within: '2s', heal: ['n1', 'n2'] };
+    const liveness = { within: '2s', heal: ['n1', 'n2'], left: { n3: 'paused' as const } };
     expect(listFailed(await run(variant, OVERLAP, { liveness }))).toEqual(violated);
   });
 

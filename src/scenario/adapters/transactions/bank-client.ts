@@ -26,12 +26,14 @@ export class BankClient {
       needsEveryServer: hasCoordinators,
       attemptMs: ATTEMPT_TIMEOUTS * node.timeoutMs,
     });
+    if (node.monitor?.inspector?.hasEnded === true) void this.#keepInspecting(node.monitor);
   }
 
   readonly perform: Perform = async (operation) => {
     if (operation.f === 'transfer') return this.#transfer(operation);
     const { monitor } = this.#node;
-    if (monitor?.isHealed === true && !monitor.isInspected) void this.#keepInspecting(monitor);
+    if (monitor?.isHealed === true && (monitor.inspector?.hasEnded ?? true))
+      void this.#keepInspecting(monitor);
     const outcome = await this.#audit(operation.choices);
     return outcome.type === 'ok' && operation.f === 'read'
       ? { type: 'ok', value: (outcome.value as Balances)[operation.key!] }
@@ -57,7 +59,7 @@ export class BankClient {
   }
 
   async #keepInspecting(monitor: BankMonitor): Promise<never> {
-    monitor.isInspected = true;
+    monitor.inspector = this.#node;
     for (;;) {
       await this.#node.sleep(this.#node.timeoutMs);
       monitor.onInspection(await this.#inspect());

@@ -58,8 +58,8 @@ export class BankMonitor {
   ledger: Ledger | null = null;
   canListOpen = false;
   isHealed = false;
-  /** Whether a client has begun the inspections. */
-  isInspected = false;
+  /** The client's process that makes the inspections. */
+  inspector: { readonly hasEnded: boolean } | null = null;
   readonly #context: MonitorContext;
   readonly #isolation: Isolation;
   readonly #outcomes = new Map<Transfer, Outcome['type']>();
