@@ -22,14 +22,21 @@ export class Comparison {
   readonly #samples: readonly Sample[];
   /** The columns in which even a control run shares ids between other items. */
   readonly #unstableColumns = new Set<string>();
+  readonly #epochMs: number;
   readonly #noise: Noise;
   readonly #accepted: readonly string[];
 
   /** @param accepted The locations that the user has excluded, as {@link listLocations} names them. */
   constructor(samples: readonly Sample[], epochMs: number, accepted: readonly string[] = []) {
     this.#samples = samples;
+    this.#epochMs = epochMs;
     this.#accepted = accepted;
     this.#noise = new Noise(samples.map(({ head, body }) => head + body).join(), epochMs);
+  }
+
+  /** Returns a copy that ignores only ids, times and what is accepted. */
+  withoutLearning(): Comparison {
+    return new Comparison(this.#samples, this.#epochMs, this.#accepted);
   }
 
   /** Learns the noise from a serial trial and its control run. */

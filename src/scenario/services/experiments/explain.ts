@@ -28,6 +28,7 @@ const MAX_PLACES = 4;
 const KINDS = {
   repeated: 'repeated effect',
   lost: 'lost effect',
+  unfinished: 'lost write',
   partial: 'partial effect',
   error: 'server error',
   ids: 'mixed-up ids',

@@ -24,10 +24,12 @@ export interface Difference {
   /** The end of a sentence: "both succeeded, although only one does in each serial order". */
   readonly summary: string;
   /** Tells apart the failures of one experiment's requests, which have different causes. */
-  readonly effect?: 'repeated' | 'lost' | 'partial' | 'error' | 'ids';
+  readonly effect?: 'repeated' | 'lost' | 'unfinished' | 'partial' | 'error' | 'ids';
   readonly places: readonly (readonly [Part, string])[];
   /** The fields, keys, mocks and statuses whose acceptance ends the failure. A note needs none. */
   readonly locations?: readonly string[];
+  /** The serial trial that allows the responses of a race, and that `places` compares it with. */
+  readonly reference?: Reference | undefined;
 }
 
 /** Returns the reference from which the outcome differs in the fewest places. */
@@ -47,15 +49,17 @@ export function findIdDifference(
   outcome: Outcome,
   references: readonly Reference[],
 ): Difference | null {
-  const [uses = []] = references
-    .map((one) => comparison.listUnmatchedIds(outcome, one))
-    .sort((one, other) => one.length - other.length);
-  if (uses.length === 0) return null;
+  const [closest] = references
+    .map((reference) => ({ reference, uses: comparison.listUnmatchedIds(outcome, reference) }))
+    .sort((one, other) => one.uses.length - other.uses.length);
+  if (closest === undefined || closest.uses.length === 0) return null;
+  const { reference, uses } = closest;
   const places = new Map(uses.map(({ part, place }) => [part + place, [part, place] as const]));
   return {
     severity: 'failure',
     summary: 'duplicated or mixed up generated ids',
     effect: 'ids',
+    reference,
     places: [...places.values()],
     locations: [...new Set(uses.map(({ location }) => location))],
   };

@@ -38,6 +38,9 @@ export function suggestForRace(
   );
   if (finding.difference!.effect === 'error')
     return FIXES_BY_CODE.find(([known]) => known.some((code) => codes.includes(code)))?.[1] ?? null;
+  const { reference } = finding.difference!;
+  if (reference?.responses.includes(null) === true && reference.responses.some(Boolean))
+    return 'A refused request must have no effect. Write only after the step that can refuse it, or in one transaction with that step.';
   const [first, second] = operations;
   if (first === undefined || second === undefined) return null;
   const caveat =
@@ -111,6 +114,8 @@ export function suggestForWrite({
     return 'Send an idempotency key that is the same in each attempt. If the route of the mock has no effect, list it in `safeToRepeat`.';
   if (effect === 'lost')
     return 'Respond only after the write has succeeded, and pass its error on.';
+  if (effect === 'unfinished')
+    return 'Store the pending work before responding, retry it after an error or a restart, and remove it only after its write has succeeded.';
   const listWrites = (calls: readonly Call[]): Call[] =>
     calls.filter((one) => mayWrite(one) && one.site !== null);
   const count = (calls: readonly Call[]): number =>

@@ -2,9 +2,11 @@
 
 import type { Interruption } from '../../model/experiment.ts';
 import { getStartDateMs } from '../../spec/dates.ts';
+import { ColumnReader, type Column } from './columns.ts';
 import { Comparison, VISIBLE, type Part } from './compare.ts';
 import { findClosest, findIdDifference, type Difference, type Finding } from './finding.ts';
 import { generalize } from './locations.ts';
+import { listLostWrites } from './lost-writes.ts';
 import { toText } from './noise.ts';
 import { ErrorResponse } from './observe.ts';
 import { atLook, stillShows } from './repair.ts';
@@ -87,15 +89,18 @@ class WriteCheck {
         difference = { severity: 'note', summary: excuse, places: difference.places };
       else difference = yield* this.#judgeLater(references, difference, { isRetried, restarted });
     }
+    const isDecided = difference?.severity === 'failure' || difference?.summary === HANDLED;
+    const lost = isDecided ? null : yield* this.#findLostWrite(outcome, references, isRetried);
     const samples = [trials.sample];
     return {
       description,
       samples,
       outcome,
       references: [done, omitted],
-      comparison,
+      // The noise of other Redis keys could hide the lost write from the report.
+      comparison: lost === null ? comparison : comparison.withoutLearning(),
       call,
-      difference,
+      difference: lost ?? difference,
     };
   }
 
@@ -116,12 +121,60 @@ class WriteCheck {
     return this.#comparison.matches(repeated, done, STATE);
   }
 
+  /** Finds a write that the acknowledged request always makes, and that is missing at every look. */
+  *#findLostWrite(
+    outcome: Outcome,
+    references: References,
+    isRetried: boolean,
+  ): Steps<Difference | null> {
+    const trials = this.#trials;
+    const comparison = this.#comparison;
+    const [serial, omitted] = references;
+    const { isSuccess, status } = outcome.responses[0]!;
+    // A difference that the user accepts in a read or a mock is stored somewhere.
+    const isAccepted =
+      comparison.matches(outcome, serial, VISIBLE) &&
+      comparison.needsAcceptance(outcome, serial, VISIBLE);
+    if (!isSuccess || isAccepted) return null;
+    const done = listPossible(outcome, references);
+    let reader = new ColumnReader(comparison, [serial]);
+    const list = (atFault: Outcome['stored']): Column[] =>
+      listLostWrites(reader, { outcome, done, omitted, atFault });
+    // At worst, nothing has changed since the fault. Most outcomes then need no further trial.
+    if (list(outcome.stored).length === 0) return null;
+    const atFault = yield* trials.readAtFault(serial);
+    if (list(atFault).length === 0) return null;
+    for (const control of [1, 2]) done.push(yield* trials.runSerial(true, { control }));
+    reader = new ColumnReader(comparison, [serial, ...done.slice(-2)]);
+    const lost = list(atFault);
+    if (lost.length === 0 || (yield* this.#isOnlyCounted(serial, outcome))) return null;
+    const late = yield* trials.runInterruptedLate(serial, isRetried);
+    const [lateDone, lateOmitted] = yield* this.#runSerial({ isLate: true });
+    for (const look of late.later.keys()) {
+      const remaining = listLostWrites(reader, {
+        outcome: atLook(late, look),
+        done: [atLook(lateDone, look)],
+        omitted: atLook(lateOmitted, look),
+        atFault,
+      });
+      if (remaining.length === 0) return null;
+    }
+    return {
+      severity: 'failure',
+      summary: `got ${status!}, but one of its writes is still missing an hour later`,
+      effect: 'unfinished',
+      places: [...new Set(lost.map(({ place }) => place))].map((place) => ['stored', place]),
+      locations: lost.map(({ location }) => location),
+    };
+  }
+
   /** Returns the end of a note, if the behaviour of the service shows that the difference is intended. */
   *#findExcuse(outcome: Outcome, references: References): Steps<string | null> {
     if (yield* this.#isHandled(outcome, references, references[0])) return HANDLED;
     if (yield* this.#lacksOnlyIgnoredEffects(outcome, references))
       return 'did not reach a mock that it does not wait for';
-    return (yield* this.#isOnlyCounted(outcome, references))
+    const [done, omitted] = references;
+    return (yield* this.#isOnlyCounted(outcome, outcome.responses[0]!.isSuccess ? done : omitted))
       ? 'only counted against a rate limit'
       : null;
   }
@@ -173,9 +226,8 @@ class WriteCheck {
   }
 
   /** Each attempt may count against a rate limit, also one that fails or that a driver repeats. */
-  *#isOnlyCounted(outcome: Outcome, [done, omitted]: References): Steps<boolean> {
+  *#isOnlyCounted(outcome: Outcome, serial: Outcome): Steps<boolean> {
     const comparison = this.#comparison;
-    const serial = outcome.responses[0]!.isSuccess ? done : omitted;
     const places = comparison.listDifferences(outcome, serial, ['effects', 'stored']);
     if (places.length !== 1 || places[0]![0] !== 'stored') return false;
     const place = places[0]![1];

@@ -14,7 +14,7 @@ export function generalize(place: string): string {
 }
 
 /** Returns the key of a row of Redis without its ids, or null for any other value. */
-function findKey(row: unknown): string | null {
+export function findKey(row: unknown): string | null {
   return isRecord(row) && typeof row['key'] === 'string' ? maskIdentifiers(row['key']) : null;
 }
 
@@ -24,7 +24,7 @@ function findRoute(row: unknown): string | null {
 }
 
 /** An object may be keyed by ids, but `line2` and `sha256` are names. */
-function nameField(keys: readonly string[]): string {
+export function nameField(keys: readonly string[]): string {
   return keys
     .map((key) => (/^[a-z_]+\d{0,3}[a-z_]*$/i.test(key) ? key : maskIdentifiers(key)))
     .join('.');

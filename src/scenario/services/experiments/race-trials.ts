@@ -3,15 +3,17 @@
 import type { Call } from '../../../sim/index.ts';
 import { compareText } from '../../../util/index.ts';
 import type { Race } from '../../model/experiment.ts';
+import { mayWrite } from './call-relations.ts';
 import type { Finding } from './finding.ts';
 import { approachLimit, createRepetitions, findLimit, type Limit } from './limit.ts';
 import { followLinks } from './links.ts';
 import { toText } from './noise.ts';
-import { observe, type Read } from './observe.ts';
+import { observe, type Places, type Read } from './observe.ts';
 import { awaitWork, listOverlapFaults, overlap } from './overlaps.ts';
 import { chooseReads, findItemPath, listCreatedReads } from './reads.ts';
 import { canBeSent, type Sample } from './recording.ts';
 import { withPath } from './request-text.ts';
+import { readStoredData, watchSqliteCommits } from './stores/stored-data.ts';
 import {
   NotCovered,
   perturb,
@@ -25,6 +27,7 @@ import { address, type Started, type Trial } from './trial.ts';
 
 /** The pause between serial requests. */
 const SERIAL_GAP_US = 1_000_000;
+const MAX_STEPS = 30;
 const AGAIN = 'the first request, sent again';
 const LABELS = ['first', 'second'];
 
@@ -124,6 +127,22 @@ export class RaceTrials {
       }),
     );
     return { ...outcome, label };
+  }
+
+  /** Returns the stored data before each request and after each of its writes, or null if it is refused. */
+  *runStepwise(order: Order): Steps<Map<number, Places[] | null>> {
+    const key = ['stepwise', this.#race, order];
+    return yield* this.#runner.share(key, this.#due.atUs, (trial) => {
+      const states = new Map<number, Places[] | null>();
+      this.#run(trial, {}, (send) => {
+        for (const index of order)
+          states.set(
+            index,
+            stepThrough(trial, () => send(index)),
+          );
+      });
+      return states;
+    });
   }
 
   runOverlapping(forward: Outcome): Pick<Finding, 'outcome' | 'call' | 'description'> {
@@ -265,6 +284,32 @@ export class RaceTrials {
     const how = call === null ? ' at the same moment' : `, and paused the first after ${quoted}`;
     return `sent ${requests}${where}${when}${how}`;
   }
+}
+
+function stepThrough(trial: Trial, send: () => Started): Places[] | null {
+  const { world, background } = trial;
+  const states = [readStoredData(world)];
+  const commits = (call: Call): boolean =>
+    call.transaction === null ? mayWrite(call) : call.transaction.end === call;
+  const started = send();
+  while (!started.isDone() && states.length < MAX_STEPS) {
+    const pause = trial.pause((call) => !background.includes(call), commits);
+    let hasCommitted = false;
+    const stop = watchSqliteCommits(world, () => {
+      hasCommitted = true;
+      world.simulation.stop();
+    });
+    trial.wait(SERIAL_GAP_US, () => hasCommitted || pause.call !== null || started.isDone());
+    stop();
+    states.push(readStoredData(world));
+    trial.act('resume', () => {
+      pause.end();
+    });
+  }
+  const { isSuccess } = started.finish();
+  trial.wait(SERIAL_GAP_US);
+  trial.settle();
+  return isSuccess ? [...states, readStoredData(world)] : null;
 }
 
 function withItemOf(request: Sample, other: Sample): Sample {

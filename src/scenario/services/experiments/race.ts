@@ -8,6 +8,7 @@ import { Comparison, VISIBLE, type Part } from './compare.ts';
 import { findClosest, findIdDifference, type Difference, type Finding } from './finding.ts';
 import { RaceTrials, type Order, type SerialOptions } from './race-trials.ts';
 import { TAIL_US, type Recording, type Sample } from './recording.ts';
+import { RefusalRecords, type Progress } from './refusal-records.ts';
 import { atLook, mayRepair, stillShows } from './repair.ts';
 import {
   NotCovered,
@@ -23,6 +24,7 @@ const OBSERVE_AFTER_US = 4_000_000;
 const SERVICE_UNAVAILABLE = 503;
 const UNEXPLAINED_STATE = 'left a state that no serial order explains';
 const UNEXPLAINED_DATA = 'stored data that no serial order explains, although no read showed it';
+const RECORDED_REFUSAL = 'stored a record of a refusal that no serial order has';
 
 export function* runRace(
   runner: TrialRunner,
@@ -72,7 +74,10 @@ class RaceCheck {
     const shown = [forward];
     const difference = yield* this.#decide(overlapping, shown);
     const { samples } = trials;
-    return { ...overlapping, samples, references: shown, comparison: this.#comparison, difference };
+    const deciding = difference?.reference;
+    // Beside the trial that decided, those with other responses would suggest another bug.
+    const references = deciding === undefined || shown.includes(deciding) ? shown : [deciding];
+    return { ...overlapping, samples, references, comparison: this.#comparison, difference };
   }
 
   /** @param shown Begins with the forward trial, and receives the others that a failure shows. */
@@ -109,6 +114,8 @@ class RaceCheck {
     if (isFailure()) yield* this.#learn(this.#findClosest(outcome), 2);
     const difference = judge();
     if (difference?.severity !== 'failure') return difference;
+    if (yield* this.#recordsOnlyRefusals(outcome, difference))
+      return { severity: 'note', summary: RECORDED_REFUSAL, places: difference.places };
     if (difference.summary !== UNEXPLAINED_STATE && difference.summary !== UNEXPLAINED_DATA)
       return difference;
     return (yield* this.#isRepaired(outcome, forward, difference)) ? null : difference;
@@ -147,6 +154,41 @@ class RaceCheck {
       difference?.summary === UNEXPLAINED_DATA &&
       difference.places.every(([, place]) => holdsJobs(place));
     return isOnlyInQueues ? { ...difference, severity: 'note' } : difference;
+  }
+
+  /** No serial trial has the log entry of a refusal that only an overlap causes. */
+  *#recordsOnlyRefusals(outcome: Outcome, { reference, effect }: Difference): Steps<boolean> {
+    if (reference === undefined || effect !== undefined) return false;
+    const comparison = this.#comparison;
+    const { orders, samples } = this.#trials;
+    const successful = [...this.#serial.keys()].filter(({ responses }) =>
+      responses.every((one) => one?.isSuccess !== false),
+    );
+    const partial = successful.find(
+      ({ responses }) =>
+        responses.includes(null) &&
+        responses.every((one, index) => (one !== null) === outcome.responses[index]!.isSuccess),
+    );
+    if (partial === undefined || !comparison.matches(outcome, partial, ['effects', 'followUps']))
+      return false;
+    const controls: Outcome[] = [];
+    for (const control of [0, 1])
+      controls.push(yield* this.#trials.runSerial(orders[0], { control }));
+    const successes: Progress[] = [];
+    // Only a request that succeeds somewhere shows what its effect is.
+    const unknown = new Set(samples.filter((_, index) => partial.responses[index] === null));
+    for (const order of orders)
+      for (const [index, states] of yield* this.#trials.runStepwise(order)) {
+        if (states === null) continue;
+        unknown.delete(samples[index]!);
+        // The serial trials also have the writes of slower background work.
+        const ends = index === order[0] ? successful.map(({ stored }) => stored) : [];
+        successes.push(...[...states, ...ends].map((state): Progress => [states[0]!, state]));
+      }
+    return (
+      unknown.size === 0 &&
+      new RefusalRecords(comparison, controls, successes).explain(outcome, partial)
+    );
   }
 
   /** A stale value that a read shows is no less wrong because it expires, so it needs later work. */
@@ -267,6 +309,7 @@ function findDifference(
     return {
       severity: 'failure',
       summary,
+      reference: allowed.includes(closest) ? closest : undefined,
       places: comparison.listDifferences(outcome, closest, shown),
       locations: [
         ...statuses,

@@ -4,7 +4,13 @@ import { joinWords, maskIdentifiers } from '../../../services/wire/index.ts';
 import { groupBy } from '../../../util/index.ts';
 import { followLinks } from './links.ts';
 import type { Read } from './observe.ts';
-import { canBeSent, listTokens, type Recording, type Sample } from './recording.ts';
+import {
+  canBeSent,
+  listTokens,
+  withoutLaterCookies,
+  type Recording,
+  type Sample,
+} from './recording.ts';
 import { listCredentials, withPath } from './request-text.ts';
 import type { Response } from './trial.ts';
 
@@ -40,7 +46,9 @@ export function chooseReads(
       [...listTokens(read), ...listCredentials(read)].filter((token) => tokens.includes(token))
         .length;
     for (const reads of listKinds(recording)) {
-      const valid = reads.filter((read) => canBeSent(read, due));
+      const valid = reads
+        .map((read) => withoutLaterCookies(read, due))
+        .filter((read) => canBeSent(read, due));
       const [best = reads[0]!] = valid.toSorted((one, other) => rate(other) - rate(one));
       const own = findItemPath(best, subject);
       const candidates = [
@@ -88,8 +96,11 @@ export function listCreatedReads(
     return listKinds(recording).flatMap((reads) => {
       const read = reads.find(isLinked);
       if (read === undefined) return [];
+      // `chooseReads` may send the same read without the cookie.
+      const isChosen = canBeSent(withoutLaterCookies(read, due), due);
+      const label = isChosen ? `${read.route} (new cookie)` : read.route;
       return {
-        label: subject === subjects[0] ? read.route : `${read.route} (second)`,
+        label: subject === subjects[0] ? label : `${label} (second)`,
         bytes: followLinks(read.bytes, read.links, subject.call, response.values),
         port: read.port,
         node: read.call.to,

@@ -15,7 +15,7 @@ import { findRoot } from '../systematic/call-roles.ts';
 import { isDataCall } from './call-relations.ts';
 import { findLinks, type Link } from './links.ts';
 import { findRecordedMessage } from './message-socket.ts';
-import { parseRequest, type ParsedRequest } from './request-text.ts';
+import { listCookies, parseRequest, withCookies, type ParsedRequest } from './request-text.ts';
 import { findSharedLines } from './shared-lines.ts';
 import { collectHashes, runUntil, startTrial } from './start-trial.ts';
 import { watchSqliteCommits } from './stores/stored-data.ts';
@@ -190,6 +190,24 @@ export function listTokens(request: ParsedRequest): string[] {
   // @guess Chooses the requests that overlap, and the reads that follow them.
   const ids = request.body.match(/"\w*(?:Id|_id)":\s*[^,}]+/g) ?? [];
   return [...items, ...ids];
+}
+
+/** Returns a request as its client would send it if no response had set a cookie since `due`. */
+export function withoutLaterCookies(request: Sample, due: Sample): Sample {
+  const cookies = listCookies(request);
+  const later = request.links.filter(
+    ({ source, value }) =>
+      source.received!.event > due.call.sent.event && cookies.some((one) => one.includes(value)),
+  );
+  if (later.length === 0 || request.call.from !== due.call.from) return request;
+  const kept = cookies.flatMap((cookie) =>
+    later.some(({ value }) => cookie.includes(value))
+      ? listCookies(due).filter((earlier) => earlier.split('=')[0] === cookie.split('=')[0])
+      : cookie,
+  );
+  const bytes = withCookies(request.bytes, kept);
+  const links = request.links.filter((link) => !later.includes(link) || bytes.includes(link.value));
+  return { ...request, ...parseRequest(bytes), bytes, links };
 }
 
 /** Whether its ids exist when another request is due, or come from the responses to `after`. */

@@ -4,6 +4,8 @@
 const IDEMPOTENCY_KEY = /^((?:x-)?idempotency-key: ).*$/m;
 /** @guess Chooses the requests whose repeat a control run tests. */
 const BODY_KEY = /"idempotency_?key"/i;
+/** @standard RFC 6265, section 5.4 */
+const COOKIES = /\r\ncookie: (.*)/;
 
 export interface ParsedRequest {
   readonly method: string;
@@ -35,6 +37,16 @@ export function mayHaveIdempotencyKey(request: ParsedRequest): boolean {
 
 export function withPath(bytes: Buffer, path: string): Buffer {
   return editHead(bytes, (head) => head.replace(/ \S+/, () => ` ${path}`));
+}
+
+/** Lists the cookies as `name=value`. */
+export function listCookies({ head }: ParsedRequest): string[] {
+  return COOKIES.exec(head)?.[1]!.split(/; */) ?? [];
+}
+
+export function withCookies(bytes: Buffer, cookies: readonly string[]): Buffer {
+  const line = cookies.length === 0 ? '' : `\r\ncookie: ${cookies.join('; ')}`;
+  return editHead(bytes, (head) => head.replace(COOKIES, () => line));
 }
 
 /** Makes a copy count as another request. The key keeps its length and its format. */

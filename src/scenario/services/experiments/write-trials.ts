@@ -10,7 +10,7 @@ import { TOO_MANY_REQUESTS } from './limit.ts';
 import { ANY } from './noise.ts';
 import { observe, type Places, type Read } from './observe.ts';
 import { chooseReads, listCreatedReads } from './reads.ts';
-import { canBeSent, type Sample } from './recording.ts';
+import { canBeSent, withoutLaterCookies, type Sample } from './recording.ts';
 import {
   readStoredData,
   watchSqliteCommits,
@@ -34,6 +34,7 @@ const DOWNTIME_US = 500_000;
 const RESTART_AFTER_US = 10_000_000;
 /** A paused request is observed for at most this long, which is less than most timeouts. */
 const PAUSE_US = 1_500_000;
+const KILL_POLL_US = 10_000;
 const SLOW_MOCK_US = 300_000;
 const RETRY_PAUSES_US = [3_000_000, 10_000_000, 30_000_000];
 const MAX_FOLLOW_UPS = 5;
@@ -198,6 +199,24 @@ export class WriteTrials {
     return yield* this.#share(['late', this.#interruption], script, this.#createFaults(done));
   }
 
+  /** Returns what is stored at the interrupted call. A kill keeps the caller from going on. */
+  *readAtFault(done: Outcome): Steps<Places> {
+    const { fault, at } = this.#interruption;
+    const kind = fault === 'kill' || fault === 'lose-response' ? 'kill' : 'kill-before';
+    const node =
+      at.call === SQLITE_COMMIT ? this.sample.call.to : this.#runner.findCall(done, at).from;
+    const script = (trial: Trial): Places => {
+      const host = trial.world.simulation.hosts[node]!;
+      if (at.call === SQLITE_COMMIT) this.#killAtCommit(trial);
+      trial.prepare(this.#request)();
+      for (let us = 0; us < RECOVERY_US && !host.isDown; us += KILL_POLL_US)
+        trial.wait(KILL_POLL_US, () => host.isDown);
+      trial.turns.setMode('closed');
+      return host.isDown ? readStoredData(trial.world) : {};
+    };
+    return yield* this.#share(['at fault', kind, at], script, this.#createFaults(done, kind));
+  }
+
   *#share<Result>(
     key: unknown,
     script: (trial: Trial) => Result,
@@ -207,8 +226,8 @@ export class WriteTrials {
     return yield* this.#runner.share(whole, this.sample.atUs, script, faults);
   }
 
-  #createFaults(done: Outcome): Fault[] {
-    const { fault: kind, at } = this.#interruption;
+  #createFaults(done: Outcome, kind = this.#interruption.fault): Fault[] {
+    const { at } = this.#interruption;
     if (at.call === SQLITE_COMMIT) return [];
     const call = this.#runner.findCall(done, at);
     const executed = call.answered === null ? 'delivered' : 'answered';
@@ -227,9 +246,8 @@ export class WriteTrials {
   }
 
   /** No fault can aim at a SQLite commit, so this kills the process itself. */
-  #runDisturbed(trial: Trial, options: WriteOptions): Outcome {
-    const { call, nth } = this.#interruption.at;
-    if (call !== SQLITE_COMMIT) return this.#run(trial, true, options);
+  #killAtCommit(trial: Trial): { stop: () => void; countCommits: () => number } {
+    const { nth } = this.#interruption.at;
     const { simulation } = trial.world;
     let count = 0;
     const stop = watchSqliteCommits(trial.world, ({ node }) => {
@@ -237,7 +255,15 @@ export class WriteTrials {
       simulation.start(node, simulation.nowUs + DOWNTIME_US);
       simulation.hosts[node]!.crash('process-kill', 'after a SQLite commit');
     });
+    return { stop, countCommits: () => count };
+  }
+
+  #runDisturbed(trial: Trial, options: WriteOptions): Outcome {
+    const { call, nth } = this.#interruption.at;
+    if (call !== SQLITE_COMMIT) return this.#run(trial, true, options);
+    const { stop, countCommits } = this.#killAtCommit(trial);
     const outcome = this.#run(trial, true, options, stop);
+    const count = countCommits();
     if (count < nth) throw new NotCovered(`there was no SQLite commit ${nth}`);
     return { ...outcome, hasCommittedAfterCrash: count > nth && options.isRetried !== true };
   }
@@ -280,7 +306,9 @@ export class WriteTrials {
     const rest = own.slice(own.indexOf(sample) + 1);
     const nextRound = rest.findIndex(({ route }) => route === sample.route);
     const round = nextRound < 0 ? rest : rest.slice(0, nextRound);
-    const later = round.filter((one) => one.isUsable && canBeSent(one, sample));
+    const later = round
+      .map((one) => withoutLaterCookies(one, sample))
+      .filter((one) => one.isUsable && canBeSent(one, sample));
     const firsts = [...groupBy(later, ({ route }) => route).values()].map(([first]) => first!);
     const results = [sample, ...firsts.slice(0, MAX_FOLLOW_UPS)].map((request) => {
       const { isSuccess, status } = trial.send(address(request, request.call.to));
