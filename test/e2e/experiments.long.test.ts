@@ -86,3 +86,15 @@ it.each([1, 3])('runs %i clients of a simulation with --set', (count) => {
   );
   expect(run(`run counted.sim.mjs --set clients=${count}`)).toMatchObject({ code: 0 });
 });
+
+it('names the module when --set would change its services', () => {
+  workshop.write(
+    'hello.sim.mjs',
+    `import { simulation } from 'splitbrain';
+    export default simulation({ name: 'hello', services: { api: { entry: './server.mjs' } }, client() {} });`,
+  );
+  const { code, stderr } = run('run hello.sim.mjs --set services.api.replicas=2');
+  expect(code).toBe(64);
+  expect(stderr).toContain('hello.sim.mjs');
+  expect(stderr).not.toContain('.splitbrain');
+});

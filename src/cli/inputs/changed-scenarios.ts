@@ -27,6 +27,7 @@ import { writeScenarioFile } from '../runs/scenario-files.ts';
 import { RESOLVED_FOLDER, listServiceFiles } from '../runs/service-files.ts';
 
 export const RUN_TO_END = 'runToEnd=true';
+const SERVICE_KEYS: readonly string[] = ['compose', 'services', 'hosts'];
 
 /** An override of one scenario key, such as `config.ttl=5s` or `faults.cut.for=2s`. */
 interface Change {
@@ -121,6 +122,11 @@ export function writeChanged(file: string, written: readonly string[], swarm = f
     throw new CommandError(
       `--set ${ofAdapter.text}: \`adapter\` defines the code under test, so change it in ${file}. For the size of the cluster, use --set topology.servers=5`,
     );
+  const ofServices = changes.find(({ path }) => SERVICE_KEYS.includes(path[0]!));
+  if (!hasServicesKey && ofServices !== undefined)
+    throw new CommandError(
+      `--set ${ofServices.text}: \`${ofServices.path[0]!}\` can be overridden only in a YAML file that defines services, so change it in ${isStored ? file : 'the file that defines them'}`,
+    );
   if (!hasServicesKey) fitLevelSuite(document, changes, file);
   // A standard suite stops at its first violation, but must decide what the user declares.
   if (isBundled(file) && changes.some(({ path }) => path[0] === 'properties'))
@@ -176,9 +182,7 @@ function resolveClientCount(change: Change, document: ScenarioDocument | null): 
  */
 export const PROGRAM_KEYS: readonly string[] = [
   'name',
-  'compose',
-  'services',
-  'hosts',
+  ...SERVICE_KEYS,
   'clients',
   'model',
   'consistency',
