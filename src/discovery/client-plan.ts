@@ -3,8 +3,8 @@
 import type { Learned, Lesson } from './learn/learner.ts';
 import { PASSWORD } from './learn/names.ts';
 import { type Credentials, type Source } from './learn/sender.ts';
-import { isServiceFailure, isSuccess } from './learn/solve.ts';
-import { listFields, listReferences, type Template } from './learn/template.ts';
+import { failsOnInventedId, isServiceFailure, isSuccess } from './learn/solve.ts';
+import { getOperationName, listFields, listReferences, type Template } from './learn/template.ts';
 import type { ReplayedRecordings } from './recordings.ts';
 
 /** More requests would make the file long, and leave few of each kind in a run. */
@@ -16,6 +16,8 @@ export interface Step {
   readonly template: Template;
   /** The source of which the request needs a new item. */
   readonly ownItem: string | null;
+  /** The writes that must come directly before it. */
+  readonly prelude: readonly Template[];
   /** True if each client sends it once, after its rounds. */
   readonly isSentOnce: boolean;
   /** False if the request stays although it failed in discovery. */
@@ -67,8 +69,8 @@ export function planClient(
   const listNeeds = (names: readonly string[]): Set<string> => {
     const needed = new Set(names);
     for (const name of needed) {
-      const { template, after } = sources.get(name)!;
-      for (const other of [...after, ...listSourceNames(template)]) needed.add(other);
+      const source = sources.get(name)!;
+      for (const other of [...source.after, ...listInputs(source)]) needed.add(other);
     }
     return needed;
   };
@@ -79,9 +81,11 @@ export function planClient(
     .filter(({ attempt }) => listSourceNames(attempt!.template).every((name) => sources.has(name)))
     .map((lesson) => toStep(lesson, documented(lesson)))
     .filter(
-      ({ name, template }) =>
-        (broken.has(name) || !excluded.has(name)) &&
-        ![...listNeeds(listSourceNames(template))].some((source) => excluded.has(source)),
+      (step) =>
+        (broken.has(step.name) || !excluded.has(step.name)) &&
+        ![...listNeeds(listInputs(step)), ...step.prelude.map(getOperationName)].some((name) =>
+          excluded.has(name),
+        ),
     );
   const login = listNeeds(
     [visit, credentials].flatMap(({ headers, cookiesFrom }) => [
@@ -90,9 +94,9 @@ export function planClient(
     ]),
   );
   const shared = listNeeds(
-    steps.flatMap(({ template, ownItem }) => [
-      ...listSourceNames(template).filter((name) => name !== ownItem),
-      ...(ownItem === null ? [] : listSourceNames(sources.get(ownItem)!.template)),
+    steps.flatMap(({ ownItem, ...step }) => [
+      ...listInputs(step).filter((name) => name !== ownItem),
+      ...(ownItem === null ? [] : listInputs(sources.get(ownItem)!)),
     ]),
   );
   for (const name of login) shared.delete(name);
@@ -109,17 +113,31 @@ export function isSent({ steps, login, shared }: ClientPlan, name: string): bool
   );
 }
 
+/** Lists the requests of a step or a source in order. */
+export function listTemplates({
+  prelude = [],
+  template,
+}: Pick<Source, 'prelude' | 'template'>): Template[] {
+  return [...prelude, template];
+}
+
+function listInputs(request: Pick<Source, 'prelude' | 'template'>): string[] {
+  return listTemplates(request).flatMap(listSourceNames);
+}
+
 function listSourceNames(template: Partial<Template>): string[] {
   return listReferences(template).map(({ operation }) => operation);
 }
 
 /**
- * A request that broke the service has found a bug, so it always stays. If no write succeeded, the
- * failed requests stay too, because a run that passed without them would mislead.
+ * A request that broke the service has found a bug, so it stays, unless its id was invented. If no
+ * write succeeded, the failed requests stay too, because a run that passed without them would mislead.
  */
 function selectLessons(lessons: readonly Lesson[], broken: ReadonlySet<string>): Lesson[] {
   const isBroken = ({ endpoint, attempt }: Lesson): boolean =>
-    attempt !== null && (isServiceFailure(attempt) || broken.has(endpoint.name));
+    attempt !== null &&
+    !failsOnInventedId(attempt) &&
+    (isServiceFailure(attempt) || broken.has(endpoint.name));
   const tried = lessons.filter(({ attempt, danger }) => attempt !== null && danger === null);
   const succeeded = tried.filter(({ attempt }) => isSuccess(attempt!));
   const canWrite = succeeded.some(({ endpoint }) => endpoint.method !== 'get');
@@ -136,7 +154,10 @@ function selectLessons(lessons: readonly Lesson[], broken: ReadonlySet<string>):
   return lessons.filter((lesson) => kept.has(lesson) || isBroken(lesson));
 }
 
-function toStep({ endpoint, attempt, ownItem, danger }: Lesson, statuses: Step['statuses']): Step {
+function toStep(
+  { endpoint, attempt, ownItem, danger, prelude = [] }: Lesson,
+  statuses: Step['statuses'],
+): Step {
   const { template, outcome } = attempt!;
   // Hashing a password takes as long as many other requests.
   const hashesPassword = listFields(template).some(({ name }) => PASSWORD.test(name));
@@ -145,6 +166,7 @@ function toStep({ endpoint, attempt, ownItem, danger }: Lesson, statuses: Step['
     name: endpoint.name,
     template,
     ownItem,
+    prelude,
     isSentOnce,
     statuses,
     hasSucceeded: isSuccess(attempt!),

@@ -1,10 +1,11 @@
 // Explains why an operation did not succeed, and what the user can do about it.
 
 import { mapValues } from '../util/index.ts';
+import { listInventedIds } from './learn/links.ts';
 import { findMissingTable, isRefusal, listMessages } from './learn/messages.ts';
 import { isLogin } from './learn/names.ts';
 import { toRequest, type Attempt } from './learn/sender.ts';
-import { findEmptiness } from './learn/solve.ts';
+import { failsOnInventedId, findEmptiness } from './learn/solve.ts';
 import { getAt, Given, isPlainObject, listReferences, toHttp, Variable } from './learn/template.ts';
 
 const MAX_QUOTE_LENGTH = 120;
@@ -52,6 +53,8 @@ export function explainFailure(attempt: Attempt, situation: Situation): string {
     return `The service calls ${unknownHosts[0]!}, which is not simulated. Add a mock, and list it in \`hosts\`.`;
   if (mocks.length > 0)
     return `It failed after a call to the mock ${mocks.at(-1)!}${quoted}. Give the mock the response that the service expects.`;
+  if (failsOnInventedId(attempt))
+    return `The service failed for an invented \`${listInventedIds(template)[0]!.name}\`${quoted}, which may be a bug. Create the item in \`setup\`, and return its id under the field's name.`;
   const hasGivenId = Object.values(template.path).some((value) => value instanceof Given);
   const lacksItem =
     template.route.includes('{') && listReferences(template).length === 0 && !hasGivenId;

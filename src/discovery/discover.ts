@@ -6,7 +6,7 @@
 import { REQUESTS_ATOMIC } from '../scenario/index.ts';
 import { reportPhase } from '../util/index.ts';
 import { findBlocker, type Blocker } from './blocker.ts';
-import { isSent, planClient, type ClientPlan } from './client-plan.ts';
+import { isSent, listTemplates, planClient, type ClientPlan, type Step } from './client-plan.ts';
 import type { Situation } from './diagnose.ts';
 import type { SimulationDraft } from './draft-run.ts';
 import {
@@ -18,9 +18,10 @@ import {
 } from './explore.ts';
 import type { Lesson } from './learn/learner.ts';
 import { concernsUser } from './learn/names.ts';
-import { isServiceFailure, isSuccess } from './learn/solve.ts';
+import { mayLackState, rateSimilarity } from './learn/preludes.ts';
+import { failsOnInventedId, isServiceFailure, isSuccess } from './learn/solve.ts';
 import { listOmissions, listResults, type OperationResult } from './operation-results.ts';
-import { listIdleChecks, proveClient, type Proof } from './prove.ts';
+import { listIdleChecks, proveClient, type Proof, type ReplayCount } from './prove.ts';
 
 const MAX_PROOFS = 3;
 
@@ -96,12 +97,13 @@ async function refinePlan(
   readonly excluded: ReadonlySet<string>;
 }> {
   const { file, generate } = settings;
-  const lessons = exploration.lessons.filter(
+  let lessons = exploration.lessons.filter(
     ({ endpoint, attempt }) =>
       !covered.has(endpoint.name) &&
       // Failing requests stay only in a simulation that would otherwise test nothing.
       (covered.size === 0 ||
-        (attempt !== null && (isSuccess(attempt) || isServiceFailure(attempt)))),
+        (attempt !== null &&
+          (isSuccess(attempt) || (isServiceFailure(attempt) && !failsOnInventedId(attempt))))),
   );
   const excluded = new Set<string>();
   const broken = new Set<string>();
@@ -117,14 +119,17 @@ async function refinePlan(
     replay: exploration.recordings,
     hasOwnClient,
   });
-  let proof: Proof;
-  for (let count = 1; ; count += 1) {
-    const plan = createPlan();
+  const replay = (plan: ClientPlan): Promise<Proof> => {
     reportPhase('replaying the client');
-    proof = await proveClient(file, generate(plan, exploration.target), [
+    return proveClient(file, generate(plan, exploration.target), [
       ...plan.steps,
       ...plan.sources.values(),
     ]);
+  };
+  let proof: Proof;
+  for (let count = 1; ; count += 1) {
+    const plan = createPlan();
+    proof = await replay(plan);
     if (proof.setupError !== null && !waitsFirst) {
       waitsFirst = true;
       continue;
@@ -134,6 +139,19 @@ async function refinePlan(
     const culprits = listCulprits(plan, proof);
     if (culprits.length === 0 || count >= MAX_PROOFS) break;
     for (const name of culprits) excluded.add(name);
+  }
+  const preludes = proposePreludes(createPlan(), proof);
+  if (preludes.size > 0) {
+    const plain = lessons;
+    const addPreludes = (): Lesson[] =>
+      plain.map((one) => ({ ...one, ...preludes.get(one.endpoint.name) }));
+    lessons = addPreludes();
+    const { counts } = await replay(createPlan());
+    for (const name of preludes.keys())
+      if (!counts.has(name) || isMostlyRefused(counts.get(name))) preludes.delete(name);
+    lessons = addPreludes();
+    const improved = [...counts].filter(([name]) => preludes.has(name));
+    proof = { ...proof, counts: new Map([...proof.counts, ...improved]) };
   }
   // A request that is always refused would fail every run, and only hide the others' results.
   const hasCrash = exploration.lessons.some(
@@ -213,6 +231,36 @@ function listCulprits({ shared, steps }: ClientPlan, { counts, setupError }: Pro
   return steps
     .filter(({ template }) => template.method !== 'get' && concernsUser(template))
     .map(({ name }) => name);
+}
+
+function isMostlyRefused(count: ReplayCount | undefined): boolean {
+  return count !== undefined && count.failures.filter(mayLackState).length > count.succeeded;
+}
+
+/** A write that the replay mostly refuses may have needed what discovery's repeats left over. */
+function proposePreludes(
+  { steps }: ClientPlan,
+  { counts, setupError }: Proof,
+): Map<string, Pick<Step, 'prelude'>> {
+  const proposals = new Map<string, Pick<Step, 'prelude'>>();
+  if (setupError !== null) return proposals;
+  const writes = steps.filter(
+    (step) =>
+      step.template.method !== 'get' &&
+      step.hasSucceeded &&
+      !step.isSentOnce &&
+      step.ownItem === null,
+  );
+  const working = writes.filter(({ name }) => !isMostlyRefused(counts.get(name)));
+  for (const { name, template, prelude } of writes) {
+    if (prelude.length > 0 || !isMostlyRefused(counts.get(name))) continue;
+    const [first] = working.toSorted(
+      (one, other) =>
+        rateSimilarity(template, other.template) - rateSimilarity(template, one.template),
+    );
+    if (first !== undefined) proposals.set(name, { prelude: listTemplates(first) });
+  }
+  return proposals;
 }
 
 /** A status that the service uses although it is not documented would fail every run. */

@@ -1,6 +1,6 @@
 // Learns how to call a project's API by running it in the simulator.
 
-export { type ClientPlan, type Omission, type Step } from './client-plan.ts';
+export { listTemplates, type ClientPlan, type Omission, type Step } from './client-plan.ts';
 export { discoverClient, type Discovery } from './discover.ts';
 export type { Blocker } from './blocker.ts';
 export { describeCrash, explainFailure, isRefused, listEvidence } from './diagnose.ts';
@@ -10,6 +10,7 @@ export { OWN_ACCOUNT, SECOND } from './learn/links.ts';
 export { toText, type Attempt, type Credentials } from './learn/sender.ts';
 export {
   Fresh,
+  getOperationName,
   Given,
   listReferences,
   mapLeaves,

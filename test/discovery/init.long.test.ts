@@ -72,6 +72,52 @@ it('sends a field with the type whose method the handler calls', () => {
   expect(runWithoutFaults().stdout).toMatch(/(\d+) responses \(2xx: \1\)/);
 });
 
+it('repeats the write that each ending needs, and reads what the ending creates', () => {
+  writeExpress(`let isHeld = false;
+    const [sales, orders] = [[], []];
+    const release = () => isHeld && !(isHeld = false);
+    app.post('/basket/reserve', (request, response) => response.json({ isHeld: (isHeld = true) }));
+    app.post('/basket/cancel', (request, response) => response.sendStatus(release() ? 200 : 409));
+    app.post('/basket/checkout', ({ body: { courier } }, response) => {
+      if (typeof courier !== 'string') return response.sendStatus(400);
+      release() ? response.json({ saleId: 70 + sales.push(courier) }) : response.sendStatus(409);
+    });
+    app.get('/sales/:id', ({ params }, response) => response.sendStatus(sales[params.id - 71] ? 200 : 500));
+    app.post('/orders', (request, response) => response.json({ id: orders.push(0) }));
+    for (const [action, from] of [['deliver', 2], ['ship', 1], ['pay', 0]])
+      app.post('/orders/:id/' + action, ({ params: { id } }, response) =>
+        response.sendStatus(orders[id - 1] === from && ++orders[id - 1] ? 200 : 409));`);
+  const { report, text } = init();
+  expect(report).toContain('8 of 8');
+  expect(text).toMatch(/reserve.*\n.*cancel[^]*reserve.*\n.*checkout/);
+  expect(text).toMatch(/if \(newOrder\d*\) \{\n.*pay.*\n.*ship.*\n.*deliver/);
+});
+
+it('repeats a write for an ending that succeeded only on what discovery had left', () => {
+  writeExpress(`let holds = 0;
+    app.post('/basket/reserve', ({ body: { shopper } }, response) => response.json({ shopper, holds: ++holds }));
+    for (const ending of ['cancel', 'checkout'])
+      app.post('/basket/' + ending, (request, response) => response.sendStatus(holds > 0 && holds-- ? 200 : 409));`);
+  expect(init().text).toMatch(/reserve.*\n.*cancel.*\n.*reserve.*\n.*checkout/);
+});
+
+it('links keys under other names, and leaves out a 5xx for an id that it invented', () => {
+  writeExpress(`const [accounts, payments] = [[], []];
+    const add = (list, key) => list.push(key) && key;
+    app.post('/accounts', (request, response) =>
+      response.json({ id: crypto.randomUUID(), accountNo: add(accounts, 'AC-' + accounts.length) }));
+    app.post('/payments', ({ body: { fromAccountNo: from, toAccountNo: to } }, response) =>
+      from !== to && accounts.includes(from) && accounts.includes(to)
+        ? response.json({ transactionId: add(payments, crypto.randomUUID()) })
+        : response.sendStatus(404));
+    app.get('/payments/:id', ({ params }, response) => response.sendStatus(payments.includes(params.id) ? 200 : 500));
+    app.get('/loans/:id', (request, response) => response.sendStatus(500));`);
+  const { report, text } = init();
+  expect(report).toMatch(/FAILED +500 +GET \/loans[^]*3 of 4/);
+  expect(text).toContain('payment.transactionId');
+  expect(text).not.toMatch(/^ *await .*loans/m);
+});
+
 it('keeps a request that crashes the service, so that the first run finds the crash', () => {
   writeExpress(`app.post('/notes', (request, response) => response.json({}));
     app.post('/transfers', (request, response) => {

@@ -7,7 +7,7 @@ import type { Endpoint } from '../endpoints.ts';
 import type { Session } from '../sessions/session.ts';
 import { Account, type AccountSettings } from './account.ts';
 import type { GivenSession } from './given.ts';
-import { Links, OWN_ACCOUNT, SECOND } from './links.ts';
+import { Links, listInventedIds, OWN_ACCOUNT, SECOND } from './links.ts';
 import { isRefusal } from './messages.ts';
 import {
   affectsSession,
@@ -22,6 +22,7 @@ import {
   listResources,
   PASSWORD,
 } from './names.ts';
+import { chooseProbe, hasAdvanced, rateSimilarity } from './preludes.ts';
 import { findCreatedItem } from './responses.ts';
 import { Sender, type Attempt, type Credentials, type Source } from './sender.ts';
 import { isSuccess, repeat, solve } from './solve.ts';
@@ -30,6 +31,9 @@ import { listChildren, listFields, listReferences, type Field, type Template } f
 /** Credentials that fail on this many operations are not the reason. */
 const MAX_CREDENTIAL_SEARCHES = 4;
 const MAX_SESSION_TESTS = 3;
+/** The requests that one search for preludes may send. */
+const MAX_PRELUDE_REQUESTS = 400;
+const MAX_LEFTOVERS = 10;
 const LAST_RANK = 500;
 
 /** The result of learning one operation. */
@@ -39,6 +43,8 @@ export interface Lesson {
   readonly attempt: Attempt | null;
   /** The source of which the request needs a new item each time, because it uses the item up. */
   readonly ownItem: string | null;
+  /** The writes that must come directly before it. */
+  readonly prelude?: readonly Template[];
   /** Why the clients must not send it, even if it succeeded. */
   readonly danger: 'session' | 'data' | null;
 }
@@ -78,6 +84,8 @@ export class Learner {
   readonly #account: Account;
   readonly #started = new Set<Endpoint>();
   readonly #lessons = new Map<Endpoint, Lesson>();
+  /** The requests that were tried without a prelude. */
+  readonly #attempts = new Map<Endpoint, Attempt[]>();
   #credentialSearches = 0;
 
   constructor(session: Session, endpoints: readonly Endpoint[], settings: LearnerSettings) {
@@ -103,7 +111,9 @@ export class Learner {
     for (const endpoint of safe.filter(({ template }) => !isDeletion(template)))
       await this.#learn(endpoint);
     await this.#retryFailures();
+    await this.#findPreludes(safe);
     for (const endpoint of safe) await this.#learn(endpoint);
+    await this.#findPreludes(safe.filter(({ template }) => isDeletion(template)));
     const { credentials, visit, given, data } = this.#sender;
     const { summary, isGiven, attempts } = this.#account;
     const known = {
@@ -163,6 +173,71 @@ export class Learner {
     }
   }
 
+  /** Tries each refused write directly after each successful one, those with similar routes first. */
+  async #findPreludes(endpoints: readonly Endpoint[]): Promise<void> {
+    const maxCount = this.#sender.sentCount + MAX_PRELUDE_REQUESTS;
+    const tried = new Set<string>();
+    await this.#replaceInventedIds(endpoints);
+    while (this.#sender.sentCount < maxCount && !this.#sender.isExhausted) {
+      const writes = [...this.#lessons.values()].filter(
+        ({ endpoint, danger }) => endpoint.template.method !== 'get' && danger === null,
+      );
+      const successes = writes.filter(({ endpoint }) => this.#hasSucceeded(endpoint));
+      const [next] = writes
+        .filter((one) => !successes.includes(one) && endpoints.includes(one.endpoint))
+        .flatMap(({ endpoint }) =>
+          successes.map((first) => ({
+            endpoint,
+            first,
+            key: `${first.endpoint.name}, ${endpoint.name}`,
+            similarity: rateSimilarity(endpoint.template, first.endpoint.template),
+          })),
+        )
+        .filter(({ key }) => !tried.has(key))
+        .sort((one, other) => other.similarity - one.similarity);
+      if (next === undefined) return;
+      tried.add(next.key);
+      if (await this.#tryAfter(next.first, next.endpoint))
+        await this.#replaceInventedIds(endpoints);
+    }
+  }
+
+  async #tryAfter(first: Lesson, endpoint: Endpoint): Promise<boolean> {
+    const probe = chooseProbe(this.#attempts.get(endpoint) ?? []);
+    if (probe === undefined) return false;
+    // It would use up an item that the clients share.
+    if (first.ownItem !== null && first.ownItem !== this.#findTarget(probe.template)) return false;
+    const prelude = [...(first.prelude ?? []), first.attempt!.template];
+    const own = new Map<string, Source>();
+    await this.#prepare(probe.template, prelude, own);
+    if (!hasAdvanced(probe, await this.#sender.send(probe.template, own))) return false;
+    const solved = await this.#solve(endpoint, own, prelude);
+    if (!isSuccess(solved)) return false;
+    // The success may be due to what other writes have left, so that is used up first.
+    for (let count = 0; count < MAX_LEFTOVERS; count += 1)
+      if (!isSuccess(await this.#sender.send(solved.template, own))) break;
+    return this.#relearn(endpoint, prelude);
+  }
+
+  /** A write that succeeds late provides the ids that earlier requests lacked. */
+  async #replaceInventedIds(endpoints: readonly Endpoint[]): Promise<void> {
+    for (const endpoint of endpoints) {
+      const template = this.#lessons.get(endpoint)?.attempt?.template;
+      const [field] = template === undefined ? [] : listInventedIds(template);
+      if (field === undefined || this.#hasSucceeded(endpoint)) continue;
+      if ((await this.#links.list(template!, field)).length > 0) await this.#relearn(endpoint, []);
+    }
+  }
+
+  /** Moves the operation to the end of the lessons, unless its prelude does not help. */
+  async #relearn(endpoint: Endpoint, prelude: readonly Template[]): Promise<boolean> {
+    const lesson = await this.#study(endpoint, undefined, prelude);
+    if (prelude.length > 0 && !isSuccess(lesson.attempt!)) return false;
+    this.#lessons.delete(endpoint);
+    this.#lessons.set(endpoint, lesson);
+    return true;
+  }
+
   async #provide(name: string): Promise<void> {
     const { sources } = this.#sender;
     const first = name.endsWith(SECOND) ? sources.get(name.slice(0, -SECOND.length)) : undefined;
@@ -175,6 +250,7 @@ export class Learner {
   }
 
   async #createAnother(source: Source): Promise<Source | null> {
+    for (const write of source.prelude ?? []) await this.#sender.send(write);
     const attempt = await this.#sender.send(source.template);
     return isSuccess(attempt) ? { ...source, outcome: attempt.outcome } : null;
   }
@@ -218,11 +294,15 @@ export class Learner {
     return this.#account.isGiven && concernsSession ? 'session' : null;
   }
 
-  async #study(endpoint: Endpoint, known?: Attempt): Promise<Lesson> {
+  async #study(
+    endpoint: Endpoint,
+    known?: Attempt,
+    prelude: readonly Template[] = [],
+  ): Promise<Lesson> {
     const own = new Map<string, Source>();
-    const attempt = known ?? (await this.#solve(endpoint, own));
+    const attempt = known ?? (await this.#solve(endpoint, own, prelude));
     const { template, outcome } = attempt;
-    const lesson = { endpoint, attempt, ownItem: null, danger: null };
+    const lesson = { endpoint, attempt, prelude, ownItem: null, danger: null };
     if (affectsSession(template)) return { ...lesson, danger: 'session' };
     if (this.#mayLogOut(endpoint) && (await this.#hasLostSession()))
       return { ...lesson, attempt: null, danger: 'session' };
@@ -249,11 +329,11 @@ export class Learner {
       return {
         ...lesson,
         attempt: isSuccess(repeated) ? repeated : attempt,
-        ownItem: isSuccess(repeated) ? null : ownItem,
+        ownItem: isSuccess(repeated) && prelude.length === 0 ? null : ownItem,
       };
     const best = isSuccess(repeated) && !this.#isToggle(template) ? repeated : attempt;
     // A request that works only once probably used up what an earlier write made.
-    const after = isSuccess(repeated) ? [] : this.#listLinkedWrites();
+    const after = isSuccess(repeated) || prelude.length > 0 ? [] : this.#listLinkedWrites();
     const item = findCreatedItem(best);
     // Some APIs add to a list with `PUT`.
     if (template.method === 'post' || (item.length > 0 && this.#hasChildren(template))) {
@@ -262,6 +342,7 @@ export class Learner {
         outcome: best.outcome,
         item,
         after,
+        prelude,
       });
     }
     // A user may review a product only once, so each review needs a new product.
@@ -270,7 +351,11 @@ export class Learner {
     return { ...lesson, attempt: best, ownItem: isSingle ? this.#findItem(template) : null };
   }
 
-  #solve(endpoint: Endpoint, own: Map<string, Source>): Promise<Attempt> {
+  #solve(
+    endpoint: Endpoint,
+    own: Map<string, Source>,
+    prelude: readonly Template[],
+  ): Promise<Attempt> {
     const { template: first } = endpoint;
     const changesUser =
       ['put', 'patch'].includes(first.method) && concernsUser(first) && !affectsSession(first);
@@ -291,15 +376,27 @@ export class Learner {
         return creator === undefined ? undefined : this.#sender.sources.get(creator)!.template.body;
       },
     };
+    const attempts: Attempt[] = [];
+    if (prelude.length === 0) this.#attempts.set(endpoint, attempts);
     return solve(endpoint, context, async (template) => {
-      // Each attempt gets a new item, so that none changes or deletes a shared one.
-      const target = this.#findTarget(template);
-      const item =
-        target === null ? null : await this.#createAnother(this.#sender.sources.get(target)!);
-      own.clear();
-      if (item !== null) own.set(target!, item);
-      return this.#sendAuthenticated(template, own);
+      await this.#prepare(template, prelude, own);
+      attempts.push(await this.#sendAuthenticated(template, own));
+      return attempts.at(-1)!;
     });
+  }
+
+  /** Each attempt gets a new item, so that none changes or deletes a shared one. */
+  async #prepare(
+    template: Template,
+    prelude: readonly Template[],
+    own: Map<string, Source>,
+  ): Promise<void> {
+    const target = this.#findTarget(template);
+    const item =
+      target === null ? null : await this.#createAnother(this.#sender.sources.get(target)!);
+    own.clear();
+    if (item !== null) own.set(target!, item);
+    for (const write of prelude) await this.#sender.send(write, own);
   }
 
   async #sendAuthenticated(template: Template, own: ReadonlyMap<string, Source>): Promise<Attempt> {

@@ -1,23 +1,36 @@
 // Finds the earlier response that holds the value of an id field.
 
-import { Reference } from '../../project/index.ts';
+import { RecordedValue, Reference } from '../../project/index.ts';
 import {
   endsWithParameter,
   getResource,
   getSubject,
   isDeletion,
+  isIdName,
+  isKeyName,
   isRegistration,
   listResources,
   normalizeName,
   splitWords,
+  toCamelCase,
 } from './names.ts';
 import { findValue } from './responses.ts';
 import type { Sender } from './sender.ts';
-import { getAt, getOperationName, type Field, type Template } from './template.ts';
+import {
+  getAt,
+  getOperationName,
+  Given,
+  listFields,
+  Variable,
+  type Field,
+  type Template,
+} from './template.ts';
 
 const MAX_UNNAMED_SOURCES = 4;
+const MAX_GENERATED_KEYS = 3;
 const PERSON =
   /^(user|author|owner|creator|createdBy|customer|member|buyer|seller|sender|receiver|recipient|assignee|profile|account|username|friend|follower|following)$/;
+const ROLE = /^(from|to|source|target|destination|sender|receiver|recipient|payer|payee)$/;
 /** The name of the source that registered the clients' own account. */
 export const OWN_ACCOUNT = 'account';
 /** Follows the name of a source that creates a second item of the same kind. */
@@ -51,7 +64,8 @@ export class Links {
     // The id in `/posts/like/{id}` is that of a post.
     const outer = listResources(prefix?.split('}').at(-1) ?? '');
     const found: Reference[] = [];
-    for (const provider of this.#listProviders(template, prefix, [...resources, ...outer])) {
+    const providers = this.#listProviders(template, prefix, [...resources, ...outer]);
+    for (const provider of providers) {
       await this.#providers.provide(provider);
       found.push(...this.#findIds(provider, name));
       // Lists are only a fallback, and learning them early would record them while they are empty.
@@ -69,7 +83,34 @@ export class Links {
     }
     if (getSubject(name) !== '')
       found.push(...sources.flatMap((source) => this.#findNamed(source, name)).slice(0, 1));
-    return found;
+    if (prefix === null) return found.length > 0 ? found : this.listByName(template, field);
+    if (!isKeyName(name)) return found;
+    // The response to `POST /transfers` may call its id `transactionId`.
+    return [
+      ...found,
+      ...this.listNamed(`${getResource(prefix)}Id`).slice(0, 1),
+      ...providers.flatMap((provider) => this.#findGeneratedKeys(provider)),
+    ];
+  }
+
+  /** Lists the values for a field such as `fromAccountNo`, which names a key of another resource. */
+  async listByName(template: Template, { name }: Field): Promise<Reference[]> {
+    const words = splitWords(name);
+    const hasRole = ROLE.test(words[0] ?? '');
+    if (isIdName(name) || words.length < 2 || !(hasRole || isKeyName(name))) return [];
+    const endings = words.map((_, at) => toCamelCase(words.slice(at)));
+    const nouns = words.filter((word) => word !== getResource(template.route));
+    for (const provider of this.#listProviders(template, null, nouns)) {
+      await this.#providers.provide(provider);
+      const source = this.#sender.sources.get(provider);
+      if (source === undefined) continue;
+      const found =
+        getResource(source.template.route) === words.at(-1)
+          ? this.#findGeneratedKeys(provider)
+          : endings.flatMap((ending) => this.#findNamed(provider, ending));
+      if (found.length > 0) return found;
+    }
+    return hasRole && isKeyName(name) ? this.listNamed(endings[1]!).slice(0, 1) : [];
   }
 
   /**
@@ -160,6 +201,25 @@ export class Links {
     return [...distinct.values()].map((path) => new Reference(source, [...item, ...path]));
   }
 
+  /** Lists the keys in a response that its request did not send. */
+  #findGeneratedKeys(source: string): Reference[] {
+    const known = this.#sender.sources.get(source);
+    if (known === undefined) return [];
+    const { template, outcome, item = [] } = known;
+    const seen = listFields(template).map(({ name }) => name);
+    const found: Reference[] = [];
+    while (found.length < MAX_GENERATED_KEYS) {
+      const path = findValue(
+        getAt(outcome.body, item),
+        (key) => isKeyName(key) && !seen.includes(key),
+      );
+      if (path === null) break;
+      seen.push(String(path.at(-1)));
+      found.push(new Reference(source, [...item, ...path]));
+    }
+    return found;
+  }
+
   #findNamed(source: string, name: string): Reference[] {
     const wanted = normalizeName(name).replace(/^x(?=[a-z]{4})/, '');
     const { body } = this.#sender.sources.get(source)!.outcome;
@@ -175,6 +235,18 @@ export class Links {
     const isOwn = /(log-?in|sign-?in|\/me|\/user|\/profile)\/?$/i.test(route);
     return source === OWN_ACCOUNT || (isOwn && !source.endsWith(SECOND));
   }
+}
+
+/** Lists the fields that refer to an item, but whose value comes from no response and not from the user. */
+export function listInventedIds(template: Template): Field[] {
+  return listFields(template).filter(({ address: [place], name, value }) => {
+    if ([Reference, RecordedValue, Given, Variable].some((kind) => value instanceof kind))
+      return false;
+    if (place === 'path') return isKeyName(name);
+    const isOwn =
+      template.method === 'post' && ['', getResource(template.route)].includes(getSubject(name));
+    return place !== 'header' && isIdName(name) && !isOwn && !Array.isArray(value);
+  });
 }
 
 function toLastWord(name: string): string {

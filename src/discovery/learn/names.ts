@@ -20,6 +20,7 @@ const OWN_USER = /\/(me|user|account|profile|self|current)\/?$/i;
 const INFRASTRUCTURE =
   /(^|\/)(health\w*(-check)?|ready\w?|readiness|live(z|ness)?|ping|metrics|api-?docs?[^/]*|docs|doc(s|umentation)?[.-](json|yaml)|documentation|swagger[^/]*|openapi[^/]*|favicon\.ico|robots\.txt)(\/|$)/i;
 const DESTRUCTIVE = /(^|[/_-])(reset|purge|truncate|clear|wipe|flush|shutdown|restart)([/_-]|$)/i;
+const KEY = /^(no|nr|num|number|code|ref|reference|sku|slug|iban)$/;
 
 export const PASSWORD = /pass(word|wd|phrase)|^(pass|pwd|client_?secret)$/i;
 export const IDENTITY = /^(e-?mail(_?address)?|user_?name|login|identifier|phone(_?number)?)$/i;
@@ -76,6 +77,11 @@ export function getSubject(field: string): string {
 
 export function isIdName(field: string): boolean {
   return /^(ids?|uuids?)$/.test(splitWords(field).at(-1) ?? '');
+}
+
+/** Whether the name is that of an id, or of another value that identifies an item: `accountNo`. */
+export function isKeyName(field: string): boolean {
+  return isIdName(field) || KEY.test(splitWords(field).at(-1) ?? '');
 }
 
 export function endsWithParameter(route: string): boolean {

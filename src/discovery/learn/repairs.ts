@@ -5,6 +5,7 @@ import { inlineVariables } from '../graphql/inline-variables.ts';
 import { addHeaders, addReadFields, toAddress } from './add-fields.ts';
 import { listAlternatives, listUniqueValues } from './alternatives.ts';
 import { toKey, type Draft } from './draft.ts';
+import { SECOND } from './links.ts';
 import {
   asksForText,
   isConflict,
@@ -17,6 +18,7 @@ import { CREDENTIAL_HEADER, normalizeName, splitWords, toCamelCase } from './nam
 import type { Attempt } from './sender.ts';
 import {
   getName,
+  Given,
   isEmpty,
   isPlainObject,
   listChildren,
@@ -38,9 +40,11 @@ const listReads = ({ outcome }: Attempt): Address[] => outcome.reads.map(toAddre
 export const REPAIRS: readonly Repair[] = [
   inlineVariables,
   restoreAvoided,
+  linkByName,
   changeBlamedFields,
   addMissingFields,
   convertToText,
+  (draft) => changeNamedLinks(draft, draft.fields),
   changeOneId,
   (draft, attempt) => {
     addReadFields(draft, attempt, listReads(attempt));
@@ -72,6 +76,32 @@ function restoreOwnCredentials(draft: Draft): void {
   for (const field of draft.avoided) {
     const current = draft.context.pin?.(field);
     if (current !== undefined) draft.set(field.address, current);
+  }
+}
+
+function linkByName(draft: Draft): Promise<void> {
+  const unlinked = draft.fields.filter(({ value }) => !(value instanceof Reference));
+  return changeNamedLinks(draft, unlinked);
+}
+
+/** Changes the fields together, because a transfer needs both of its accounts. */
+async function changeNamedLinks(draft: Draft, fields: readonly Field[]): Promise<void> {
+  const { links, pin } = draft.context;
+  const used = new Set<string>();
+  for (const field of fields) {
+    const { address, value } = field;
+    const isFixed =
+      value instanceof Given || value instanceof Variable || pin?.(field) !== undefined;
+    const isContainer = Array.isArray(value) || isPlainObject(value);
+    if (isFixed || isContainer || address[0] === 'path' || address[0] === 'header') continue;
+    if (!draft.tryNext(address, await links.listByName(draft.template, field))) continue;
+    const link = draft.get(address) as Reference;
+    if (used.has(toKey(link)))
+      draft.set(
+        address,
+        (await links.confirm(new Reference(link.operation + SECOND, link.path))) ?? link,
+      );
+    used.add(toKey(link));
   }
 }
 

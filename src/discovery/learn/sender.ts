@@ -33,6 +33,8 @@ export interface Source {
   readonly item?: readonly Key[];
   /** The sources that must exist first, apart from those that the template refers to. */
   readonly after: readonly string[];
+  /** The writes that must come directly before it. */
+  readonly prelude?: readonly Template[];
 }
 
 /** The headers and cookies of the logged-in user. */

@@ -4,6 +4,7 @@ import { NO_OUTCOME } from '../sessions/session.ts';
 import { addObservedFields, applySchema, toAddress } from './add-fields.ts';
 import { chooseValues } from './choose-values.ts';
 import { Draft, toKey, type DraftContext } from './draft.ts';
+import { listInventedIds } from './links.ts';
 import { findMissingTable, listMessages } from './messages.ts';
 import { endsWithParameter } from './names.ts';
 import { makeUnique, REPAIRS } from './repairs.ts';
@@ -140,6 +141,13 @@ export function isSuccess(attempt: Attempt): boolean {
 export function isServiceFailure({ outcome }: Attempt): boolean {
   const { crash, status, isEndless } = outcome;
   return crash !== null || (status === null ? !isEndless && outcome !== NO_OUTCOME : status >= 500);
+}
+
+/** Whether a 5xx may only mean that the item does not exist. A crash is a bug in any case. */
+export function failsOnInventedId({ template, outcome }: Attempt): boolean {
+  return (
+    outcome.crash === null && (outcome.status ?? 0) >= 500 && listInventedIds(template).length > 0
+  );
 }
 
 /** Says why an accepted request did nothing, or returns null. */

@@ -1,5 +1,7 @@
 import {
+  getOperationName,
   listReferences,
+  listTemplates,
   SECOND,
   type ClientPlan,
   type Credentials,
@@ -94,20 +96,12 @@ export class ClientPrinter {
 
   /** Returns null if the clients need nothing. */
   printSetup(): FunctionCode | null {
-    const { login, shared, credentials, visit, given, steps, sources, waitsFirst } = this.#plan;
+    const { login, shared, credentials, visit, given, waitsFirst } = this.#plan;
     const { indent, firstSetupNumber } = this.#style;
     const definesAuth = hasOwnCredentials(this.#plan) || given?.path.length === 0;
     const replay = this.#printReplay();
     if (!definesAuth && shared.size + replay.length === 0) return null;
-    const needed = [
-      ...steps.flatMap(({ template, ownItem }) => [
-        template,
-        ...(ownItem === null ? [] : [sources.get(ownItem)!.template]),
-      ]),
-      ...[...shared.values()].map(({ template }) => template),
-    ]
-      .flatMap(listReferences)
-      .map(({ operation }) => operation);
+    const needed = this.#listReferences().map(({ operation }) => operation);
     const isRead = (name: string): boolean =>
       needed.includes(name) || [[...login.keys()].at(-1), visit.cookiesFrom].includes(name);
     const scope = this.#createScope(() => firstSetupNumber);
@@ -122,13 +116,19 @@ export class ClientPrinter {
       lines.push(`${indent}const session = http.with(${definesAuth ? 'auth' : 'data.auth'});`);
     if (shared.size > 0)
       lines.push(`${indent}// All clients use these items, so that their requests can race.`);
-    for (const [index, [name, { template }]] of [...shared].entries()) {
-      const request = this.#createRequest(
+    let nextNumber = firstSetupNumber;
+    const create = (name: string, template: Template): Call => {
+      const number = nextNumber++;
+      return this.#createRequest(
         name,
         template,
-        this.#createScope(() => firstSetupNumber + index),
+        this.#createScope(() => number),
       );
-      lines.push(...this.#printSource(name, request, isRead(name)));
+    };
+    for (const [name, { template, prelude = [] }] of shared) {
+      for (const write of prelude)
+        lines.push(...formatValue(create(getOperationName(write), write), indent, 'await ', ';'));
+      lines.push(...this.#printSource(name, create(name, template), isRead(name)));
     }
     const results = [...login.keys(), ...shared.keys()]
       .filter((name) => needed.includes(name))
@@ -320,11 +320,24 @@ export class ClientPrinter {
 
   #printSteps(steps: readonly Step[], indent: string): string[] {
     const print = (
-      { name, template, statuses }: Pick<Step, 'name' | 'template' | 'statuses'>,
+      {
+        name,
+        template,
+        statuses,
+        prelude,
+      }: Pick<Step, 'name' | 'template' | 'statuses' | 'prelude'>,
       at: string,
       before = '',
       own?: readonly [string, string],
     ): string[] => {
+      const first = prelude.flatMap((write) =>
+        print(
+          { name: getOperationName(write), template: write, statuses: null, prelude: [] },
+          at,
+          '',
+          own,
+        ),
+      );
       let isFirst = true;
       const getNumber = (): Code => {
         this.#used.add('n');
@@ -333,12 +346,8 @@ export class ClientPrinter {
         return number;
       };
       const request = this.#createRequest(name, template, this.#createScope(getNumber, own));
-      return formatValue(
-        new Call('check', request, ...(statuses === null ? [] : [statuses])),
-        at,
-        `${before}await `,
-        ';',
-      );
+      const call = new Call('check', request, ...(statuses === null ? [] : [statuses]));
+      return [...first, ...formatValue(call, at, `${before}await `, ';')];
     };
     // The last request that uses up an item gets the one that the round creates anyway.
     const findConsumer = ({ name }: Step): Step | undefined =>
@@ -353,15 +362,14 @@ export class ClientPrinter {
       const isCreated = steps.some(
         (other) => other.name === source && findConsumer(other) === step,
       );
-      const creation = {
-        name: source,
-        template: this.#plan.sources.get(source)!.template,
-        statuses: null,
-      };
+      const { template, prelude = [] } = this.#plan.sources.get(source)!;
+      const creation = { name: source, template, prelude, statuses: null };
+      const isBlock = step.prelude.length > 0;
       return [
         ...(isCreated ? [] : print(creation, indent, `const ${variable} = `)),
-        `${indent}if (${variable})`,
+        `${indent}if (${variable})${isBlock ? ' {' : ''}`,
         ...print(step, `${indent}  `, '', [source, variable]),
+        ...(isBlock ? [`${indent}}`] : []),
       ];
     });
   }
@@ -423,15 +431,21 @@ export class ClientPrinter {
     );
   }
 
-  #listPaths(source: string): (readonly Key[])[] {
-    const { steps, shared, sources, visit, credentials } = this.#plan;
-    const templates = [
+  #listReferences(): Reference[] {
+    const { steps, shared, sources } = this.#plan;
+    return [
       ...steps,
       ...shared.values(),
       ...steps.flatMap(({ ownItem }) => sources.get(ownItem ?? '') ?? []),
-    ].map(({ template }) => template);
+    ]
+      .flatMap(listTemplates)
+      .flatMap(listReferences);
+  }
+
+  #listPaths(source: string): (readonly Key[])[] {
+    const { visit, credentials } = this.#plan;
     return [
-      ...templates.flatMap(listReferences),
+      ...this.#listReferences(),
       ...listReferences({ header: { ...visit.headers, ...credentials.headers } }),
     ]
       .filter(({ operation }) => operation === source)
