@@ -122,6 +122,7 @@ export class WatchedObject {
  * sort each time. Enumerating an object that inherits from it restores the cached list of keys.
  */
 function makePropertiesFast(object: object): void {
+  // eslint-disable-next-line @typescript-eslint/no-unused-vars
   for (const _key in create(object)) break;
 }
 
