@@ -11,7 +11,7 @@ import {
 import { withClientMoves } from './client-moves.ts';
 import { excuseAnomalies } from './excused-anomalies.ts';
 import { findFurtherAnomalies, hasIndependentKeys } from './further-anomalies.ts';
-import { checkLevels } from './level-checks.ts';
+import { NO_FINAL_READS, checkLevels } from './level-checks.ts';
 import { PassedHistories } from './passed-histories.ts';
 import { canInferModel, createUncheckedNote, checkWithInferredModel } from './infer-model.ts';
 import {
@@ -92,6 +92,9 @@ export function checkHistoryLevels(
   const findings = levels.map((level) => {
     if (!canConverge(world) && (level === CONVERGENCE || isEventualModel(model)))
       return [level, skipUnasked(NOT_HEALED)] as const;
+    // An eventual model takes each client's last read as final, however early it came.
+    if (level === CONVERGENCE && quietAfter === null && scenario.subject.adapter !== undefined)
+      return [level, skipUnasked(NO_FINAL_READS)] as const;
     const result = allowExpectedFailure(world, verdicts.get(level)!);
     for (const message of result.notes ?? []) limits.note({ kind: UNTESTED_HISTORY, message });
     // Any order explains a history of writes alone, so a declared level holds.

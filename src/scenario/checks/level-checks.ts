@@ -20,6 +20,8 @@ import type { PassedHistories } from './passed-histories.ts';
 import { LINEARIZABLE } from '../model/property-names.ts';
 import { CONVERGENCE, isEventualModel } from '../model/consistency-levels.ts';
 
+export const NO_FINAL_READS = 'it needs reads after the faults end, and the run has none';
+
 /**
  * The levels that linearizability implies. Convergence is excluded because it needs its own reads.
  */
@@ -70,10 +72,7 @@ export function checkLevels(
   if (levels.includes(CONVERGENCE) && isEventualModel(model))
     found.set(CONVERGENCE, toCheckResult(check(history, { model })));
   else if (levels.includes(CONVERGENCE) && quietAfter === null)
-    found.set(
-      CONVERGENCE,
-      skipUnasked('it needs reads after the faults end, and the run has none'),
-    );
+    found.set(CONVERGENCE, skipUnasked(NO_FINAL_READS));
   const remaining = levels.filter((level) => !found.has(level));
   if (remaining.length === 0) return found;
   const { verdicts } = checkAll(history, {

@@ -1,4 +1,5 @@
 import {
+  CONVERGENCE,
   EXPECTATIONS_MET,
   getOutcome,
   type RunOptions,
@@ -65,6 +66,9 @@ export class OriginalBug {
     if (findRule(result, failure) !== findRule(original.result, original.failure)) return false;
     if ((failure.assumptions ?? []).length > (original.failure.assumptions ?? []).length)
       return false;
+    // Without the time to converge, correct code would fail too.
+    const isCut = result.world.quietAfter === null && original.result.world.quietAfter !== null;
+    if (failure.property === CONVERGENCE && isCut) return false;
     if (!this.#toleratesAsMuch(result)) return false;
     if (!this.hasCorrectCode) return keepsMajority(result) || !keepsMajority(original.result);
     const violations = this.#listViolationsOfCorrectCode({ document, failure, result });
