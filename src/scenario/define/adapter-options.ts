@@ -143,10 +143,11 @@ function checkMaelstromOptions(options: WorkloadOptions, problems: Problems): vo
   const { mix = {} } = workload;
   const strays = Object.keys(mix).filter((f) => !Object.hasOwn(WORKLOADS[name].mix, f));
   refuse(['workload', 'mix'], mix, strays);
+  refuse(['workload'], workload, ['keyNames']);
   refuse(['adapter'], adapter, ['generateValue', 'sessions']);
   refuse([], options, ['model', 'services', 'compose']);
   if (name === 'lin-kv') return;
   // There is one collection or counter, and one client for each node.
   refuse([], options, ['clients']);
-  refuse(['workload'], workload, ['keys', 'keyNames', 'values']);
+  refuse(['workload'], workload, ['keys', 'values']);
 }

@@ -10,7 +10,7 @@ import { createRetryingClient } from '../retries.ts';
 import { ATTEMPT_TIMEOUTS, createStoreContract } from '../store/store-contract.ts';
 import { startGoProgram } from './go-program.ts';
 import { connectClient } from './maelstrom-client.ts';
-import { MaelstromServer } from './maelstrom-server.ts';
+import { MaelstromServer, SETUP_TIMEOUT_MS } from './maelstrom-server.ts';
 import { readProgramFile } from './program-file.ts';
 import { expectsMissingKey, nameNodes, WORKLOADS } from './protocol.ts';
 
@@ -62,6 +62,13 @@ export function createMaelstromContract(settings: AdapterSettings): Contract<Lea
         const write = store.workload.createFinalWrite!(context);
         return write !== null && expectsMissingKey(write) ? context.generate(['write']) : write;
       },
+    },
+    liveness: {
+      // Maelstrom allows this long for `init`, and for the nodes to converge.
+      recovery: (...args) => [
+        ...store.liveness!.recovery!(...args),
+        { name: "Maelstrom's wait", us: 1_000 * SETUP_TIMEOUT_MS, times: 1 },
+      ],
     },
     search: { fatalFaults: () => listUnexpectedFaults(options) },
     createExports: (node, open) => ({

@@ -13,7 +13,7 @@ const INEXACT = /[:,[]\s*-?\d{16}|"\$(?:bytes|line)"/;
 const LEADER_HINT = /splitbrain: (?:leader (\d+)|follower)\s*$/;
 /** The sender of `init` and `topology`. The clients of the workload begin with c1. */
 const SETUP_CLIENT = 'c0';
-const SETUP_TIMEOUT_MS = 10_000;
+export const SETUP_TIMEOUT_MS = 10_000;
 const STDOUT = 1;
 
 const DELIVERED: ContextKey<Set<string>> = Symbol('requests delivered to Maelstrom nodes');

@@ -1,0 +1,194 @@
+import { execFileSync } from 'node:child_process';
+import { existsSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { afterAll, afterEach, describe, expect, test, vi } from 'vitest';
+
+import { createGrid, nameNodes } from '../../../src/scenario/adapters/maelstrom/protocol.ts';
+import {
+  simulation,
+  type SimulationDefinition,
+} from '../../../src/scenario/define/define-simulation.ts';
+import type { AdapterOptions, MaelstromOptions } from '../../../src/scenario/index.ts';
+import { applySwarm } from '../../../src/search/strategies/swarm.ts';
+import { IS_COMPARING } from '../../conformance/mode.ts';
+import { skipUnless } from '../../support/skip.ts';
+import { listFailed, runAdapter } from './run-adapter.ts';
+
+const folder = mkdtempSync(join(tmpdir(), 'maelstrom-'));
+afterAll(() => {
+  rmSync(folder, { recursive: true });
+});
+afterEach(() => vi.unstubAllEnvs());
+
+const createAdapter = (maelstrom: MaelstromOptions, env = {}): AdapterOptions => ({
+  contract: 'store',
+  entry: new URL('programs/maelstrom-node.cjs', import.meta.url),
+  maelstrom,
+  timeout: '100ms',
+  servers: 3,
+  env: { WORKLOAD: maelstrom.workload, ...env },
+});
+const run = (
+  workload: MaelstromOptions['workload'],
+  env = {},
+  rest: Partial<SimulationDefinition> = {},
+) => runAdapter({ adapter: createAdapter({ workload }, env), duration: '1s', faults: [], ...rest });
+
+describe('lin-kv', () => {
+  test.each([
+    [{}, []],
+    [{ MODE: 'local' }, ['linearizable']],
+    [{ MODE: 'all-lead' }, ['election-safety']],
+    // The write takes effect, which only an indefinite error allows.
+    [{ CODE: '0' }, []],
+    [{ CODE: '1000' }, []],
+    [{ CODE: '11' }, ['linearizable']],
+  ])('%j violates %j', async (env, failed) => {
+    expect(listFailed(await run('lin-kv', env))).toEqual(failed);
+  });
+
+  test('a copy of a request is not delivered', async () => {
+    const adapter = { ...createAdapter({ workload: 'lin-kv' }), servers: 1 };
+    const result = await run('lin-kv', {}, { adapter, network: { duplicate: '50%' } });
+    expect(listFailed(result)).toEqual([]);
+  });
+
+  test('only synced files outlast a power loss', async () => {
+    const rest: Partial<SimulationDefinition> = {
+      faults: [{ at: '990ms', kind: 'power-loss', target: 'n0', for: '10ms' }],
+      disk: { unsynced: 'none' },
+    };
+    expect(listFailed(await run('lin-kv', {}, rest))).toEqual([]);
+    expect(listFailed(await run('lin-kv', { MODE: 'no-fsync' }, rest))).toEqual(['linearizable']);
+  });
+});
+
+test.each(['g-set', 'g-counter'] as const)('%s is read at every node', async (workload) => {
+  expect(listFailed(await run(workload))).toEqual([]);
+  expect(listFailed(await run(workload, { MODE: 'forgets-last' }))).toEqual([
+    'quiescent-convergence',
+  ]);
+});
+
+test('a stale read is no failure in a run without final reads', async () => {
+  const { properties } = await run('g-set', {}, { liveness: 'none' });
+  expect(properties.filter(({ verdict }) => verdict === 'violated')).toEqual([]);
+});
+
+test('the template survives partitions, but not without its retries', async () => {
+  const entry = 'templates/adapters/maelstrom/node.mjs';
+  const broken = join(folder, 'once.mjs');
+  writeFileSync(
+    broken,
+    readFileSync(entry, 'utf8').replace('[...messages]', '$&, _: messages.clear()'),
+  );
+  const adapter = { ...createAdapter({ workload: 'broadcast' }), timeout: '300ms' };
+  expect(listFailed(await runAdapter({ adapter: { ...adapter, entry } }))).toEqual([]);
+  expect(listFailed(await runAdapter({ adapter: { ...adapter, entry: broken } }))).toEqual([
+    'quiescent-convergence',
+  ]);
+});
+
+test('five nodes form a grid with three columns', () => {
+  expect(Object.values(createGrid(nameNodes(5))).map(String)).toEqual([
+    'n1,n3',
+    'n0,n2,n4',
+    'n1',
+    'n0,n4',
+    'n1,n3',
+  ]);
+});
+
+test.each([
+  [{}, ['halves']],
+  [{ keepsState: true }, ['halves', 'power-loss-one', 'failed-sync']],
+  [{ faults: 'all' }, ['halves', 'late-copy', 'lossy']],
+] as const)('with %j, the suite draws %j', (options, expected) => {
+  const adapter = createAdapter({ workload: 'lin-kv', ...options });
+  const { scenario: document, protocol } = simulation({ name: 'test', adapter });
+  const drawn = Array.from({ length: 60 }, (_, seed) => {
+    const subject = { document, file: 'test', protocols: { test: protocol } };
+    const { nemesis, network } = applySwarm(subject, `${seed}`, true);
+    const isLossy = network?.loss !== '0%' || network.duplicate !== '0%';
+    return [...Object.keys((nemesis as { weights: object }).weights), isLossy && 'lossy'];
+  }).flat();
+  const kinds = ['halves', 'power-loss-one', 'failed-sync', 'late-copy', 'lossy'];
+  expect(kinds.filter((kind) => drawn.includes(kind))).toEqual(expected);
+});
+
+describe('an error names its cause', () => {
+  test.each([
+    [{ PRINT: 'ready' }, /not JSON: "ready".*stderr/],
+    [{ PRINT: '{"level":30}' }, /`dest`/],
+    [{ PRINT: '{"src":"n0","dest":"seq-kv","body":{}}' }, /service seq-kv/],
+    [{ PRINT: '{"src":"n0","dest":"n9","body":{}}' }, /"n9".*adapter\.servers/],
+    [{ MODE: 'silent' }, /init_ok/],
+    [{ MODE: 'wrong-field' }, /`value`/],
+  ])('for a node with %j', async (env, message) => {
+    await expect(run('lin-kv', env)).rejects.toThrow(message);
+  });
+
+  test('for another workload, or an option without an effect', async () => {
+    await expect(run('kafka' as never)).rejects.toThrow(/"kafka"[^]*g-counter/);
+    await expect(run('g-set', {}, { clients: 2 })).rejects.toThrow(/clients.*g-set/);
+  });
+
+  /** A module that imports a memory from a host with a name of four letters. */
+  const importFrom = (host: string) => `\0asm\x01\0\0\0\x02\x0b\x01\x04${host}\x01m\x02\0\0`;
+  test.each([
+    ['main.go', 'package main', /GOOS=js/],
+    ['native', '\x7fELF\0', /processor.*GOOS=js/],
+    ['node.py', 'import sys', /not JavaScript/],
+    ['cut.wasm', '\0asm\x01', /damaged/],
+    ['wasi.wasm', importFrom('wasi'), /wasip1.*GOOS=js/],
+    ['go.wasm', importFrom('gojs'), /Install Go/],
+  ])('for the file %s', async (name, content, message) => {
+    vi.stubEnv('PATH', folder);
+    const entry = join(folder, name);
+    writeFileSync(entry, content);
+    const adapter = { ...createAdapter({ workload: 'lin-kv' }), entry };
+    await expect(runAdapter({ adapter })).rejects.toThrow(message);
+  });
+});
+
+const GOPATH = process.env['SPLITBRAIN_TEST_GOPATH'] ?? '/usr/share/gocode';
+const hasLibrary = IS_COMPARING || existsSync(join(GOPATH, 'src/go.etcd.io/etcd/raft'));
+
+test(
+  'the example for etcd/raft passes, replays, and reports a panic',
+  { ...skipUnless(hasLibrary, "needs Go and Debian's golang-etcd-server-dev"), timeout: 600_000 },
+  async () => {
+    const source = mkdtempSync(join(folder, 'go'));
+    const build = (name: string, edit = (text: string) => text) => {
+      for (const file of readdirSync('examples/etcd-raft').filter((one) => one.endsWith('.go'))) {
+        const text = readFileSync(join('examples/etcd-raft', file), 'utf8');
+        // Debian has the library under its older path.
+        writeFileSync(join(source, file), edit(text.replaceAll('raft/v3', 'etcd/raft')));
+      }
+      const env = { ...process.env, GOPATH, GO111MODULE: 'off', GOOS: 'js', GOARCH: 'wasm' };
+      execFileSync('go', ['build', '-o', name], { cwd: source, env });
+      return {
+        adapter: {
+          ...createAdapter({ workload: 'lin-kv', keepsState: true }),
+          entry: join(source, name),
+          timeout: '300ms',
+        },
+        duration: '2s',
+        faults: [
+          { at: '600ms', kind: 'failed-sync', target: 'leader', for: '100ms' },
+          { at: '1600ms', kind: 'power-loss', target: 'servers', for: '10ms' },
+        ],
+      } satisfies Partial<SimulationDefinition>;
+    };
+    const correct = build('node.wasm');
+    const result = await runAdapter(correct);
+    expect(listFailed(result)).toEqual([]);
+    expect(Math.max(...result.world.simulation.hosts.map(({ boots }) => boots))).toBeGreaterThan(2);
+    expect((await runAdapter(correct)).hash).toBe(result.hash);
+
+    const broken = build('broken.wasm', (text) => text.replace('m.To-1', 'm.To+2'));
+    const [failure] = (await runAdapter(broken)).failures;
+    expect(failure?.error.stack).toMatch(/^runtime error: index.*\n.*handleReady.*replica\.go:\d+/);
+  },
+);
