@@ -154,7 +154,7 @@ export class MachineFiles {
     return this.#recordOutcome(fails);
   }
 
-  /** The latest failed fsync that a process was told of. @internal */
+  /** The latest failed fsync that was reported to a process. @internal */
   lastDiskError: { readonly incarnation: number; atUs: number } | null = null;
 
   #recordOutcome(fails: boolean): boolean {

@@ -85,7 +85,7 @@ export class ElectionMonitor extends LeaderMonitor {
     if (!this.#isHealed) return [];
     if (this.#claims.size > 1) this.#rivals = [...this.#claims.keys()];
     else if (nowUs() - this.#overlapUs >= STABLE_TIMEOUTS * this.#timeoutUs) return [];
-    const names = this.#rivals.map(nameOf).sort().join(' and ');
+    const names = this.#rivals.map(nameOf).join(' and ');
     return [
       this.#createViolation(
         CONVERGENCE,
