@@ -28,7 +28,7 @@ export class MaelstromServer {
   readonly #waiting = new Map<unknown, (reply: Body) => void>();
   /** Messages wait for the set-up, unless they come from peers and the node has written to one. */
   readonly #held: [from: string, body: Body][] = [];
-  #hears: 'nobody' | 'peers' | 'all' = 'nobody';
+  #hears: 'none' | 'peers' | 'all' = 'none';
 
   /** @param start Starts the program, and returns a function that writes to its stdin. */
   constructor(
@@ -59,7 +59,7 @@ export class MaelstromServer {
   receive(from: string, body: Body): void {
     const { name, servers } = this.#context;
     const isPeer = servers.includes(from);
-    if (this.#hears === 'nobody' || (this.#hears === 'peers' && !isPeer))
+    if (this.#hears === 'none' || (this.#hears === 'peers' && !isPeer))
       this.#held.push([from, body]);
     else if (isPeer || this.#isFirstCopy(`${from} ${String(body['msg_id'])}`))
       this.#write(
@@ -127,7 +127,7 @@ export class MaelstromServer {
     // A node forwards a request by keeping its `src`.
     const isPlain = src === name && isMapping(body) && !INEXACT.test(line);
     send(dest, isPlain ? body : { ...fields, [LINE]: line });
-    if (this.#hears === 'nobody' && servers.includes(dest)) this.#listen('peers');
+    if (this.#hears === 'none' && servers.includes(dest)) this.#listen('peers');
   }
 
   #parse(line: string): { src: string; dest: string; body: unknown } {
