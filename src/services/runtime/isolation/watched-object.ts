@@ -13,8 +13,18 @@ export interface Patch {
 }
 
 // This code runs while a process's patches are in place, so it captures the original functions.
-const { defineProperty, deleteProperty, getOwnPropertyDescriptor, ownKeys } = Reflect;
+const {
+  defineProperty,
+  deleteProperty,
+  getOwnPropertyDescriptor,
+  getPrototypeOf,
+  ownKeys,
+  setPrototypeOf,
+} = Reflect;
 const { create, getOwnPropertySymbols, is, keys } = Object;
+
+/** An object's prototype is tracked like a property with this key. */
+const PROTOTYPE = Symbol('prototype');
 
 /** Listing the symbols of every object would triple the time of the quick check. */
 const CHECKED_FOR_SYMBOLS: ReadonlySet<object> = new Set(
@@ -77,7 +87,7 @@ export class WatchedObject {
    */
   #hasChanged(isThorough: boolean): boolean {
     if (this.isSuspect || !this.#passesQuickCheck()) return true;
-    return isThorough && ownKeys(this.#object).length !== this.#baseline.size;
+    return isThorough && ownKeys(this.#object).length + 1 !== this.#baseline.size;
   }
 
   /**
@@ -93,6 +103,7 @@ export class WatchedObject {
     const tests = listers.map(
       (list) => `${name(list)}(${object}).length === ${list(this.#object).length}`,
     );
+    tests.push(`${name(getPrototypeOf)}(${object}) === ${name(getPrototypeOf(this.#object))}`);
     for (const [key, { writable, value }] of this.#baseline) {
       if (writable !== true) continue;
       const keyText = typeof key === 'string' ? JSON.stringify(key) : name(key);
@@ -108,11 +119,14 @@ export class WatchedObject {
 
   #readProperties(): Properties {
     const object = this.#object;
-    return new Map(ownKeys(object).map((key) => [key, getOwnPropertyDescriptor(object, key)!]));
+    return new Map<PropertyKey, PropertyDescriptor>(
+      ownKeys(object).map((key) => [key, getOwnPropertyDescriptor(object, key)!]),
+    ).set(PROTOTYPE, { value: getPrototypeOf(object) });
   }
 
   #put(key: PropertyKey, property: PropertyDescriptor | undefined): void {
     if (property === undefined) deleteProperty(this.#object, key);
+    else if (key === PROTOTYPE) setPrototypeOf(this.#object, property.value as object | null);
     else defineProperty(this.#object, key, property);
   }
 }

@@ -8,11 +8,12 @@ function patchBuiltIns(name) {
   let own;
   setInterval(
     () => {
-      const seen = [[].mark, {}[MARK], ''.bold === bold ? undefined : ''.bold];
+      const seen = [[].mark, new Set().mark, {}[MARK], ''.bold === bold ? undefined : ''.bold];
       if (typeof bold !== 'function' || seen.some((one) => one !== own))
         throw new Error(`${name} sees ${seen}`);
       own = own === undefined && performance.now() < 250 ? name : undefined;
       String.prototype.bold = own ?? bold;
+      Object.setPrototypeOf(Set.prototype, own ? { mark: own } : Object.prototype);
       if (own === undefined) {
         delete Array.prototype.mark;
         delete Object.prototype[MARK];
