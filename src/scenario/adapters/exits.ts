@@ -25,6 +25,8 @@ const EXITS: ContextKey<AdapterExits> = Symbol('exits of the adapter');
 const SHUTDOWN_TIMEOUTS = 2;
 /** Enough to get past the simulator's frames to the caller of `process.exit`. */
 const EXIT_STACK_FRAMES = 30;
+/** A Go library panics when one of its invariants is broken. */
+const GO_CRASHES: readonly string[] = ['panic', 'fatal error'];
 const EXIT_ON_EIO = "if (error.code === 'EIO') process.exit(1);";
 
 /** The record of one node, across its processes. */
@@ -180,7 +182,7 @@ export class AdapterExits implements ExitRules {
     isThrown: boolean,
   ): Fact | null {
     const { restart = 'no' } = this.#settings;
-    if (findProgrammingError(error) !== undefined)
+    if (findProgrammingError(error) !== undefined || GO_CRASHES.includes(error.name))
       return fact`No restart policy allows a programming error. To search past it, use --known.`;
     if (isThrown && !this.isDisturbed && !this.#needsDependency(node, error))
       return fact`No restart policy allows an exception without a fault. To search past it, use --known.`;
