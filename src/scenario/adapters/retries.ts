@@ -17,6 +17,8 @@ interface RetryOptions {
   attempt(server: string, request: Request): Promise<Reply>;
   /** Whether the request may be sent again after an unknown outcome. */
   isRepeatable(request: Request): boolean;
+  /** Whether a refused write fails. A retry that succeeds hides a refusal that had an effect. */
+  readonly checksRefusals?: boolean;
   /** Whether each server must complete a final write, unless it refuses it. */
   readonly needsEveryServer?: boolean;
   /** The time for one attempt. */
@@ -64,6 +66,7 @@ export function createRetryingClient(node: AdapterNode, options: RetryOptions): 
       if (sessions === 'roaming') home = turn;
       await node.sleep(node.timeoutMs / 20);
       if (isUnknown && !options.isRepeatable(request)) break;
+      if (options.checksRefusals === true && operation.f !== 'read' && final === undefined) break;
     }
     return outcome;
   };

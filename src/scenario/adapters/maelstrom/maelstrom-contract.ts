@@ -14,6 +14,7 @@ import { MaelstromServer, SETUP_TIMEOUT_MS } from './maelstrom-server.ts';
 import { readProgramFile } from './program-file.ts';
 import { expectsMissingKey, nameNodes, WORKLOADS } from './protocol.ts';
 
+const NO_LEADER_HINT = 'no node wrote "splitbrain: leader TERM" to stderr';
 const UNTESTED_RESTARTS =
   'Nodes never crash or lose power. If they keep their state in files, set `maelstrom.keepsState`.';
 const UNTESTED_FAULTS =
@@ -42,7 +43,7 @@ export function createMaelstromContract(settings: AdapterSettings): Contract<Lea
     mix,
     serverNames,
     // Only the last read at each node shows that it has caught up.
-    ...(isEventual && { fixedClients: serverNames.length }),
+    ...(isEventual && { fixedClients: serverNames.length, report: {} }),
     ...(options.faults !== 'all' && { fixedNetwork: { loss: '0%', duplicate: '0%' } }),
     fixedWorkload: {
       keys,
@@ -54,6 +55,8 @@ export function createMaelstromContract(settings: AdapterSettings): Contract<Lea
     checks: {
       ...store.checks,
       model,
+      listSkipped: (_config, monitor) =>
+        monitor.listSkipped().map((skipped) => ({ ...skipped, reason: NO_LEADER_HINT })),
       ...(isEventual && { invariants: [], listSkipped: () => [] }),
     },
     workload: {
@@ -86,6 +89,7 @@ export function createMaelstromContract(settings: AdapterSettings): Contract<Lea
       Promise.resolve(
         createRetryingClient(node, {
           attempt: connectClient(node, options.workload),
+          checksRefusals: true,
           isRepeatable: () => false,
           attemptMs: ATTEMPT_TIMEOUTS * node.timeoutMs,
           ...(staysWithNode && { servers: [findOwnNode(node)] }),

@@ -49,7 +49,7 @@ export class MaelstromServer {
     node.program.process.chdir(directory);
     node.program.onLine = (line, descriptor) => {
       if (descriptor === STDOUT) this.#route(line);
-      else this.#readHint(line);
+      else if (options.workload === 'lin-kv') this.#readHint(line);
       return descriptor === STDOUT;
     };
     this.#write = start();

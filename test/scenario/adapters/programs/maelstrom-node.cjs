@@ -18,9 +18,13 @@ function serveKey({ type, key, value, from, to }) {
   if (type !== 'write' && !(key in data)) return { type: 'error', code: 20 };
   if (type === 'read') return MODE === 'wrong-field' ? { result: 1 } : { value: data[key] };
   if (type === 'cas' && data[key] !== from) return { type: 'error', code: 22 };
+  // A retry would succeed, and so hide that the error was wrong.
+  const isRetry = data[key] === (value ?? to);
   data[key] = value ?? to;
   save();
-  return CODE && data[key] % 3 === 0 ? { type: 'error', code: Number(CODE) } : {};
+  return CODE && !isRetry && type === 'write' && data[key] % 3 === 0
+    ? { type: 'error', code: Number(CODE) }
+    : {};
 }
 
 function serveCollection({ type, msg_id, element, delta }, client) {
