@@ -28,7 +28,7 @@ export default {
     'test/renaming/envelope.mjs',
     'test/discovery/projects/*/*.mjs',
     'test/packages/{correct,races}/**/*.js',
-    'test/experiments/{correct/*.js,*.sim.js,{behaviour,differences}/*.{js,mjs}}',
+    'test/experiments/{correct/*.js,*.sim.js,{behaviour,differences,hidden-writes}/*.{js,mjs}}',
     'test/scenario/programs/verdicts/*.mjs',
     'test/project/compose/project/*/*.mjs',
     'test/services/runtime/{http2,net}/run-case.ts',

@@ -135,6 +135,7 @@ describe('a crash', () => {
     expect(listErrors(await run(env, {}, { restart: 'always' }))).toEqual(['CrashLoop']);
   });
 
+  // Not product wording: the name of an assumption.
   test.each<Partial<AdapterOptions>>([{ restart: 'no' }, { assumes: ['keeps no state on disk'] }])(
     'is final with %o',
     async (adapter) => {

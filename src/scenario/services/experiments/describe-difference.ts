@@ -18,7 +18,7 @@ export function describeDifference(values: readonly unknown[]): string[] {
   const { length: skipped } = findWrappers(values);
   return values.map((_, index) => {
     const own = changes.filter(({ texts }) => index === 0 || texts[index] !== texts[0]);
-    if (own.length === 0) return 'the same';
+    if (own.length === 0) return 'as in this run';
     return own
       .map(({ path, texts }) =>
         [path.slice(skipped).join('.'), texts[index]!].filter(Boolean).join(': '),
