@@ -30,7 +30,8 @@ export function connectClient(
   };
   return async (server, request) => {
     const body: Body = { type: request.f, ...WORKLOADS[workload].toFields(request) };
-    if (expectsMissingKey(request)) return { type: 'fail', error: 'cas cannot expect a missing key' };
+    if (expectsMissingKey(request))
+      return { type: 'fail', error: 'cas cannot expect a missing key' };
     node.transport.send(server, { ...body, msg_id: ++lastId });
     return new Promise((resolve) =>
       waiting.set(lastId, (from, reply) => {
