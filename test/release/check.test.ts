@@ -95,7 +95,7 @@ it('lists a known false alarm as a miss, and fails for any other', () => {
     checkRace({ name, variant: 'fixed', verdict: 'violated', buckets: [{ property }] });
   expect(check('librechat-credits', 'requests-atomic').status).toBe('missed');
   expect(() => check('librechat-credits', 'no-exceptions')).toThrow('no-exceptions');
-  expect(() => check('logto-cache', 'requests-atomic')).toThrow('requests-atomic');
+  expect(() => check('dust-action', 'requests-atomic')).toThrow('requests-atomic');
 });
 
 it('fails for an advisory of a bundled package, and never passes without a report', () => {
