@@ -1,7 +1,7 @@
 import { mergeConfig } from 'vitest/config';
 
 import shared from './support/shared-config.ts';
-import { IS_SECOND_SAMPLE, sample } from './support/sample.ts';
+import { sample } from './support/sample.ts';
 
 /** These start many commands. All of them run with the release that runs the long tests. */
 const SLOW = [
@@ -19,14 +19,12 @@ const SAMPLE = sample(SLOW, 1);
  */
 export default mergeConfig(shared, {
   test: {
-    include: IS_SECOND_SAMPLE
-      ? [...SAMPLE]
-      : [
-          'test/node-internals/**/*.test.ts',
-          'test/services/runtime/**/*.test.ts',
-          'test/runners/node-release.long.test.ts',
-          'test/packages/packages.long.test.ts',
-        ],
+    include: [
+      'test/node-internals/**/*.test.ts',
+      'test/services/runtime/**/*.test.ts',
+      'test/runners/node-release.long.test.ts',
+      'test/packages/packages.long.test.ts',
+    ],
     exclude: [
       '**/node_modules/**',
       // These are slow, and test nothing that differs between releases.

@@ -67,7 +67,11 @@ export async function measureExplanation(bug, { buggy }, profile, found) {
 /** Fuzzes the fixed version. The `explanation` of an untraced failure is null. */
 export async function fuzzFixed(bug, { fixed }, profile, runs) {
   if (fixed === null || runs === 0) return null;
-  const { seeds, inconclusive, errors, divergences, buckets } = await fuzz(fixed, profile, runs);
+  const { verdict, reasons, seeds, inconclusive, errors, divergences, buckets } = await fuzz(
+    fixed,
+    profile,
+    runs,
+  );
   const failures = buckets.map((bucket) => ({
     signature: bucket.signature,
     count: bucket.count,
@@ -75,7 +79,7 @@ export async function fuzzFixed(bug, { fixed }, profile, runs) {
     sentence: bucket.sentence,
     explanation: bug.otherFailures.find((other) => matches(other, bucket))?.explanation ?? null,
   }));
-  return { runs: seeds, inconclusive, errors, divergences, failures };
+  return { verdict, reasons, runs: seeds, inconclusive, errors, divergences, failures };
 }
 
 /** Runs the manifest's schedule on both versions, and returns what contradicts the manifest. */

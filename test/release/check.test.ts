@@ -9,6 +9,10 @@ import { checkBug } from '../../tools/release/bug-steps.mjs';
 import { createStepHasher } from '../../tools/release/inputs.mjs';
 import { runSteps, summarize } from '../../tools/release/progress.mjs';
 import { checkRace } from '../../tools/release/race-steps.mjs';
+import { isSampled } from '../../tools/release/sampled-files.mjs';
+import { checkTestReport } from '../../tools/release/test-steps.mjs';
+
+const PASSED = { verdict: 'passed', runs: 10, inconclusive: 0, failures: [], reasons: [] };
 
 let folder = '';
 beforeEach(() => {
@@ -81,11 +85,12 @@ it('changes the key of a step with its own files and settings, and with nothing 
 it.each([
   ['missed', 0],
   ['skipped', 2],
+  ['inconclusive', 2],
 ])('does not count a %s step as passed', async (status, exitCode) => {
   const steps = [{ name: 'a', run: () => ({ status }) }];
   await runSteps(steps, { folder, jobs: 1, print: String });
   expect(summarize(steps, { folder })).toEqual({
-    lines: [expect.stringMatching(new RegExp(`^0 passed.* 1 ${status}`))],
+    lines: [expect.any(String), expect.stringMatching(new RegExp(` 0 passed.* 1 ${status}`))],
     exitCode,
   });
 });
@@ -107,8 +112,9 @@ it('fails for an advisory of a bundled package, and never passes without a repor
 });
 
 it('fails for a missed bug, and for an untraced failure or an error of its fixed release', () => {
-  const check = (fixed, failingRun = '1') => checkBug({ run: '1' }, { failingRun, fixed });
-  expect(checkBug(null, { failingRun: null }).status).toBe('missed');
+  const check = (fixed, failingRun = '1') =>
+    checkBug({ run: '1' }, { failingRun, fixed: fixed && { ...PASSED, ...fixed } });
+  expect(checkBug(null, { failingRun: null, fixed: null }).status).toBe('missed');
   expect(check({ failures: [{ explanation: 'another bug' }] }).notes).toEqual([]);
   expect(() => check(null, null)).toThrow('found');
   expect(() => check({ failures: [{ explanation: null, sentence: 'hangs' }] })).toThrow('hangs');
@@ -126,4 +132,34 @@ it('counts a race as found only if its own property fails', () => {
   expect(check('logto-cache', 'requests-linearizable').notes[0]).toContain('1.e99');
   expect(() => check('logto-cache', 'requests-atomic')).toThrow('requests-linearizable');
   expect(() => check('unlisted', 'requests-atomic')).toThrow('finds.json');
+});
+
+it.each([
+  { verdict: 'inconclusive', inconclusive: 10 },
+  { verdict: 'inconclusive' },
+  { verdict: 'violated', inconclusive: 9, failures: [{ explanation: 'another bug' }] },
+  { runs: 0 },
+])('passes no step whose campaign has %j', (campaign) => {
+  const fixed = { ...PASSED, ...campaign };
+  expect(checkBug({ run: '1' }, { failingRun: '1', fixed }).status).toBe('inconclusive');
+  expect(() =>
+    checkRace({ ...fixed, name: 'dust-action', variant: 'fixed', buckets: [] }),
+  ).toThrow();
+});
+
+it('passes a step of tests only if each file ran one, and adds up the tests', async () => {
+  const reports = [[['passed', 'skipped']], [['passed'], ['skipped']], [], [['passed', 'failed']]];
+  const toFile = (statuses) => ({ assertionResults: statuses.map((status) => ({ status })) });
+  const results = reports.map((files) => checkTestReport({ testResults: files.map(toFile) }));
+  expect(results.map(({ status }) => status)).toEqual(['passed', 'skipped', 'skipped', 'failed']);
+  const steps = results.map((result, index) => ({ name: String(index), run: () => result }));
+  await runSteps(steps, { folder, jobs: 1, print: String });
+  const { lines } = summarize(steps, { folder, countsTests: true });
+  expect(lines.at(-2).match(/\d+/g)).toEqual(['3', '1', '2']);
+});
+
+it('follows imports to tell whether a file samples its cases', () => {
+  expect(isSampled('test/conformance/replication/test-on-real-servers.ts')).toBe(true);
+  expect(isSampled('test/support/sample.long.test.ts')).toBe(true);
+  expect(isSampled('test/release/hosts.test.ts')).toBe(false);
 });

@@ -6,7 +6,6 @@ import { afterEach, beforeEach, expect, it } from 'vitest';
 
 import { requireBuild } from '../e2e/cli.ts';
 import { IS_FULL_RUN } from '../support/full-run.ts';
-import { IS_SECOND_SAMPLE } from '../support/sample.ts';
 
 const ROOT = join(import.meta.dirname, '../..');
 const [PACKED, GIT_URL, CHECKOUT] = /## Install[^]*?```sh\n([^]*?)\n```/
@@ -56,16 +55,17 @@ function expectOnlySplitbrain(): void {
     );
 }
 
-// A clone has to be built, so only a full run and the release check make one.
-const IS_CLONED = IS_FULL_RUN || IS_SECOND_SAMPLE;
-
-it.for(IS_CLONED ? [PACKED, GIT_URL, CHECKOUT] : [PACKED, CHECKOUT])('installs with %s', (line) => {
-  run(`${IS_CLONED ? 'git clone' : 'ln -s'} "$ROOT" ../splitbrain && npm init -y`);
-  // This builds everything but the declarations.
-  if (IS_CLONED && line === CHECKOUT) run('cd ../splitbrain && npm ci');
-  run(line!);
-  expectOnlySplitbrain();
-});
+// A clone has to be built, so only a full run makes one.
+it.for(IS_FULL_RUN ? [PACKED, GIT_URL, CHECKOUT] : [PACKED, CHECKOUT])(
+  'installs with %s',
+  (line) => {
+    run(`${IS_FULL_RUN ? 'git clone' : 'ln -s'} "$ROOT" ../splitbrain && npm init -y`);
+    // This builds everything but the declarations.
+    if (IS_FULL_RUN && line === CHECKOUT) run('cd ../splitbrain && npm ci');
+    run(line!);
+    expectOnlySplitbrain();
+  },
+);
 
 it('installs with the commands that init prints', () => {
   run(`echo '{ "scripts": { "test": "node --test" } }' > package.json`);

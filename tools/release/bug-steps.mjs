@@ -36,7 +36,7 @@ export function listBugSteps() {
 export function checkBug(known, { failingRun, fixed }) {
   if (known !== null && failingRun === null)
     throw new Error(`the bug is no longer found: no run violated ${known.property}`);
-  const { failures = [], errors = 0, divergences = 0, inconclusive = 0 } = fixed ?? {};
+  const { failures = [], errors = 0, divergences = 0 } = fixed ?? {};
   const untraced = failures.find(({ explanation }) => explanation === null);
   if (untraced !== undefined)
     throw new Error(
@@ -46,8 +46,16 @@ export function checkBug(known, { failingRun, fixed }) {
     throw new Error(
       `the fixed release could not be checked: ${JSON.stringify({ errors, divergences })}`,
     );
-  const notes = inconclusive > 0 ? [`inconclusive runs of the fixed release: ${inconclusive}`] : [];
-  if (known === null) return { status: 'missed', notes: ['known miss, not searched', ...notes] };
-  if (failingRun !== known.run) notes.push(`set its run in finds.json to ${failingRun}`);
-  return { notes };
+  if (fixed !== null && !isConclusive(fixed))
+    return {
+      status: 'inconclusive',
+      notes: [`${fixed.runs} runs of the fixed release gave no verdict`, ...fixed.reasons],
+    };
+  if (known === null) return { status: 'missed', notes: ['known miss, not searched'] };
+  return { notes: failingRun === known.run ? [] : [`set its run in finds.json to ${failingRun}`] };
+}
+
+/** A traced failure makes the verdict `violated`, which would hide inconclusive runs. */
+function isConclusive({ verdict, runs, inconclusive, failures }) {
+  return runs > 0 && inconclusive === 0 && (verdict === 'passed' || failures.length > 0);
 }

@@ -4,6 +4,8 @@ import { closeSync, openSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 
 export const ROOT = join(import.meta.dirname, '../..');
+/** The folder for the programs that steps install. */
+export const PROGRAMS = join(ROOT, '.cache/release/programs');
 
 /** Runs a command with its output in `log`, and returns the lines. Throws if it fails. */
 export async function runLogged(log, [program, ...args], env = {}) {

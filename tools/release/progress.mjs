@@ -2,9 +2,11 @@
 import { existsSync, mkdirSync, readFileSync, renameSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 
+import { NoBinaryError } from '../test/node-binaries.mjs';
+
 /** These need no further run. `missed` is a known miss of a bug or of the right verdict. */
 const SETTLED = ['passed', 'missed'];
-const UNFINISHED = ['skipped', 'outdated', 'not run'];
+const UNFINISHED = ['inconclusive', 'skipped', 'outdated', 'not run'];
 
 const locateStep = (folder, name) => join(folder, name.replaceAll('/', '-'));
 
@@ -18,18 +20,22 @@ function readResult(folder, { name, key }) {
     : result;
 }
 
-/** A step returns `{ status, notes }` or nothing, and fails by throwing. */
+/** A step returns `{ status, notes, tests }` or nothing. It fails if it throws, unless it lacks a program. */
 async function runStep({ name, key, run }, { folder, print }) {
   const path = locateStep(folder, name);
   const startMs = performance.now();
   const result = { name, key, status: 'passed', notes: [] };
   print(`${name}: started`);
+  writeFileSync(`${path}.log`, '');
   try {
     Object.assign(result, await run(`${path}.log`));
   } catch (error) {
-    Object.assign(result, { status: 'failed', notes: [error.message, `see ${path}.log`] });
+    result.status = error instanceof NoBinaryError ? 'skipped' : 'failed';
+    result.notes = [error.message];
   }
-  print(`${name}: ${result.status} after ${Math.round((performance.now() - startMs) / 1000)} s`);
+  if (result.status === 'failed') result.notes.push(`see ${path}.log`);
+  result.durationMs = Math.round(performance.now() - startMs);
+  print(`${name}: ${result.status} after ${Math.round(result.durationMs / 1000)} s`);
   writeFileSync(`${path}.new`, JSON.stringify(result, null, 2));
   renameSync(`${path}.new`, `${path}.result`);
 }
@@ -43,7 +49,10 @@ export async function runSteps(steps, options) {
   const select = (...statuses) =>
     steps.filter((step) => statuses.includes(readResult(options.folder, step).status));
   const running = new Set();
-  for (const step of [...select('failed', 'skipped', 'not run'), ...select('outdated')]) {
+  for (const step of [
+    ...select('failed', 'inconclusive', 'skipped', 'not run'),
+    ...select('outdated'),
+  ]) {
     while (running.size >= (step.runsAlone ? 1 : options.jobs)) await Promise.race(running);
     const ended = runStep(step, options).then(() => running.delete(ended));
     running.add(ended);
@@ -52,8 +61,19 @@ export async function runSteps(steps, options) {
   await Promise.all(running);
 }
 
-/** The exit code is 1 after a failure, and otherwise 2 if a step is skipped, outdated or not run. */
-export function summarize(steps, { folder }) {
+function describeTotals(results, countsTests) {
+  const sum = (read) => results.reduce((total, result) => total + (read(result) ?? 0), 0);
+  const counts = ['passed', 'failed', 'skipped'].map(
+    (status) => `${sum(({ tests }) => tests?.[status])} ${status}`,
+  );
+  return [
+    `summed duration of the steps: ${Math.round(sum(({ durationMs }) => durationMs) / 1000)} s`,
+    ...(countsTests ? [`tests: ${counts.join(', ')}`] : []),
+  ];
+}
+
+/** The exit code is 1 after a failure, and otherwise 2 while a step is unfinished. */
+export function summarize(steps, { folder, countsTests }) {
   const results = steps.map((step) => readResult(folder, step));
   const select = (...wanted) =>
     wanted.flatMap((one) => results.filter(({ status }) => status === one));
@@ -61,17 +81,19 @@ export function summarize(steps, { folder }) {
     const groups = new Set(select(status).map(({ name }) => name.split('/')[0]));
     return groups.size > 0 ? [`${status}, wholly or in part: ${[...groups].join(', ')}`] : [];
   };
+  const counts = [...SETTLED, 'failed', ...UNFINISHED].map(
+    (status) => `${select(status).length} ${status}`,
+  );
   const lines = [
-    ...select(...SETTLED, 'skipped', 'failed')
+    ...select(...SETTLED, 'inconclusive', 'skipped', 'failed')
       .filter(({ notes }) => notes.length > 0)
       .flatMap(({ name, status, notes }) => [
         `${name}: ${status}`,
         ...notes.map((note) => `  ${note}`),
       ]),
     ...['outdated', 'not run'].flatMap(listGroups),
-    [...SETTLED, 'failed', ...UNFINISHED]
-      .map((status) => `${select(status).length} ${status}`)
-      .join(', '),
+    ...describeTotals(results, countsTests),
+    `steps: ${counts.join(', ')}`,
   ];
   if (select('failed').length > 0) return { lines, exitCode: 1 };
   return { lines, exitCode: select(...UNFINISHED).length > 0 ? 2 : 0 };

@@ -47,7 +47,8 @@ function checkFind(result) {
 }
 
 export function checkRace(result) {
-  const { name, variant, verdict, buckets } = result;
+  const { name, variant, verdict, runs, buckets } = result;
+  if (runs === 0) throw new Error('the campaign made no run');
   if (variant === 'buggy') return checkFind(result);
   const known = SHORTFALLS[`${variant}/${name}`];
   const alarm = buckets.find(({ property }) => property !== known?.property);

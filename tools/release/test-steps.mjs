@@ -1,21 +1,25 @@
-// The tests that `.ci/run` leaves out: further cases, trace hashes and comparisons of timing.
+// The tests that `.ci/run` leaves out: unsampled cases, trace hashes and comparisons of timing.
 import { spawnSync } from 'node:child_process';
-import { readFileSync } from 'node:fs';
-import { basename, delimiter, dirname, join } from 'node:path';
+import { existsSync, readFileSync, rmSync } from 'node:fs';
+import { basename, delimiter, dirname } from 'node:path';
 
-import { SAMPLE_SEED } from '../../test/support/sample-seed.mjs';
 import { installProgram, listOtherReleases } from '../test/node-binaries.mjs';
-import { ROOT, runLogged, runScript } from './command.mjs';
-import { listFiles, PRODUCT, SIMULATOR } from './inputs.mjs';
+import { PROGRAMS, runLogged, runScript } from './command.mjs';
+import { PRODUCT, SIMULATOR } from './inputs.mjs';
+import { listSampledFiles, readWithHelpers } from './sampled-files.mjs';
 
-const LONG = ['--config', 'test/long.config.ts'];
-const BROWSER = ['--config', 'test/browser/vitest.config.ts'];
+const LONG = 'test/long.config.ts';
+const CONFIGS = [LONG, 'vitest.config.ts', 'test/browser/vitest.config.ts'];
+const RELEASES = 'test/releases.config.ts';
 const TIMING = [
   'test/conformance/etcd/etcd-timing.long.test.ts',
   'test/conformance/zookeeper/zookeeper-real.long.test.ts',
 ];
-const PROGRAMS = join(ROOT, '.cache/release/programs');
-const REPORTERS = ['--reporter=verbose', '--reporter=./test/support/ci-reporter.ts'];
+const REPORTERS = [
+  '--reporter=verbose',
+  '--reporter=json',
+  '--reporter=./test/support/ci-reporter.ts',
+];
 
 /** Test files share their helpers and fixtures, but no test file depends on another. */
 const FIXTURES = [
@@ -26,32 +30,41 @@ const FIXTURES = [
   ':!*.browser.ts',
   ':!*.snap',
 ];
-/** The pages that the sampled tests in each folder of `test` read. */
-const PAGES = {
-  bench: ['docs/protocols/replication.md'],
-  packages: ['docs/reference/packages.md'],
-  release: ['README.md'],
-};
-/** The modules that draw a sample for the test files that import them. */
-const SAMPLERS = ['support/sample.ts', 'mutation-tests.ts', 'test-on-real-servers.ts'];
+/** These are inputs only of the tests that mention them, so that editing a page outdates few. */
+const OTHER_INPUTS = ['README', 'benchmarks', 'docs', 'tools/docs'];
 
-async function runTests(log, args, { node = process.execPath, env = {} } = {}) {
-  const lines = await runLogged(
-    log,
-    [node, 'node_modules/vitest/vitest.mjs', 'run', ...args, ...REPORTERS],
-    {
-      SPLITBRAIN_TEST_SEED: SAMPLE_SEED,
-      SPLITBRAIN_TEST_SECOND_SAMPLE: '1',
-      // Node.js would read these certificates each time it starts.
-      NODE_EXTRA_CA_CERTS: undefined,
-      VITEST_MAX_WORKERS: '1',
-      CONFORMANCE: 'compare',
-      MONGOD: findMongod(),
-      PATH: `${dirname(node)}${delimiter}${process.env.PATH}`,
-      ...env,
+async function runTests(log, config, files, { node = process.execPath, env }) {
+  const report = `${log}.json`;
+  rmSync(report, { force: true });
+  const args = ['run', '--config', config, ...files, ...REPORTERS, `--outputFile.json=${report}`];
+  const outcome = await runLogged(log, [node, 'node_modules/vitest/vitest.mjs', ...args], {
+    // Node.js would read these certificates each time it starts. Few tests download packages.
+    NODE_EXTRA_CA_CERTS: undefined,
+    SPLITBRAIN_TEST_CA_CERTS: process.env.NODE_EXTRA_CA_CERTS,
+    VITEST_MAX_WORKERS: '1',
+    CONFORMANCE: 'compare',
+    MONGOD: findMongod(),
+    PATH: `${dirname(node)}${delimiter}${process.env.PATH}`,
+    ...env,
+  }).then(
+    (lines) => ({ notes: lines.filter((line) => /^skipped \d+ in /.test(line)) }),
+    (error) => {
+      if (!existsSync(report)) throw error;
+      return { status: 'failed', notes: [error.message] };
     },
   );
-  return { notes: lines.filter((line) => /^skipped \d+ in /.test(line)) };
+  return { ...checkTestReport(JSON.parse(readFileSync(report, 'utf8'))), ...outcome };
+}
+
+/** Vitest exits with 0 even if it skipped every test of a file. */
+export function checkTestReport({ testResults }) {
+  const files = testResults.map((file) => file.assertionResults.map(({ status }) => status));
+  const count = (wanted) => files.flat().filter((status) => status === wanted).length;
+  const [passed, failed] = [count('passed'), count('failed')];
+  const tests = { passed, failed, skipped: files.flat().length - passed - failed };
+  if (failed > 0) return { status: 'failed', tests };
+  const hasRun = passed > 0 && files.every((statuses) => statuses.includes('passed'));
+  return { status: hasRun ? 'passed' : 'skipped', tests };
 }
 
 const installNode = (version) => installProgram(PROGRAMS, `nodejs=${version}`, 'node');
@@ -63,52 +76,46 @@ function findMongod() {
     : installProgram(PROGRAMS, 'mongodb=8.3', 'mongod');
 }
 
-/** Returns the test files that draw a sample, by their folder in `test`. */
-function groupSampledFiles() {
-  const groups = {};
-  for (const file of listFiles(ROOT, ['test/*.long.test.ts', 'test/*.browser.ts'])) {
-    const source = readFileSync(join(ROOT, file), 'utf8');
-    if (SAMPLERS.some((sampler) => source.includes(`/${sampler}';`)))
-      (groups[file.split('/')[1]] ??= []).push(file);
-  }
-  return groups;
-}
-
-function createSampleStep([folder, files]) {
-  const snapshots = files.map((file) => `${dirname(file)}/__snapshots__/${basename(file)}.snap`);
+/** Without a `release`, the running Node.js runs the file. */
+function createFullStep(config, file, release) {
+  const snapshot = `${dirname(file)}/__snapshots__/${basename(file)}.snap`;
+  const source = [...readWithHelpers(file).values()].join('\n');
+  const others = OTHER_INPUTS.filter((name) => source.includes(name)).map((name) => [`${name}*`]);
   return {
-    name: `tests/${folder}`,
-    inputs: [PRODUCT, FIXTURES, [...files, ...snapshots, ...(PAGES[folder] ?? [])]],
-    settings: SAMPLE_SEED,
-    run: (log) => runTests(log, [...(folder === 'browser' ? BROWSER : LONG), ...files]),
+    name: release ? `node/${release}/${file}` : file,
+    inputs: [PRODUCT, FIXTURES, [file, snapshot], ...others],
+    run: (log) =>
+      runTests(log, config, [file], {
+        node: release && installNode(release),
+        env: { SPLITBRAIN_TEST_FULL: '1' },
+      }),
   };
 }
 
-export function listTestSteps() {
-  const releases = listOtherReleases();
+export function listFullSteps() {
+  const repeated = listSampledFiles(RELEASES);
   return [
-    ...Object.entries(groupSampledFiles()).map(createSampleStep),
-    ...releases.map((version) => ({
-      name: `node/${version}`,
-      inputs: [SIMULATOR, FIXTURES, ['test/node-internals', 'test/services/runtime']],
-      settings: SAMPLE_SEED,
-      run: (log) =>
-        runTests(log, ['--config', 'test/releases.config.ts'], { node: installNode(version) }),
-    })),
-    {
-      name: 'hashes',
-      inputs: [SIMULATOR, FIXTURES],
-      run: async (log) => ({
-        notes: (await runScript(log, 'test:nodes', ...releases.map(installNode))).slice(-1),
-      }),
-    },
+    ...CONFIGS.flatMap((config) =>
+      listSampledFiles(config).map((file) => createFullStep(config, file)),
+    ),
+    ...listOtherReleases().flatMap((release) =>
+      repeated.map((file) => createFullStep(RELEASES, file, release)),
+    ),
   ];
 }
+
+export const HASHES_STEP = {
+  name: 'hashes',
+  inputs: [SIMULATOR, FIXTURES],
+  run: async (log) => ({
+    notes: (await runScript(log, 'test:nodes', ...listOtherReleases().map(installNode))).slice(-1),
+  }),
+};
 
 /** The other comparisons with real servers are part of the long tests. */
 export const TIMING_STEP = {
   name: 'timing',
   inputs: [SIMULATOR, FIXTURES, TIMING],
   runsAlone: true,
-  run: (log) => runTests(log, [...LONG, ...TIMING], { env: { CONFORMANCE: 'timing' } }),
+  run: (log) => runTests(log, LONG, TIMING, { env: { CONFORMANCE: 'timing' } }),
 };
