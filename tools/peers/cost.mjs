@@ -14,18 +14,11 @@ export const ratio = (number) => number.toFixed(number < 10 ? 2 : 0);
 export const memory = (mebibytes) => `${Math.round(mebibytes).toLocaleString('en')} MiB`;
 
 /**
- * Runs a command `times` times and returns its CPU seconds, peak memory and output, or null after
+ * Runs a command and returns its CPU seconds, peak memory and output, or null after
  * `limitS`. `codes` lists the accepted exit codes.
  */
-export async function cost(command, { cwd, codes = [0], limitS = 600, times = 1 }) {
-  const repeated = [
-    'sh',
-    '-c',
-    `for _ in $(seq ${times}); do "$@" || exit; done`,
-    'sh',
-    ...command,
-  ];
-  const args = ['-q', '-f', '\n%U %S %M', 'timeout', String(limitS), ...repeated];
+export async function cost(command, { cwd, codes = [0], limitS = 600 }) {
+  const args = ['-q', '-f', '\n%U %S %M', 'timeout', String(limitS), ...command];
   const child = spawn('time', args, { cwd, env: environment, stdio: ['ignore', 'pipe', 'pipe'] });
   const [stdout, stderr, [code]] = await Promise.all([
     text(child.stdout),
@@ -36,7 +29,7 @@ export async function cost(command, { cwd, codes = [0], limitS = 600, times = 1 
   if (!codes.includes(code))
     throw new Error(`${command.join(' ')} exited with code ${code}: ${stderr}`);
   const [user, system, kibibytes] = stderr.trim().split('\n').at(-1).split(' ').map(Number);
-  return { seconds: (user + system) / times, mebibytes: kibibytes / 1024, stdout };
+  return { seconds: user + system, mebibytes: kibibytes / 1024, stdout };
 }
 
 /** Calls `measure` `count` times in sequence, and returns the results. */

@@ -10,7 +10,6 @@ import { parseArgs } from 'node:util';
 import { fillBlocks } from '../docs/blocks.mjs';
 import { elle, parse, porcupine } from './checker-tables.mjs';
 import { raft } from './raft-table.mjs';
-import { campaigns, explore, start } from './speed-tables.mjs';
 
 const PAGE = 'docs/internals/performance.md';
 const root = join(import.meta.dirname, '..', '..');
@@ -27,7 +26,7 @@ const machine = {
 };
 
 /** A table with `needs` is left unchanged unless that option is given. */
-const TABLES = { start, campaigns, explore, parse, porcupine, elle, raft, machine };
+const TABLES = { parse, porcupine, elle, raft, machine };
 
 const path = { type: 'string' };
 const { values, positionals } = parseArgs({
