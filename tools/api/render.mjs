@@ -53,8 +53,12 @@ const VALUE_TYPES = [
   'PlacementPolicy',
   'RunPhase',
   'TraceLevel',
-  'VolumeSource',
 ];
+
+/** The members to show of a class whose other members serve splitbrain's own parsers. */
+const MAIN_MEMBERS = {
+  HistoryBuilder: ['constructor', 'invoke', 'complete', 'detach', 'attach', 'markFinal', 'build'],
+};
 
 const describesValues = ({ name }) => VALUE_TYPES.includes(name);
 const isCurrent = ({ deprecation }) => deprecation === undefined;
@@ -153,9 +157,19 @@ function renderEntry(entry, exports) {
 function renderValue({ name, comment, signature, throws, examples }) {
   const errors = throws.map((text) => `Throws ${formatProse(text).replace(/\.?$/, '.')}`);
   const description = [formatProse(comment.split('\n\n')[0]), ...errors].join(' ');
-  const declaration = signature.replaceAll(/\w+/g, (word) => CURRENT_NAMES.get(word) ?? word);
+  const declaration = selectMembers(name, signature).replaceAll(
+    /\w+/g,
+    (word) => CURRENT_NAMES.get(word) ?? word,
+  );
   const source = [declaration, ...examples.map((example) => `// Example\n${example}`)].join('\n\n');
   return `### ${name}\n\n${description}\n\n\`\`\`ts\n${source}\n\`\`\``;
+}
+
+function selectMembers(name, signature) {
+  if (!Object.hasOwn(MAIN_MEMBERS, name)) return signature;
+  const [head, ...lines] = signature.split('\n');
+  const members = lines.filter((line) => MAIN_MEMBERS[name].includes(line.trim().split('(')[0]));
+  return [head, ...members, '  // ...', '}'].join('\n');
 }
 
 function formatProse(comment) {

@@ -38,26 +38,33 @@ function listNestedRows(path, { properties = {}, additionalProperties: entry }) 
   });
 }
 
-/** Refers to an earlier nested key with the same name and meaning, instead of repeating it. */
-function referToEarlier(row, index, rows) {
-  const identify = ([key, ...cells]) => [key.split('.').at(-1), ...cells].join('\n');
-  const first = rows.slice(0, index).find((other) => identify(other) === identify(row));
-  return first === undefined ? row : [row[0], row[1], `See ${first[0]}.`];
+/** Lists the nested keys with the same name and meaning in one row. */
+function mergeEqualKeys(rows) {
+  const merged = new Map();
+  for (const [key, ...cells] of rows) {
+    const identity = [key.split('.').at(-1), ...cells].join('\n');
+    if (merged.has(identity)) merged.get(identity)[0] += `, ${key}`;
+    else merged.set(identity, [key, ...cells]);
+  }
+  return [...merged.values()];
 }
 
 const sections = Object.values(PROTOCOLS).map(({ name, configTable }) => ({
   name,
-  rows: Object.entries(configTable)
-    .flatMap(([key, row]) => {
-      const nested = listNestedRows(key, row.schema);
-      // The type of a section only lists the keys that follow it.
-      const allowed = nested.length > 0 && row.type.startsWith('map ') ? '' : shortenType(row);
-      return [[code(key), row.preset, allowed, describeRow(row)], ...nested];
-    })
-    .map(([key, preset, allowed, description]) =>
-      [key, allowed === '' ? preset : `${preset} (${allowed})`, description].map(displayConfigKeys),
-    )
-    .map(referToEarlier),
+  rows: mergeEqualKeys(
+    Object.entries(configTable)
+      .flatMap(([key, row]) => {
+        const nested = listNestedRows(key, row.schema);
+        // The type of a section only lists the keys that follow it.
+        const allowed = nested.length > 0 && row.type.startsWith('map ') ? '' : shortenType(row);
+        return [[code(key), row.preset, allowed, describeRow(row)], ...nested];
+      })
+      .map(([key, preset, allowed, description]) =>
+        [key, allowed === '' ? preset : `${preset} (${allowed})`, description].map(
+          displayConfigKeys,
+        ),
+      ),
+  ),
 }));
 
 const text = `# Configuration keys

@@ -118,14 +118,18 @@ function formatBounds(): string {
   const head = ['lock', 'formula', 'bound', 'measured'];
   return [...new Set(bounds.map(({ what }) => what))]
     .map((kind) => {
-      const rows = bounds.filter(({ what }) => what === kind).map(formatBoundRow);
+      const ofKind = bounds.filter(({ what }) => what === kind);
+      const rows = ofKind.map((bound) => formatBoundRow(bound, ofKind));
       return `### ${upperFirst(kind)}\n\n${markdown([head, ...summarize(rows)])}`;
     })
     .join('\n\n');
 }
 
-function formatBoundRow({ scheme, rule, boundUs, measuredUs }: LockBound): string[] {
-  return [scheme.title, rule, formatMs(boundUs), formatMs(measuredUs)];
+/** The locks with one bound get the same range of measurements, so that they share a row. */
+function formatBoundRow({ scheme, rule, boundUs }: LockBound, all: readonly LockBound[]): string[] {
+  const alike = all.filter((other) => other.rule === rule && other.boundUs === boundUs);
+  const measured = formatRange(alike.map(({ measuredUs }) => formatMs(measuredUs)));
+  return [scheme.title, rule, formatMs(boundUs), measured];
 }
 
 function formatMs(us: number): string {

@@ -102,6 +102,9 @@ export function renderScenarioPage(
         const names = below.map(([inner]) => code(inner)).join(', ');
         return [[code(key), `${description}; [keys](${DESCRIBED_IN[path]}): ${names}`]];
       }
+      // Only `shrink` writes these keys.
+      if (path === 'origin.source')
+        return [[code(path), `${description}: ${below.map(([inner]) => code(inner)).join(', ')}`]];
       return [
         ...(description === '' ? [] : [[code(prefix + key), description + example]]),
         ...(reference === undefined ? listRows(section, below, `${prefix}${key}.`) : []),
