@@ -6,7 +6,11 @@ module.enableCompileCache?.();
 
 // Exit with code 70 if the build is missing, because the default code 1 means a failed check.
 const { main } = await import('../dist/cli/main.js').catch((error) => {
-  process.stderr.write(`splitbrain is not built: run \`npm run build\`. ${error.message}\n`);
+  // Yarn 1 builds a git dependency only with a `prepare` script, about which npm would warn everyone.
+  const fix = import.meta.url.includes('/node_modules/')
+    ? 'your package manager installed only its source. Run `npm pack <its git URL>`, and install the packed file instead'
+    : 'run `npm run build`';
+  process.stderr.write(`splitbrain is not built: ${fix}. ${error.message}\n`);
   process.exit(70);
 });
 

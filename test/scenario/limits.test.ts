@@ -1,6 +1,6 @@
 import { join } from 'node:path';
 
-import { describe, expect, test } from 'vitest';
+import { describe, expect, onTestFinished, test } from 'vitest';
 
 import { addLimits, mergeLimits, type LimitTally } from '../../src/search/campaign/limit-tally.ts';
 import { PLAIN } from '../../src/report/text/format.ts';
@@ -116,6 +116,18 @@ describe('a program that the service probes for at startup', () => {
   test('does not hide a later bug', async () => {
     expect(getOutcome((await run('probe-then-crash')).properties)).toBe('failed');
   });
+});
+
+test.each([
+  ['main.mjs', "import 'greeter';"],
+  ['main.cjs', "try { require('greeter'); } catch {} setInterval(() => {}, 60_000);"],
+])("a package that %s loads through Plug'n'Play makes the run inconclusive", async (file, code) => {
+  process.versions['pnp'] = '3';
+  onTestFinished(() => void delete process.versions['pnp']);
+  const services = { api: { entry: join(createProject({ [file]: code }), file) } };
+  const result = await runServices({ services, duration: '1s' });
+  expect(getOutcome(result.properties)).toBe('inconclusive');
+  expect(summarize(result)).toContain('nodeLinker');
 });
 
 test('flags without an effect on behaviour leave a note', async () => {

@@ -121,7 +121,7 @@ function initAdapter(folder: string, contract: ContractName | 'maelstrom'): numb
   const suite = isNode ? '' : `${CONTRACTS[contract].suites[0]!} --protocol `;
   printNextSteps([
     ...listFolderChange(folder),
-    ...listInstallSteps(findUp(INSTALLED, folder) === null ? ['splitbrain'] : []),
+    ...listInstallSteps(needsInstall(folder) ? ['splitbrain'] : []),
     [`npx splitbrain fuzz ${suite}${target}/simulation.mjs`, 'test the example'],
     isNode
       ? [`edit ${target}/node.mjs`, 'or name your own node in simulation.mjs']
@@ -131,11 +131,15 @@ function initAdapter(folder: string, contract: ContractName | 'maelstrom'): numb
   return EXIT.ok;
 }
 
+function needsInstall(folder: string): boolean {
+  return (
+    readProject(folder).packages?.includes('splitbrain') !== true &&
+    findUp(INSTALLED, folder) === null
+  );
+}
+
 function finishProject(folder: string, written: WrittenSimulation): void {
   const { file, sources, hasRecordings, isUsable } = written;
-  const needsInstall =
-    readProject(folder).packages?.includes('splitbrain') !== true &&
-    findUp(INSTALLED, folder) === null;
   if (!hasRecordings && sources !== null) offerRecordings(sources);
   const steps: (readonly [command: string, meaning: string])[] = isUsable
     ? [
@@ -149,7 +153,7 @@ function finishProject(folder: string, written: WrittenSimulation): void {
       ];
   printNextSteps([
     ...listFolderChange(folder),
-    ...listInstallSteps(needsInstall ? ['splitbrain'] : []),
+    ...listInstallSteps(needsInstall(folder) ? ['splitbrain'] : []),
     ...written.installs.map((command) => [command, 'the simulation needs it'] as const),
     ...steps,
   ]);

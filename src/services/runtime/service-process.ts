@@ -29,7 +29,7 @@ import { ProcessSources } from './process/process-sources.ts';
 import { ProcessLifecycle, type Crash } from './process/process-lifecycle.ts';
 import { createProcessObject } from './process/process-object.ts';
 import { SharedRealm } from './shared-realm.ts';
-import { rejectFeature } from './built-ins/unsupported-apis.ts';
+import { rejectFeature, rejectPlugAndPlay } from './built-ins/unsupported-apis.ts';
 import { checkRuntimeAfterFailure } from './self-test/run-self-test.ts';
 import { ProcessContext } from './process-context.ts';
 import { findObserverFactory, type ProcessObserver } from './process-observer.ts';
@@ -197,6 +197,9 @@ export class ServiceProcess implements NodeProgram {
       addOns: isolation.addOns,
       moduleFunctions: createModuleFunctions(isolation),
       onLoad: isolation.beforeLoad,
+      onMissingPackage: (name) => {
+        rejectPlugAndPlay(context, name);
+      },
       onEvaluated: (file, exports, replace) => this.#observer?.onModule(file, exports, replace),
       findCoverage: () => HandlerCoverage.find(context.host),
     });

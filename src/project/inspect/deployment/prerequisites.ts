@@ -67,6 +67,14 @@ function checkDependencies(deployment: Deployment, pack: Package): void {
   const [first, ...others] = listMissingDependencies(deployment, pack);
   if (first === undefined) return;
   const root = pack.isWorkspace ? '.' : pack.folder;
+  if (existsSync(join(deployment.folder, root, '.pnp.cjs'))) {
+    requireCommand(
+      deployment,
+      "Services cannot load packages through Yarn Plug'n'Play",
+      inFolder(root, 'yarn config set nodeLinker node-modules && yarn install'),
+    );
+    return;
+  }
   const [, manager = 'npm'] =
     Object.entries(LOCK_FILES).find(([file]) => existsSync(join(deployment.folder, root, file))) ??
     [];

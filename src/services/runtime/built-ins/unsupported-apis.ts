@@ -26,6 +26,13 @@ export function rejectFeature(context: ProcessContext, feature: string, advice: 
   return createError(message);
 }
 
+/** Yarn's Plug'n'Play installs packages outside `node_modules`, where the loader cannot find them. */
+export function rejectPlugAndPlay(context: ProcessContext, packageName: string): void {
+  if (process.versions['pnp'] === undefined) return;
+  const advice = `To load ${packageName}, run \`yarn config set nodeLinker node-modules && yarn install\`.`;
+  throw rejectFeature(context, "Yarn Plug'n'Play", advice);
+}
+
 /**
  * Reports a process's calls to unsupported APIs. The caller may have a fallback, so a call is not
  * always fatal.

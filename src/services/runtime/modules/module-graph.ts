@@ -49,6 +49,8 @@ export interface ModuleEnvironment {
   /** Called before the code of a file runs. */
   readonly onLoad?: () => void;
   readonly onEvaluated?: OnEvaluated;
+  /** Called if no `node_modules` has a package. It may throw a more accurate error. */
+  readonly onMissingPackage?: (name: string) => void;
   /** Returns the record of the error handlers that ran, if the current run keeps one. */
   readonly findCoverage?: () => HandlerCoverage | null;
 }
@@ -85,7 +87,11 @@ export class ModuleGraph {
     this.#files = environment.files ?? new HostFiles();
     this.#packages = environment.packages;
     this.#findCoverage = environment.findCoverage;
-    this.#resolver = new Resolver(this.#files, environment.conditions);
+    this.#resolver = new Resolver(
+      this.#files,
+      environment.conditions,
+      environment.onMissingPackage,
+    );
     const names = Object.keys(environment.globals).filter(
       (name) => IDENTIFIER.test(name) && !NO_PARAMETERS.has(name),
     );

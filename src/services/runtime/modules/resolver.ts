@@ -41,9 +41,15 @@ export class Resolver {
   readonly #requireConditions: ReadonlySet<string>;
   /** Separates the cached results of processes with different conditions. */
   readonly #cacheKey: string;
+  readonly #onMissingPackage: ((name: string) => void) | undefined;
 
   /** @param conditions Further export conditions, as given to `node --conditions`. */
-  constructor(files: ModuleFiles, conditions: readonly string[] = []) {
+  constructor(
+    files: ModuleFiles,
+    conditions: readonly string[] = [],
+    onMissingPackage?: (name: string) => void,
+  ) {
+    this.#onMissingPackage = onMissingPackage;
     this.#importConditions = new Set(['import', ...CONDITIONS, ...conditions]);
     this.#requireConditions = new Set(['require', ...CONDITIONS, ...conditions]);
     this.#cacheKey = [files.typescript.configPath, ...conditions].join();
@@ -158,7 +164,9 @@ export class Resolver {
     const { typescript } = this.#files;
     const alias = typescript.resolveAlias(specifier, from);
     if (alias !== null && !isInstalled(alias)) return alias;
-    return resolvePackage() ?? typescript.resolveInheritedAlias(specifier, from);
+    const path = resolvePackage() ?? typescript.resolveInheritedAlias(specifier, from);
+    if (path === null) this.#onMissingPackage?.(getPackageName(specifier));
+    return path;
   }
 
   /** Replaces the link to a package in a path with its target. The rest need not exist. */
