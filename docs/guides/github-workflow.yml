@@ -1,5 +1,6 @@
 # Copy to .github/workflows/simulation.yml. Four machines split the seeds, and the last job merges
 # their results. By default, `fuzz` runs your simulation and the scenarios in `scenarios/`.
+# `npx --no` never installs a package of the same name from the registry.
 name: simulation
 on:
   pull_request:
@@ -21,7 +22,7 @@ jobs:
       # Rerun the saved failures as regression tests.
       - name: corpus
         if: hashFiles('corpus/**') != ''
-        run: npx splitbrain corpus verify
+        run: npx --no -- splitbrain corpus verify
 
   campaign:
     runs-on: ubuntu-latest
@@ -39,7 +40,7 @@ jobs:
       # Every seed runs twice to check determinism. Failures appear as annotations and in the job summary.
       - name: fuzz
         run: >
-          npx splitbrain fuzz --seeds 1..2000 --shard ${{ matrix.shard }}/4
+          npx --no -- splitbrain fuzz --seeds 1..2000 --shard ${{ matrix.shard }}/4
           --no-state --json --junit junit-${{ matrix.shard }}.xml > shard-${{ matrix.shard }}.json
       - uses: actions/upload-artifact@v7
         if: always()
@@ -64,7 +65,7 @@ jobs:
         with:
           pattern: shard-*
           merge-multiple: true
-      - run: npx splitbrain merge shard-*.json --junit junit.xml
+      - run: npx --no -- splitbrain merge shard-*.json --junit junit.xml
       - uses: actions/upload-artifact@v7
         if: always()
         with:

@@ -6,12 +6,12 @@
 #   while state=$(kubectl get job splitbrain-campaign -o 'jsonpath={.status.conditions[*].type}'); do
 #     case $state in *Complete* | *Failed*) break ;; *) sleep 10 ;; esac
 #   done
-#   for index in $(seq 0 7); do
+#   for shard in $(seq 1 8); do
 #     pod=$(kubectl get pods -o name --field-selector status.phase=Succeeded \
-#       -l job-name=splitbrain-campaign,batch.kubernetes.io/job-completion-index=$index | head -n 1)
-#     if [ -n "$pod" ]; then kubectl logs "$pod" > shard-$index.json; else rm -f shard-$index.json; fi
+#       -l job-name=splitbrain-campaign,batch.kubernetes.io/job-completion-index=$((shard - 1)) | head -n 1)
+#     [ -n "$pod" ] && kubectl logs "$pod" > shard-$shard.json || rm -f shard-$shard.json
 #   done
-#   npx splitbrain merge shard-*.json --require-coverage
+#   npx --no -- splitbrain merge shard-*.json --require-coverage
 #
 # A pod that finds a violation still completes successfully, and `merge` reports the result. It rejects
 # shards that overlap or come from different campaigns, and exits with code 2 if one is missing.
@@ -55,7 +55,7 @@ spec:
           # Exit codes 0 to 3 are test results, and the log is then the shard's JSON. Otherwise it is the error.
           args:
             - >-
-              npx splitbrain fuzz default-faults --seeds 1..80000 --shard env --swarm --workers 2
+              npx --no -- splitbrain fuzz default-faults --seeds 1..80000 --shard env --swarm --workers 2
               --no-state --no-files --json > /tmp/shard.json 2> /tmp/problems;
               code=$?;
               if [ $code -gt 3 ] || [ ! -s /tmp/shard.json ]; then cat /tmp/problems; exit $code; fi;

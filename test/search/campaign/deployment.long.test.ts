@@ -53,11 +53,11 @@ describe('the Indexed Job', () => {
     return [0, 1].map((index) => {
       const script = change(args[0])
         .replace('1..80000', '1..4')
-        .replace('npx splitbrain', '$SPLITBRAIN')
+        .replace('npx --no -- splitbrain', '$SPLITBRAIN')
         .replaceAll('/tmp/', `./pod-${index}-`);
       const pod = { ...set, SPLITBRAIN_SHARDS: '2', JOB_COMPLETION_INDEX: String(index) };
       const { code, stdout } = shop.shell(script, { env: pod });
-      return { code, file: shop.write(`shard-${index}.json`, stdout) };
+      return { code, file: shop.write(`shard-${index + 1}.json`, stdout) };
     });
   };
 
@@ -110,20 +110,25 @@ describe('the Indexed Job', () => {
     const steps = readGuide('kubernetes-campaign.yaml')
       .match(/(?<=^# {3}).*/gm)!
       .join('\n');
-    // Only shard 1 succeeded, and shard 0 has a result from an earlier campaign.
-    shop.write('shard-0.json', 'stale');
+    // Shard 1 has a result from an earlier campaign, 2 succeeded, and the node of 3 is gone.
+    shop.write('shard-1.json', 'stale');
     const mocks = `kubectl() {
       case "$*" in
         'get job'*) echo ${condition} ;;
         *=Succeeded*index=1) echo pod/finished ;;
+        *=Succeeded*index=2) echo pod/lost ;;
+        'logs pod/lost') return 1 ;;
         *=Succeeded*) ;;
         'get pods'*) echo pod/evicted ;;
         logs*) echo "$2" ;;
       esac
     }
     sleep() { exit 1; }
-    npx() { cat shard-*.json; }`;
-    expect(shop.shell(`${mocks}\n${steps}`)).toMatchObject({ code: 0, stdout: 'pod/finished\n' });
+    npx() { ls shard-*.json; cat shard-*.json; }`;
+    expect(shop.shell(`${mocks}\n${steps}`)).toMatchObject({
+      code: 0,
+      stdout: 'shard-2.json\npod/finished\n',
+    });
   });
 
   it('fails with the reason if a shard cannot run', () => {
@@ -148,10 +153,10 @@ describe('the GitHub workflow', () => {
     const { jobs } = WORKFLOW.parse(docs('github-workflow.yml'));
     const lines = Object.values(jobs)
       .flatMap(({ steps }) => steps.flatMap(({ run }) => (run === undefined ? [] : [run])))
-      .filter((run) => run.startsWith('npx splitbrain'));
+      .filter((run) => run.startsWith('npx --no -- splitbrain'));
     expect(lines.length).toBe(3);
     for (const line of lines) {
-      const [, , command, ...words] = line.trim().split(/\s+/);
+      const [command, ...words] = line.trim().split(/\s+/).slice(4);
       const help = (await shop.cli([command!, '--help'])).stdout;
       for (const option of words.filter((word) => word.startsWith('--')))
         expect(help).toContain(option);
