@@ -91,7 +91,7 @@ function selectLines(text: string, patterns: readonly RegExp[]): string {
 /** Hides what can differ between machines: paths, padding, and numbers that are not details. */
 function mask(text: string, details: readonly Detail[]): string {
   const asserted = new Set(details.join(' | ').match(NUMBER));
-  return text
+  return (process.platform === 'win32' ? maskWindowsPaths(text) : text)
     .replace(/\bat [^()\n]*\([^()\n]*:\d+:\d+\)/g, 'at <frame>')
     .replaceAll(REPOSITORY, '<repository>')
     .replaceAll(process.version, '<Node.js version>')
@@ -99,6 +99,11 @@ function mask(text: string, details: readonly Detail[]): string {
     .replace(NUMBER, (number) => (asserted.has(number) ? number : 'N'))
     .replace(/^ +| +$/gm, '')
     .replace(/ {2,}/g, ' ');
+}
+
+function maskWindowsPaths(text: string): string {
+  const paths = new RegExp(`${escape(tmpdir())}[\\\\/][\\w.-]+(\\S*)`, 'g');
+  return text.replace(paths, (_, rest: string) => `<temporary>${rest.replaceAll('\\', '/')}`);
 }
 
 function record(text: string): void {

@@ -1,5 +1,5 @@
 import { existsSync, readFileSync } from 'node:fs';
-import { dirname, join, normalize } from 'node:path';
+import { dirname, join, normalize, sep } from 'node:path';
 import { expect, it } from 'vitest';
 
 import { pagesOf } from '../../tools/docs/pages.mjs';
@@ -12,7 +12,7 @@ it('every page is reachable from README.md', () => {
   for (const page of reached)
     for (const [, target] of textOf(page).matchAll(/\]\((?!\w+:)([^)#\s]+\.md)/g))
       reached.add(normalize(join(dirname(page), target!)));
-  expect(pagesOf(ROOT).filter((page) => !reached.has(page))).toEqual([]);
+  expect(pagesOf(ROOT).filter((page) => !reached.has(normalize(page)))).toEqual([]);
 });
 
 it('every link to a heading resolves', () => {
@@ -38,7 +38,7 @@ it('every link resolves, also in the installed package', () => {
   const { files } = JSON.parse(textOf('package.json')) as { readonly files: readonly string[] };
   const isPacked = (path: string): boolean =>
     [...files, 'README.md', 'README.zh.md', 'LICENSE'].some(
-      (part) => path === part || path.startsWith(`${part}/`),
+      (part) => path === part || normalize(path).startsWith(part + sep),
     );
   const lost = pagesOf(ROOT).flatMap((page) =>
     [...textOf(page).matchAll(/\]\((?!\w+:)([^)#\s]+)/g)]

@@ -1,10 +1,15 @@
-import { join } from 'node:path';
+import { realpathSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join, sep } from 'node:path';
 import { defineConfig } from 'vitest/config';
 
 import { snapshotFields } from '../../tools/build/snapshot-fields.mjs';
 import { SlowFirstSequencer } from './slow-first-sequencer.ts';
 
 const SOURCE = join(import.meta.dirname, '../../src');
+
+// Tests compare paths. This folder is behind a link on macOS, and may have a short name on Windows.
+process.env[process.platform === 'win32' ? 'TEMP' : 'TMPDIR'] = realpathSync.native(tmpdir());
 
 /**
  * Node.js loads `src` itself, because vitest's module runner turns each use of an import into a
@@ -31,7 +36,7 @@ export default defineConfig({
     setupFiles: loadsNatively ? [join(import.meta.dirname, 'register-hooks.ts')] : [],
     server: {
       deps: {
-        external: loadsNatively ? [matchPrefix(`${SOURCE}/`)] : [],
+        external: loadsNatively ? [matchPrefix(`${SOURCE.replaceAll(sep, '/')}/`)] : [],
         // The hooks for user modules would give these files a stub instead of vitest.
         inline: [/\/src\/api\/vitest\.ts$/, '@fast-check/vitest'],
       },

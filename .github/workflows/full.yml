@@ -1,0 +1,49 @@
+name: all tests
+on:
+  schedule:
+    - cron: '23 2 * * 0'
+  workflow_dispatch:
+
+permissions:
+  contents: read
+
+jobs:
+  test:
+    strategy:
+      fail-fast: false
+      # A job ends after six hours, so each command has its own.
+      matrix:
+        command: [sh .ci/run, 'npm run test:full', npm run coverage]
+    runs-on: ubuntu-latest
+    # The tests compare with Debian's servers, and installing those needs root.
+    container:
+      image: node:20-bookworm
+      options: --init --shm-size 1g
+    steps:
+      - uses: actions/checkout@v7
+      # The checkout belongs to the runner's user.
+      - run: git config --system --add safe.directory "$GITHUB_WORKSPACE"
+      - uses: mamba-org/setup-micromamba@v2
+        with:
+          init-shell: none
+      - name: Install what .ci/run would install
+        if: matrix.command != 'sh .ci/run'
+        env:
+          DEBIAN_FRONTEND: noninteractive
+        run: |
+          apt-get update
+          apt-get install -y --no-install-recommends chromium default-jre-headless etcd-server \
+            libzookeeper-java mariadb-server postgresql redis-server
+          npm ci
+          npm run setup
+      # splitbrain behaves differently in CI. The tests of that behaviour set these themselves.
+      - run: env -u CI -u GITHUB_ACTIONS -u GITHUB_WORKSPACE ${{ matrix.command }}
+      - uses: actions/upload-artifact@v7
+        if: always()
+        with:
+          name: results-${{ strategy.job-index }}
+          if-no-files-found: ignore
+          include-hidden-files: true
+          path: |
+            .cache/release/full-tests
+            coverage
