@@ -3,9 +3,12 @@ import { SAMPLE_SEED } from '../../test/support/sample-seed.mjs';
 import { auditBundledPackages } from './audit.mjs';
 import { listBugSteps } from './bug-steps.mjs';
 import { runLogged } from './command.mjs';
+import { HOST_STEPS } from './host-steps.mjs';
 import { PRODUCT } from './inputs.mjs';
+import { INSTALLER_STEPS } from './installer-steps.mjs';
 import { listRaceSteps } from './race-steps.mjs';
 import { runStepCommand } from './step-command.mjs';
+import { TEMPLATE_STEPS } from './template-steps.mjs';
 import { HASHES_STEP, TIMING_STEP } from './test-steps.mjs';
 
 const listSteps = () => [
@@ -19,6 +22,9 @@ const listSteps = () => [
   },
   { name: 'audit', inputs: [PRODUCT, ['tools/release/audit.mjs']], run: auditBundledPackages },
   HASHES_STEP,
+  ...HOST_STEPS,
+  ...INSTALLER_STEPS,
+  ...TEMPLATE_STEPS,
   ...listRaceSteps(),
   ...listBugSteps(),
   TIMING_STEP,

@@ -1,4 +1,5 @@
 import { spawnSync } from 'node:child_process';
+import { existsSync, rmSync, writeFileSync } from 'node:fs';
 import { delimiter, join } from 'node:path';
 
 const SUPPORTED = ['20.19', '22', '24', '26'];
@@ -10,19 +11,37 @@ export function listOtherReleases() {
   return SUPPORTED.filter((version) => parseInt(version) !== parseInt(process.versions.node));
 }
 
-/** Installs a package such as `nodejs=22` from conda-forge, once, and returns the program's path. */
-export function installProgram(folder, spec, program) {
-  const prefix = join(folder, spec.replace('=', '-'));
-  const binary = join(prefix, process.platform === 'win32' ? `${program}.exe` : `bin/${program}`);
-  const isInstalled = () => spawnSync(binary, ['--version']).status === 0;
-  if (isInstalled()) return binary;
+/**
+ * Installs a package such as `nodejs=22` from conda-forge, once, and returns the program's path.
+ * `platform` selects the build for another host, such as `win-64`.
+ */
+export function installProgram(folder, spec, program, platform) {
+  const prefix = join(folder, platform ?? '', spec.replace('=', '-'));
+  const isForWindows = (platform ?? process.platform).startsWith('win');
+  const binary = join(prefix, isForWindows ? `${program}.exe` : `bin/${program}`);
+  // An interrupted installation may have the program without its libraries.
+  const marker = join(prefix, '.installed');
+  if (existsSync(marker)) return binary;
+  rmSync(prefix, { recursive: true, force: true });
   const channel = ['--channel', 'conda-forge', '--override-channels'];
-  const args = ['create', '--yes', '--quiet', '--prefix', prefix, ...channel, spec];
-  const { error, stderr } = spawnSync('micromamba', args, { encoding: 'utf8', timeout: 300_000 });
-  if (isInstalled()) return binary;
+  const args = ['create', '--yes', '--prefix', prefix, ...channel, spec];
+  if (platform !== undefined) args.push('--platform', platform);
+  const { status, error, stderr } = spawnSync('micromamba', args, {
+    // micromamba cannot detect the versions of another host.
+    env: {
+      ...process.env,
+      ...(platform && { CONDA_OVERRIDE_WIN: '10', CONDA_OVERRIDE_GLIBC: '2.36' }),
+    },
+    encoding: 'utf8',
+    timeout: 300_000,
+  });
+  if (status === 0) {
+    writeFileSync(marker, '');
+    return binary;
+  }
   const complaint = error?.message ?? stderr.trim().split('\n').slice(-3).join('; ');
   throw new NoBinaryError(
-    `cannot get ${spec}: 'micromamba ${args.join(' ')}' failed.\n  It said: ${complaint}\n  Install micromamba, then try again.`,
+    `cannot get ${spec}: 'micromamba ${args.join(' ')}' failed.\n  It said: ${complaint}${error?.code === 'ENOENT' ? '\n  Install micromamba, then try again.' : ''}`,
   );
 }
 

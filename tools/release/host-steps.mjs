@@ -1,0 +1,95 @@
+// Runs the packed file with the builds of Node.js for Windows and Arm64.
+import assert from 'node:assert/strict';
+import { spawnSync } from 'node:child_process';
+import { dirname, join } from 'node:path';
+
+import { installProgram, NoBinaryError } from '../test/node-binaries.mjs';
+import { PROGRAMS } from './command.mjs';
+import { ADAPTER_RUN, createProjectStep, REFERENCE, SERVICE_RUN } from './project.mjs';
+
+const BIN = 'node_modules/splitbrain/bin/splitbrain.js';
+const FAILING_SCENARIO = `name: votes-twice
+title: A server votes twice in a term
+protocol: raft
+bug: double-vote
+topology: { servers: 5, clients: 1 }
+duration: 2s
+workload: { mix: { write: 1 } }
+nemesis: default
+`;
+
+function requireProgram(program, packages) {
+  if (spawnSync(program, ['--version']).status !== 0)
+    throw new NoBinaryError(`${program} is missing: run \`apt-get install ${packages}\``);
+}
+
+async function compareProtocols(project, splitbrain) {
+  await project.run(`${splitbrain} init --adapter log`);
+  await project.compareHashes(splitbrain, ADAPTER_RUN);
+  const suites = await project.compareHashes(splitbrain, 'run core --seed 17');
+  return { notes: [`${suites} suites and an adapter have the same trace hashes as on this host`] };
+}
+
+async function checkCmd(project) {
+  const runInCmd = (line, exitCode) => {
+    project.write('line.bat', `@${line}\r\n`);
+    return project.run('wine cmd /c line.bat', exitCode);
+  };
+  project.write('my scenario.yaml', FAILING_SCENARIO);
+  const { stdout } = await runInCmd(
+    'npx splitbrain fuzz "my scenario.yaml" --seeds 20 --bail --no-shrink',
+    1,
+  );
+  const printed = /npx splitbrain replay .*my scenario.* --expect (\w+).*/.exec(stdout);
+  assert.ok(printed, 'fuzz printed no command that replays the failure');
+  const { runs } = JSON.parse((await runInCmd(`${printed[0]} --json`, 1)).stdout);
+  assert.ok(runs[0].hash.startsWith(printed[1]), 'the printed command made another run');
+
+  for (const shard of [1, 2])
+    await project.run(
+      `${REFERENCE} fuzz default-faults --seeds 1..4 --shard ${shard}/2 --no-state --json > shard-${shard}.json`,
+    );
+  assert.equal(
+    JSON.parse((await runInCmd('npx splitbrain merge shard-*.json --json')).stdout).passed,
+    4,
+  );
+}
+
+async function checkWindows(project) {
+  requireProgram('wine', 'wine wine64');
+  const node = installProgram(PROGRAMS, 'nodejs=22', 'node', 'win-64');
+  Object.assign(project.env, {
+    LANG: 'C.UTF-8',
+    WINEDEBUG: '-all',
+    // Otherwise Wine offers to download Mono and Gecko, and adds entries to the desktop's menu.
+    WINEDLLOVERRIDES: 'mscoree,mshtml,winemenubuilder.exe=',
+    WINEPATH: `Z:${dirname(node).replaceAll('/', '\\')}`,
+    WINEPREFIX: join(project.parent, 'wine'),
+    // npx must not look for the package in a registry.
+    npm_config_offline: 'true',
+  });
+  try {
+    await project.run('wineboot --init && wine winecfg -v win10');
+    await project.install('wine cmd /c npm install --install-links --save-dev');
+    await checkCmd(project);
+    await project.compareHashes(`wine node.exe ${BIN}`, SERVICE_RUN);
+    return await compareProtocols(project, `wine node.exe ${BIN}`);
+  } finally {
+    // The server of this prefix writes to it until it exits.
+    await project.run('wineserver --wait');
+  }
+}
+
+async function checkArm64(project) {
+  project.env.ARM_NODE = installProgram(PROGRAMS, 'nodejs=22', 'node', 'linux-aarch64');
+  requireProgram('qemu-aarch64', 'qemu-user libc6-arm64-cross');
+  await project.install();
+  return compareProtocols(
+    project,
+    `qemu-aarch64 -cpu cortex-a72 -L /usr/aarch64-linux-gnu "$ARM_NODE" ${BIN}`,
+  );
+}
+
+export const HOST_STEPS = Object.entries({ wine: checkWindows, arm64: checkArm64 }).map(
+  ([name, check]) => createProjectStep(`hosts/${name}`, ['tools/release/host-steps.mjs'], check),
+);
