@@ -4,11 +4,6 @@ export { resolveCommand, type StartOptions } from './command/resolve-command.ts'
 export { describeOmissions, resolveServiceCommand } from './command/service-command.ts';
 export type { ComposeProblem } from './compose/findings.ts';
 export {
-  getUsedHostVariables,
-  readHostVariables,
-  restoreHostVariables,
-} from './compose/host-environment.ts';
-export {
   composeOptionsSchema,
   composeSchema,
   mapComposePaths,

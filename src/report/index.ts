@@ -92,7 +92,7 @@ export {
   type ShowOptions,
 } from './show/show-lines.ts';
 export { formatCausalChain, formatViolationHeading } from './show/why-lines.ts';
-export { findStory, replayStory, toFailedRun } from './story/replay-story.ts';
+export { findStory, replayStory, toFailedRun } from './replay-story.ts';
 export { describeFault } from './text/describe-fault.ts';
 export { describeRow } from './text/describe-row.ts';
 export {

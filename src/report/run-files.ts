@@ -4,13 +4,13 @@ import { isAbsolute, join } from 'node:path';
 
 import { makeFolder, writeAtomically } from '../search/index.ts';
 import { writeJsonl } from '../history/index.ts';
-import { getUsedHostVariables } from '../project/index.ts';
 import { getOutcome, listRecordingNodes, type RunResult } from '../scenario/index.ts';
 import { isInside, maskData, maskSecrets, realPath } from '../util/index.ts';
 import { packageVersion } from './package-version.ts';
 import { toSafeFileName, POINTERS } from './safe-file-name.ts';
 import { findOrigin, formatScenarioArgument, projectPath, type Origin } from './reproduce.ts';
 import { serializeRun } from './export/run-json.ts';
+import { getUsedHostVariables } from '../sim/index.ts';
 
 /** The directory of saved runs, relative to the working directory. */
 export const RUNS_FOLDER = join('.splitbrain', 'runs');

@@ -1,13 +1,12 @@
 // The scenario spec, its compiler, one run and its checks.
 
-export { findChoices } from './adapters/choices.ts';
 export { toCheckResult } from './checks/check-result.ts';
 export { checkNodes, evaluate, type Evaluation } from './define/evaluate.ts';
 export { ASSERTION_SITE, describeLines, nameStatements } from './checks/failed-assertion.ts';
 export { UNTESTED_HISTORY } from './checks/history-checks.ts';
 export { INFERRED_MODEL, UNCHECKED_HISTORY } from './checks/infer-model.ts';
 export { checkLevels } from './checks/level-checks.ts';
-export { isServed as isSuccessfulRequest } from './checks/request-kinds.ts';
+export { isServed as isSuccessfulRequest } from './services/activity/request-kinds.ts';
 export { countInvocations } from './checks/operation-counts.ts';
 export {
   BUILT_IN_DESCRIPTIONS,
@@ -32,7 +31,7 @@ export { SERVER_STATE } from './checks/server-states.ts';
 export { RequirementMonitor } from './monitors/requirement-monitor.ts';
 export { SERVICE_OPTION_KEYS } from './define/check-services.ts';
 export { formatClusterTarget } from './compile/cluster-targets.ts';
-export { withTopology } from './compile/clusters.ts';
+export { withTopology } from './services/lifecycle/clusters.ts';
 export { compileScenario, compileSource, compileStoredDocument } from './compile/compile.ts';
 export { readCompletedDocument } from './compile/complete-document.ts';
 export { CONVERGENCE, listCheckedLevels, SUITE_LEVELS } from './model/consistency-levels.ts';
@@ -56,11 +55,7 @@ export {
   createRecoveryContext,
   estimateRoundTripUs,
 } from './compile/recovery-bound.ts';
-export {
-  compileServicesFile,
-  findOriginalProtocol,
-  relocateServices,
-} from './define/service-file.ts';
+export { compileServicesFile } from './define/service-file.ts';
 export { countKeys } from './compile/workload.ts';
 export {
   isStore,
@@ -122,39 +117,19 @@ export type { Scenario } from './model/scenario.ts';
 export {
   BASELINE_SEED,
   observeBaseline,
-  hashBaseline,
-  recordBaseline,
   setBaseline,
   type Baseline,
 } from './services/auto/baseline.ts';
-export { adviseOnDeclaring } from './services/checks/expected-failures.ts';
+export type { RouteCount } from './services/checks/route-counts.ts';
+export { ServiceActivity } from './services/activity/service-activity.ts';
 export {
-  describeFailingRoutes,
-  formatStatuses,
-  listFailingRoutes,
-  listUncalledRoutes,
-  listUnsuccessful,
-  mergeRoutes,
-  serializeRoute,
-  type RouteCount,
-} from './services/checks/route-counts.ts';
-export { countRoutes } from './services/checks/routes.ts';
-export { listRestartedServices, ServiceActivity } from './services/activity/service-activity.ts';
-export { checkServiceCoverage } from './services/checks/service-coverage.ts';
-export {
-  RESPONSES_METRIC,
   SERVICE_INVARIANTS,
   SERVICE_RECOVERS,
   type MonitoredNodes,
 } from './services/checks/service-monitor.ts';
 export { listNotesForSum, quoteLog } from './services/activity/service-notes.ts';
-export {
-  formatRequestCounts,
-  summarizeServices,
-  type RequestCounts,
-} from './services/checks/service-summary.ts';
+export type { RequestCounts } from './services/checks/service-summary.ts';
 export type { Experiment, ExperimentResult } from './model/experiment.ts';
-export { findExperiment } from './services/experiments/run-experiment.ts';
 export {
   EXPERIMENT_CHECKS,
   isExperimentCheck,
@@ -170,8 +145,6 @@ export type {
   StubRequest,
 } from './spec/invariant-options.ts';
 export { findInvariantRun } from './services/invariants/run-state.ts';
-export { isSometimes, isUserInvariant } from './services/invariants/verdicts.ts';
-export { isFaultFreeOutage } from './services/resilience/fault-free-check.ts';
 export { formatAcceptance, REQUESTS_ATOMIC } from './model/experiment.ts';
 export { listExperiments } from './services/experiments/plan-experiments.ts';
 export { registerServer } from './services/lifecycle/server-states.ts';
@@ -192,8 +165,6 @@ export type { CheckRead } from './services/invariants/run-state.ts';
 export { isInForeignTransaction } from './services/resilience/leaked-transactions.ts';
 export { getServerName, isSqlStatement } from './services/resilience/service-state.ts';
 export { listWorkSources } from './services/resilience/work-sources.ts';
-export { attributeFiles } from './services/systematic/changed-sites.ts';
-export { findPlannedRun } from './services/systematic/find-run.ts';
 export { getPlan } from './services/systematic/plan.ts';
 export {
   describeInjection,
@@ -223,7 +194,6 @@ export {
   type SimulationDefinition,
   type SimulationModule,
 } from './define/define-simulation.ts';
-export { createScenarioJsonSchema } from './spec/json-schema.ts';
 export { writeNumericSpec, type NumericSpec, type OlderSpec } from './compile/older-spellings.ts';
 export { Problems } from './spec/problems.ts';
 export {
@@ -279,7 +249,7 @@ export {
 export { toFaultEntry } from './compile/write-fault.ts';
 export { formatValue } from './compile/write-values.ts';
 export { instantiateRules, RuleMonitor } from './define/rule-monitor.ts';
-export { runtime, waitForServices } from './services/lifecycle/service-runtime.ts';
+export { waitForServices } from './services/lifecycle/service-runtime.ts';
 export { createServicesSubject, type PlantedNodes } from './define/services-subject.ts';
 export {
   omitSetupNodes,
@@ -355,3 +325,11 @@ export {
   type RunSource,
 } from './spec/origin-schema.ts';
 export { registerVariables, switchVariables, type HostVariables } from './run/host-variables.ts';
+export {
+  RESPONSES_METRIC,
+  isUserInvariant,
+  isSometimes,
+  isFaultFreeOutage,
+} from './run/service-results.ts';
+export { findOriginalProtocol } from './model/changed-copy.ts';
+export { findServices, loadServices } from './seam/load-services.ts';

@@ -143,6 +143,7 @@ export {
   MODULE_ARGUMENT,
   registerUserModule,
   resolveScenarioName,
+  ModuleError,
   type UserModule,
 } from './pool/loaded-modules.ts';
 export type { WorkerReply } from './pool/pool-worker.ts';
@@ -185,3 +186,5 @@ export {
   type SmallRunCoverage,
 } from './campaign/small-run-tally.ts';
 export { formatIdentity, formatPlace } from './campaign/identity.ts';
+export { withProtocolFile, findProtocolFile } from './documents/protocol-path.ts';
+export type { WorkerLike } from './pool/isolated-worker.ts';

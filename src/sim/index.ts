@@ -219,3 +219,8 @@ export { dropTornTail, readDamageAsTorn, readUndamaged, recoverLog } from './sto
 export type { UnhashedAct } from './engine/unhashed-act.ts';
 export { CRASH_CAUSES } from './engine/node-host.ts';
 export type { FileChange } from './files/file-change.ts';
+export {
+  readHostVariables,
+  getUsedHostVariables,
+  restoreHostVariables,
+} from './guard/host-environment.ts';

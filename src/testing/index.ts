@@ -6,10 +6,7 @@ export {
   type MatcherOptions,
   type MatcherResult,
 } from './matchers/history-matchers.ts';
-export { importFile, ModuleError } from './modules/import-file.ts';
-export { loadProtocolFile } from './modules/protocol-file.ts';
-export { withProtocolFile } from './modules/protocol-path.ts';
-export { loadUserModule } from './modules/user-modules.ts';
+export { importFile } from './modules/import-file.ts';
 export { listLoaderFlags } from './node-flags.ts';
 export {
   campaignWith,

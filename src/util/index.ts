@@ -118,3 +118,4 @@ export { MARK_FACT, markSummary, markText } from './text/mark-text.ts';
 export { HostProgramError } from './host-program-error.ts';
 
 export { getRequestFailure, tagRequestFailure, type RequestFailure } from './request-failure.ts';
+export { toOneLine } from './text/one-line.ts';

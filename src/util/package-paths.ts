@@ -11,7 +11,7 @@ export const WORKER_SOURCES = {
   mysql: 'services/servers/mysql/steps/thread.ts',
   'password-hashes': 'services/runtime/password-hashes/thread.ts',
   pglite: 'services/servers/postgres/pglite/thread.ts',
-  pool: 'testing/campaign-worker.ts',
+  pool: 'cli/background/campaign-worker.ts',
   postgres: 'services/servers/postgres/steps/thread.ts',
   'postgres-cluster': 'services/servers/postgres/replication/physical/thread.ts',
   'run-hash': 'cli/doctor/run-hash-worker.ts',
@@ -20,7 +20,7 @@ export const WORKER_SOURCES = {
   typescript: 'services/runtime/modules/typescript/compiler-process.ts',
   'typescript-thread': 'services/runtime/modules/typescript/compiler-thread.ts',
   'web-crypto': 'services/runtime/web-crypto/thread.ts',
-  'worker-host': 'services/threads/worker-host.ts',
+  'worker-host': 'search/pool/worker-host.ts',
 } as const;
 
 /**

@@ -20,7 +20,7 @@ const PRINT_SCRIPTS = `data:text/javascript,import { Session } from 'node:inspec
     session.on('Debugger.scriptParsed', ({ params }) => console.error(params.url));
     session.post('Debugger.enable');
   })`;
-const LARGE_CHUNKS = ['checker', 'kit', 'services', 'sucrase'];
+const LARGE_CHUNKS = ['campaigns', 'checker', 'kit', 'services', 'sucrase'];
 const HISTORY = join(import.meta.dirname, '..', 'histories', 'etcd-ok.jsonl');
 
 it.each([

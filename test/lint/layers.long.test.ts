@@ -32,6 +32,33 @@ it('accepts imports of lower layers, of shared protocol code, and cycles of type
   expect(checkLayers(files)).toEqual([]);
 });
 
+const HALVES = {
+  'scenario/index.ts':
+    "export { run } from './run/a.ts';\nexport {\n  plan as getPlan,\n  type Plan,\n} from './define/b.ts';",
+  'scenario/run/a.ts': '',
+  'scenario/define/b.ts': '',
+};
+
+it('lets the core reach the code for services through types, import() and a seam', () => {
+  const files = {
+    ...HALVES,
+    'cli/a.ts': "import { run, type Plan } from '../scenario/index.ts';",
+    'cli/b.ts': "await import('../scenario/define/b.ts');",
+    'scenario/seam/load-services.ts': "import * as services from '../define/b.ts';",
+  };
+  expect(checkLayers(files)).toEqual([]);
+});
+
+it.each([
+  ['cli/a.ts', "import { run, getPlan as get } from '../scenario/index.ts';"],
+  ['cli/a.ts', "export * from '../scenario/index.ts';"],
+  ['scenario/seam/load-services.ts', "import { plan } from '../define/b.ts';"],
+])('rejects code for services in %s: %s', (file, text) => {
+  expect(checkLayers({ ...HALVES, [file]: text })).toEqual([
+    expect.stringContaining(`src/${file} imports src/scenario/define/b.ts`),
+  ]);
+});
+
 it.each([
   "import { main } from '../cli/main.ts';",
   "import type { Main } from '../cli/main.ts';",

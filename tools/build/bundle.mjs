@@ -24,6 +24,18 @@ export const SKIP_LAYER_INDEXES = {
 
 const isIndexOf = (layer, id) => id.replaceAll(sep, '/').endsWith(`/src/${layer}/index.ts`);
 
+/** `charset` leaves tagged templates alone, but `fact` does not read their raw text. */
+const ESCAPE_FACTS = {
+  name: 'escape-facts',
+  transform: {
+    filter: { code: /\bfact`.*[\u0080-\uffff]/ },
+    handler: (code) => ({ code: code.replaceAll(/\bfact`.*/g, escapeNonAscii), map: null }),
+  },
+};
+
+const escapeNonAscii = (text) =>
+  text.replaceAll(/\P{ASCII}/gu, (character) => `\\u{${character.codePointAt(0).toString(16)}}`);
+
 /**
  * Writes each entry of `entries` (name to source file) to `<folder>/<name>.js`, and returns the ids
  * of the bundled modules. The last argument holds further plugins and output options of rolldown.
@@ -35,9 +47,11 @@ export async function bundle(root, entries, folder, { plugins = [], ...output } 
     input: entries,
     platform: 'node',
     external: EXTERNAL,
+    // Unlike its CommonJS build for Node.js, this one can be tree-shaken, and V8 parses it once.
+    resolve: { alias: { yaml: join(root, 'node_modules/yaml/browser/index.js') } },
     preserveEntrySignatures: 'allow-extension',
     // The CommonJS copy has no `explore`, which alone takes snapshots.
-    plugins: isCommonJs ? plugins : [...plugins, snapshotFields(join(root, 'src'))],
+    plugins: isCommonJs ? plugins : [...plugins, snapshotFields(join(root, 'src')), ESCAPE_FACTS],
   });
   const { output: files } = await build.write({
     dir: folder,

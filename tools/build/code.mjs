@@ -13,8 +13,8 @@ import {
 
 /**
  * Without these groups, a short command would open about 100 small chunks. A group takes the
- * modules that match, and all that they import, unless an earlier group has them. Order affects
- * only speed.
+ * modules that match, and all that they import, unless an earlier group has them. A group of the
+ * core must match no code for services.
  */
 const CHUNKS = [
   ['util', /src[\\/]util[\\/](?!yaml)/],
@@ -27,18 +27,26 @@ const CHUNKS = [
     'shared',
     /src[\\/](?!cli[\\/]).*[\\/](?:model-table|lattice[\\/]consistency|promise-jobs|has-services|seeds|make-folder|loaded-modules|yaml-files|safe-file-name)\.ts$/,
   ],
-  ['cli-options', /src[\\/]cli[\\/]program\.ts$/],
-  ['checker', /src[\\/]checker[\\/]/],
+  ['cli-options', /src[\\/]cli[\\/](?:program|inputs[\\/]read-each|io[\\/]signals)\.ts$/],
   // `check` needs these, but not the simulator.
-  ['verdicts', /[\\/](?:text[\\/]verdict-text|run[\\/]client-names|replay-command)\.ts$/],
+  [
+    'checker',
+    /src[\\/]checker[\\/]|[\\/](?:text[\\/]verdict-text|run[\\/]client-names|replay-command)\.ts$/,
+  ],
   ['engine', /src[\\/]sim[\\/](?!tcp|files)/],
-  ['catalogue', /src[\\/]protocols[\\/]catalogue\.ts$/],
-  ['kit', /src[\\/]protocols[\\/]kit[\\/]/],
+  ['kit', /src[\\/]protocols[\\/](?:kit[\\/]|catalogue\.ts$)/],
   // The thread of a database needs these, but not the scenarios.
   ['wire', /src[\\/]services[\\/](?:wire[\\/]|servers[\\/]disk-cache\.ts$)/],
-  ['scenarios', /src[\\/](?:scenario[\\/](?:compile|run|runner|define)|report[\\/]text)[\\/]/],
-  ['documents', /src[\\/]search[\\/](?:documents[\\/]document|campaign[\\/]atomic-write)\.ts$/],
-  ['campaigns', /src[\\/]search[\\/](?:campaign|shrink)[\\/]/],
+  [
+    'scenarios',
+    /src[\\/](?:scenario[\\/](?:compile|run|runner|seam)[\\/]|search[\\/]documents[\\/]|report[\\/](?:text[\\/]|run-files))|[\\/](?:stored-change|run-json)\.ts$/,
+  ],
+  ['cli-run', /src[\\/]cli[\\/]commands[\\/]run\.ts$/],
+  [
+    'campaigns',
+    /src[\\/](?:search[\\/](?:campaign|shrink)[\\/](?!services)|report[\\/]replay-story)/,
+  ],
+  ['definitions', /src[\\/]scenario[\\/]define[\\/]/],
   ['services', /src[\\/]services[\\/]runtime[\\/]processes\.ts$/],
 ];
 
@@ -59,7 +67,7 @@ export async function buildEsModules(root) {
 
   const entries = Object.fromEntries([
     ...listApiEntries(root, API_ENTRIES, 'sync/'),
-    ...listLazyEntries(root, 'chunks/'),
+    ...listLazyEntries(root, { isCommonJs: false }),
     ['cli/main', source('cli/main.ts')],
     ...Object.entries(WORKER_SOURCES).map(([name, file]) => [
       SCENARIO_WORKERS.includes(name) ? `chunks/worker-${name}` : `workers/${name}`,
@@ -88,7 +96,7 @@ export async function buildCommonJs(root) {
   const commonJs = join(root, 'dist', 'commonjs');
   const commonJsEntries = [
     ...listApiEntries(root, COMMONJS_ENTRIES, ''),
-    ...listLazyEntries(root, ''),
+    ...listLazyEntries(root, { isCommonJs: true }),
   ];
   const moduleIds = await bundle(root, Object.fromEntries(commonJsEntries), commonJs, {
     plugins: [lazyModules(root, { isCommonJs: true })],

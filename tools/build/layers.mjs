@@ -47,4 +47,37 @@ export const SCENARIO_LAYERS = [
   'services/experiments',
   'adapters',
   'define',
+  'seam',
 ].map((folder) => `scenario/${folder}`);
+
+/** The folders and files of `src` that a protocol's run must not load. The rest is the core. */
+const SERVICES_HALF = [
+  'node-internals',
+  'services',
+  'project',
+  'scenario/spec/json-schema.ts',
+  'scenario/spec/service-schema.ts',
+  'scenario/services',
+  'scenario/adapters',
+  'scenario/define',
+  'search/shrink/services',
+  'report/story',
+  'testing',
+  'discovery',
+  'api',
+  'bench/speed/services-bench.ts',
+  'bench/speed/topology-bench.ts',
+  ...['doctor', 'init', 'selfcheck'].flatMap((name) => [`cli/${name}`, `cli/commands/${name}.ts`]),
+];
+
+/** @param file A path from `src`, with forward slashes. */
+export const isForServices = (file) =>
+  !file.startsWith('node-internals/host/') &&
+  SERVICES_HALF.some((path) => file === path || file.startsWith(`${path}/`));
+
+/** The only files of the core that may import the other half. The build defers their `import *`. */
+export const SEAMS = [
+  'scenario/seam/load-services.ts',
+  'search/shrink/load-service-shrinker.ts',
+  'report/load-stories.ts',
+];

@@ -1,34 +1,46 @@
-// Makes the package load each built-in protocol on first use. The library's API is synchronous, so
-// they load with `require`. Tests and the live report use the source, which imports them all.
+// Makes the package load each built-in protocol, and the code for services, on first use: in the
+// catalogue and the seams, `import * as module` is dropped and each `=> module` loads it. The
+// library's API is synchronous, so they load with `require`. Tests use the source, which imports all.
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 
-const CATALOGUE = 'src/protocols/catalogue.ts';
+import { SEAMS } from './layers.mjs';
+
+const CATALOGUE = 'protocols/catalogue.ts';
 const LAZY_IMPORT = /^import \* as (\w+) from '(.+)';$/gm;
+const LOADER = `export const modules = {};
+  export const loadModule = (name) => (modules[name] ??= require('./lazy-' + name + '.js'));`;
 
-const listLazyImports = (root) => [
-  ...readFileSync(join(root, CATALOGUE), 'utf8').matchAll(LAZY_IMPORT),
-];
+/** The CommonJS copy is only a library, which always needs the code for services. */
+const listLazyFiles = (root, isCommonJs) =>
+  [CATALOGUE, ...(isCommonJs ? [] : SEAMS)].map((file) => join(root, 'src', file));
 
-/** Returns an entry for the catalogue and for each of its modules. `prefix` is the chunks' folder. */
-export function listLazyEntries(root, prefix) {
-  const file = join(root, CATALOGUE);
+const listLazyImports = (root, isCommonJs) =>
+  listLazyFiles(root, isCommonJs).flatMap((file) =>
+    Array.from(readFileSync(file, 'utf8').matchAll(LAZY_IMPORT), ([, name, path]) => ({
+      name,
+      file: join(dirname(file), path),
+    })),
+  );
+
+/** Returns an entry for the catalogue and for each lazy module, in the folder of the chunks. */
+export function listLazyEntries(root, { isCommonJs }) {
+  const prefix = isCommonJs ? '' : 'chunks/';
   return [
-    [`${prefix}catalogue`, file],
-    ...listLazyImports(root).map(([, name, path]) => [
-      `${prefix}lazy-${name}`,
-      join(dirname(file), path),
-    ]),
+    [`${prefix}catalogue`, join(root, 'src', CATALOGUE)],
+    ...listLazyImports(root, isCommonJs).map(({ name, file }) => [`${prefix}lazy-${name}`, file]),
   ];
 }
 
-/** A plugin that replaces each `=> module` of the catalogue with a `require` of its entry. */
+/** A plugin that replaces each `=> module` with a `require` of its entry. */
 export function lazyModules(root, { isCommonJs }) {
+  const [catalogue, ...seams] = listLazyFiles(root, isCommonJs);
   return {
     name: 'lazy-modules',
     transform(code, id) {
-      if (join(id) === join(root, CATALOGUE))
-        return { code: makeLazy(code), map: { mappings: '' } };
+      if (join(id) === catalogue) return makeLazy(code, LOADER);
+      if (seams.includes(join(id)))
+        return makeLazy(code, `import { loadModule } from ${JSON.stringify(catalogue)};`);
       // Jest uses the CommonJS copy. After its `resetModules`, `require` would load a second engine.
       if (isCommonJs && join(id) === join(root, 'src/api/index.ts'))
         return `${code}import { loadAllProtocols } from '../protocols/catalogue.ts';\nloadAllProtocols();`;
@@ -37,12 +49,26 @@ export function lazyModules(root, { isCommonJs }) {
   };
 }
 
-function makeLazy(code) {
+/** A plugin that leaves the code for services out of a page, which runs only built-in protocols. */
+export function withoutServices(root) {
+  const seams = SEAMS.map((file) => join(root, 'src', file));
+  const loader = "const loadModule = (name) => { throw new Error('a page cannot load ' + name); };";
+  return {
+    name: 'without-services',
+    enforce: 'pre',
+    transform: {
+      filter: { code: 'import * as' },
+      handler: (code, id) => (seams.includes(join(id)) ? makeLazy(code, loader) : null),
+    },
+  };
+}
+
+/** @param loader Code that defines `loadModule`. */
+function makeLazy(code, loader) {
   const names = Array.from(code.matchAll(LAZY_IMPORT), ([, name]) => name);
   const use = new RegExp(`=> (${names.join('|')})\\b`, 'g');
-  return `${code.replaceAll(LAZY_IMPORT, '').replaceAll(use, "=> loadModule('$1')")}
-    export const modules = {};
-    const loadModule = (name) => (modules[name] ??= require('./lazy-' + name + '.js'));`;
+  const lazy = code.replaceAll(LAZY_IMPORT, '').replaceAll(use, "=> loadModule('$1')");
+  return { code: `${lazy}\n${loader}`, map: { mappings: '' } };
 }
 
 /** Only Node's own `require` shares its ES modules with `import`. Vite's and Jest's do not. */
@@ -59,12 +85,12 @@ if (required?.token !== token) await import('./chunks/import-all.js');`;
 const EAGER_ENTRIES = ['index', 'jest'];
 
 /**
- * Wraps the entries in `dist/sync`. `dist/<name>.js` first imports all protocols if `require` cannot
+ * Wraps the entries in `dist/sync`. `dist/<name>.js` first imports all modules if `require` cannot
  * load them, with a top-level `await`. `dist/eager/<name>.js` has none, and always imports them.
  */
 export function writeEntryWrappers(root, names) {
   const write = (file, ...lines) => writeModule(root, file, lines);
-  const modules = listLazyImports(root).map(([, name]) => name);
+  const modules = listLazyImports(root, false).map(({ name }) => name);
   write(
     'chunks/import-all.js',
     "import { modules } from './catalogue.js';",
@@ -84,7 +110,7 @@ export function writeEntryWrappers(root, names) {
 }
 
 /**
- * Writes `dist/workers/<name>.js`, which first imports all protocols on Node.js 22.0 to 22.11, where
+ * Writes `dist/workers/<name>.js`, which first imports all modules on Node.js 22.0 to 22.11, where
  * `require` cannot load them. It has no top-level `await`, because V8 aborts the process if a thread
  * is terminated while it evaluates such a module.
  */

@@ -1,9 +1,9 @@
 // Fails on an import against the layer order of ARCHITECTURE.md or past the index.ts of a layer or
-// a protocol, and on an import cycle. `npm run lint` runs it.
+// a protocol, on an import cycle, and if the core imports code for services. `npm run lint` runs it.
 import { readdirSync, readFileSync } from 'node:fs';
 import { posix, sep } from 'node:path';
 
-import { LAYERS, SCENARIO_LAYERS } from '../build/layers.mjs';
+import { isForServices, LAYERS, SCENARIO_LAYERS, SEAMS } from '../build/layers.mjs';
 
 /** Imports that the order would allow, but the design does not. */
 const INDEPENDENT = {
@@ -67,16 +67,53 @@ function checkImport({ file, target, isDynamic }) {
   return null;
 }
 
-const IMPORT = /\b(?:(import type [^;]*?from)|from|import\s*(\()?)\s*['"](\.[^'"]+)['"]/g;
+const IMPORT =
+  /\b(?:(?:import|export) (type )?(\{[^}]*\}|\*(?: as \w+)?|\w+) from|from|import\s*(\()?)\s*['"](\.[^'"]+)['"]/g;
 
 function listImports(file) {
   const text = readFileSync(posix.join(root, file), 'utf8');
-  return Array.from(text.matchAll(IMPORT), ([, type, parenthesis, path]) => ({
+  return Array.from(text.matchAll(IMPORT), ([, type, clause, parenthesis, path]) => ({
     file,
     target: posix.join(posix.dirname(file), path),
+    names: listValueNames(clause),
     isType: type !== undefined,
     isDynamic: parenthesis !== undefined,
   }));
+}
+
+/** Returns each value in `{ a, b as c }` with both of its names, or null for a whole module. */
+function listValueNames(clause) {
+  if (!clause?.startsWith('{')) return null;
+  return Array.from(clause.matchAll(/(type )?([\w$]+)(?: as ([\w$]+))?/g))
+    .filter(([, type]) => type === undefined)
+    .map(([, , name, alias = name]) => ({ name, alias }));
+}
+
+const isLayerIndex = (file) => file === `${findLayer(file)}/index.ts`;
+
+/** The build skips the index of a layer, so an import loads only the files that define its names. */
+function listLoadedFiles({ target, names }, indexExports) {
+  if (!isLayerIndex(target) || isForServices(target)) return [target];
+  const isImported = ({ alias }) => names?.some(({ name }) => name === alias) ?? true;
+  return indexExports
+    .filter((one) => one.file === target && (one.names?.some(isImported) ?? true))
+    .flatMap((one) => listLoadedFiles(one, indexExports));
+}
+
+function checkCore(imports) {
+  const eager = imports.filter(({ isType, isDynamic }) => !isType && !isDynamic);
+  const indexExports = eager.filter(({ file }) => isLayerIndex(file));
+  return eager
+    .filter(({ file }) => !isForServices(file) && !isLayerIndex(file))
+    .filter(({ file, names }) => !SEAMS.includes(file) || names !== null)
+    .flatMap((one) =>
+      listLoadedFiles(one, indexExports)
+        .filter(isForServices)
+        .map(
+          (loaded) =>
+            `src/${one.file} imports src/${loaded}, which a protocol's run must not load: use loadServices() or import()`,
+        ),
+    );
 }
 
 /** Returns the groups of files that import each other, with Tarjan's algorithm. */
@@ -106,6 +143,7 @@ const problems = [
     .filter((file) => !isPlaced(file))
     .map((file) => `src/${file} is in no layer: see ARCHITECTURE.md`),
   ...imports.flatMap((one) => checkImport(one) ?? []),
+  ...checkCore(imports),
   ...findCycles(imports.filter(({ isType }) => !isType)).map(
     (group) => `these files import each other at run time: ${group.join(', ')}`,
   ),

@@ -6,8 +6,8 @@ import {
   isOutOfHeap,
   startWorker,
   type PhaseMessage,
+  type WorkerLike,
 } from '../../search/index.ts';
-import type { WorkerLike } from '../../services/threads/index.ts';
 import { RUNS_FROM_SOURCE, workerUrl } from '../../util/index.ts';
 import { CommandError, EXIT } from '../io/exit-codes.ts';
 import { JOBS, type JobInput, type JobName, type JobResult } from './jobs.ts';

@@ -101,13 +101,13 @@ export const JOBS = {
   },
   /** Repeats a shrunk run to get its story, in the thread that has its services set up. */
   explain: async ({ subject, found }: ExplainInput): Promise<Explanation | null> => {
-    const { replayStory, shrunkToFailedRun } = await import('../../report/story/replay-story.ts');
+    const { replayStory, shrunkToFailedRun } = await import('../../report/replay-story.ts');
     const shrunk = { ...found, subject: fromSubjectData(subject) };
     return onNextMacrotask(() => replayStory(shrunkToFailedRun(shrunk)));
   },
   /** Like `explain`, for a run of a campaign that was not shrunk. */
   explainSeed: async (input: GenerateInput & Bucket): Promise<Explanation | null> => {
-    const { replayStory } = await import('../../report/story/replay-story.ts');
+    const { replayStory } = await import('../../report/replay-story.ts');
     const { compileDocument } = await import('../../search/documents/document.ts');
     const { subject, seed, hash, events, property, sentence } = input;
     const scenario = compileDocument(

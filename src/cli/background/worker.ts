@@ -3,10 +3,10 @@
 import { parentPort, workerData } from 'node:worker_threads';
 
 import { NodeOutput } from '../../sim/index.ts';
-import { loadUserModule } from '../../testing/index.ts';
 import { serializeError, type JobMessage, type JobReply } from './background.ts';
 import { JOBS } from './jobs.ts';
 import { forwardPhases, replyToParent } from '../../search/index.ts';
+import { loadUserModule } from '../inputs/module-loader.ts';
 
 // Makes stack traces show TypeScript lines in modules that are loaded from here on.
 process.setSourceMapsEnabled(true);

@@ -18,7 +18,7 @@ import { formatMetricUnit, formatProtocol, formatProtocolList } from '../../repo
 import { AUTO_PROFILE, NEMESIS_GENERATORS, NEMESIS_PROFILES } from '../../sim/index.ts';
 import { CommandError, EXIT } from '../io/exit-codes.ts';
 import { print, printLines } from '../io/output.ts';
-import { PRESET_GROUPS } from '../search/presets.ts';
+import { listPresetGroups } from '../search/presets.ts';
 import { listScenarios } from '../search/list-scenarios.ts';
 
 export interface ListOptions {
@@ -144,7 +144,7 @@ function listBugs(pattern: string | undefined, json: boolean): void {
 }
 
 function listPresets(pattern: string | undefined, json: boolean): void {
-  const all = PRESET_GROUPS.flatMap(({ title, presets }) =>
+  const all = listPresetGroups().flatMap(({ title, presets }) =>
     presets.map((preset) => ({ kind: title, ...preset })),
   );
   const filter = createFilter(

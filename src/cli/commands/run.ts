@@ -5,11 +5,9 @@ import {
   formatRun,
   formatTimeline,
   getTextWidth,
-  replayStory,
   reproduceCommand,
   toSavedRun,
   serializeRun,
-  toFailedRun,
   wrap,
   wrapAfterLabel,
   type Explanation,
@@ -17,9 +15,11 @@ import {
 import {
   getOutcome,
   runScenarioAsync,
+  selectsSmallRun,
   type BlockingRunner,
   type RunResult,
-  selectsSmallRun,
+  type RunOptions,
+  type Scenario,
 } from '../../scenario/index.ts';
 import { isSuite } from '../../search/index.ts';
 import { withChanges } from '../inputs/changed-scenarios.ts';
@@ -33,7 +33,6 @@ import {
 import { print, printLines, getStdoutStyle, printStderr } from '../io/output.ts';
 import { ProgressPrinter } from '../io/progress.ts';
 import { withDefaultScenarios } from '../inputs/default-scenarios.ts';
-import { openGenerated } from '../runs/open-run.ts';
 import { printComparison } from '../runs/print-comparison.ts';
 import { listModuleOmissions } from '../inputs/user-code.ts';
 import { readEach } from '../inputs/read-each.ts';
@@ -57,14 +56,7 @@ export interface RunCommandOptions {
 /** Implements `splitbrain run`, which runs each scenario once. Returns the exit code. */
 export async function run(names: readonly string[], options: RunCommandOptions): Promise<number> {
   // Read every file first, so that mistakes are reported immediately.
-  const { read: scenarios, codes } = await onNextMacrotask(() =>
-    readEach(withChanges(selectScenarios(withDefaultScenarios(names)), options.set), ({ file }) => {
-      const scenario = loadScenario(file);
-      return isSuite(scenario) || selectsSmallRun(options.seed, scenario.defaultSeed)
-        ? openGenerated(file, options.seed).scenario
-        : scenario;
-    }),
-  );
+  const { read: scenarios, codes } = await readScenarios(names, options);
   if (scenarios.length === 0) return Math.max(...codes);
   for (const scenario of scenarios) printWarnings(scenario);
   const signals = catchSignals();
@@ -85,6 +77,15 @@ export async function run(names: readonly string[], options: RunCommandOptions):
       },
     });
   const holdStep: BlockingRunner = (work) => ({ value: holdUserCode(work) });
+  const explain = async (
+    result: RunResult,
+    runOptions: RunOptions,
+  ): Promise<Explanation | null> => {
+    const { replayStory, toFailedRun } = await import('../../report/replay-story.ts');
+    const failed = toFailedRun(result, runOptions);
+    if (failed === null || (await hasBeenInterrupted(signals.signal))) return null;
+    return onNextMacrotask(() => holdUserCode(() => replayStory(failed)));
+  };
   for (const [index, scenario] of scenarios.entries()) {
     if (await hasBeenInterrupted(signals.signal)) break;
     const runOptions = {
@@ -109,10 +110,8 @@ export async function run(names: readonly string[], options: RunCommandOptions):
     progress.clear();
     if (result === null) break;
     batch.add(result);
-    const failed = toFailedRun(result, runOptions);
-    const hasStory = failed !== null && !(await hasBeenInterrupted(signals.signal));
-    const replay = (): Explanation | null => holdUserCode(() => replayStory(failed));
-    batch.report(hasStory ? await onNextMacrotask(replay) : null);
+    const hasPassed = getOutcome(result.properties) === 'passed';
+    batch.report(hasPassed ? null : await explain(result, runOptions));
   }
   signals.release();
   const code = batch.finish();
@@ -121,6 +120,30 @@ export async function run(names: readonly string[], options: RunCommandOptions):
     printStderr(`${isIntended === true ? 'note:' : '? INCONCLUSIVE '} ${reason}`);
   const isPartial = omissions.some(({ isIntended }) => isIntended !== true);
   return code === EXIT.ok && isPartial ? EXIT.inconclusive : code;
+}
+
+/** Returns the scenarios, and an exit code for each file that could not be read. */
+async function readScenarios(
+  names: readonly string[],
+  { seed, set }: RunCommandOptions,
+): Promise<{ readonly read: readonly Scenario[]; readonly codes: readonly number[] }> {
+  const { read, codes } = await onNextMacrotask(() =>
+    readEach(withChanges(selectScenarios(withDefaultScenarios(names)), set), ({ file }) => {
+      const scenario = loadScenario(file);
+      const isGenerated = isSuite(scenario) || selectsSmallRun(seed, scenario.defaultSeed);
+      return { file, scenario, isGenerated };
+    }),
+  );
+  if (!read.some(({ isGenerated }) => isGenerated))
+    return { read: read.map(({ scenario }) => scenario), codes };
+  // Only a generated scenario needs the code of campaigns.
+  const { openGenerated } = await import('../runs/open-run.ts');
+  const opened = await onNextMacrotask(() =>
+    readEach(read, ({ file, scenario, isGenerated }) =>
+      isGenerated ? openGenerated(file, seed).scenario : scenario,
+    ),
+  );
+  return { read: opened.read, codes: [...codes, ...opened.codes] };
 }
 
 /** The finished runs of one command, and their output. */

@@ -1,8 +1,8 @@
 import { formatProblem, ScenarioError } from '../../util/index.ts';
-import { createScenarioJsonSchema } from '../../scenario/index.ts';
 import { EXIT } from '../io/exit-codes.ts';
 import { loadScenario, selectScenarios } from '../inputs/find-scenarios.ts';
 import { print, printStderr } from '../io/output.ts';
+import { loadServices } from '../../scenario/index.ts';
 
 /**
  * Implements `splitbrain scenario validate`, which reports the problems in every file. Returns the
@@ -28,5 +28,5 @@ export function validate(names: readonly string[]): number {
 
 /** Implements `splitbrain scenario schema`. */
 export function printSchema(): void {
-  print(JSON.stringify(createScenarioJsonSchema(), null, 2));
+  print(JSON.stringify(loadServices().createScenarioJsonSchema(), null, 2));
 }

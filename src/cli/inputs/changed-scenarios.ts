@@ -4,7 +4,6 @@ import { parse } from 'yaml';
 
 import { isSuite, type ScenarioDocument } from '../../search/index.ts';
 import {
-  compileServicesFile,
   findStandardWord,
   isFromSimulation,
   listKeysAt,
@@ -13,10 +12,10 @@ import {
   prepareStoredChange,
   PROTOCOLS,
   readCompletedDocument,
-  relocateServices,
   SYNONYMS,
   takeFaultId,
   toRunSubject,
+  loadServices,
 } from '../../scenario/index.ts';
 import { isMapping, readTextFile } from '../../util/index.ts';
 import { recordOrigin } from '../../report/index.ts';
@@ -199,8 +198,8 @@ function withServices(
   file: string,
 ): Partial<ScenarioDocument> {
   if (changes.some(({ path }) => PROGRAM_KEYS.includes(path[0]!)))
-    return relocateServices(document, dirname(file), RESOLVED_FOLDER);
-  return compileServicesFile(document, file).scenario;
+    return loadServices().relocateServices(document, dirname(file), RESOLVED_FOLDER);
+  return loadServices().compileServicesFile(document, file).scenario;
 }
 
 /** @throws CommandError unless the text is `key=value`. */

@@ -15,10 +15,10 @@ import {
   type ScenarioEntry,
 } from '../../search/index.ts';
 import {
-  compileServicesFile,
   compileSource,
   hasServices,
   PROTOCOLS,
+  loadServices,
   type Scenario,
   type ScenarioSource,
 } from '../../scenario/index.ts';
@@ -101,7 +101,7 @@ export function loadScenario(file: string): Scenario {
   const source = readSource(file);
   // A file with services should already be loaded as a module. If it is not, report why.
   if (typeof source === 'string' && hasServices(source)) {
-    const { name } = compileServicesFile(source, file).scenario;
+    const { name } = loadServices().compileServicesFile(source, file).scenario;
     const fix = 'rename this scenario';
     const message = `another file in this project already uses the name "${name}"`;
     throw new ScenarioError(file, [{ line: 1, column: 1, path: 'name', message, fix }]);

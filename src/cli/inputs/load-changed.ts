@@ -1,4 +1,3 @@
-import { loadUserModule } from '../../testing/index.ts';
 import { ScenarioError } from '../../util/index.ts';
 import {
   listOverrideSets,
@@ -9,6 +8,7 @@ import {
 import { CommandError } from '../io/exit-codes.ts';
 import { selectScenarios, type ScenarioEntry } from './find-scenarios.ts';
 import { PROJECT_SCENARIOS } from '../runs/service-files.ts';
+import { loadUserModule } from './module-loader.ts';
 
 /**
  * Loads the services of scenarios with `--set` applied. Loading is asynchronous, so it must finish

@@ -1,10 +1,8 @@
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 
-import { loadProtocolFile, loadUserModule, ModuleError } from '../../testing/index.ts';
 import type { RunRecord } from '../../report/index.ts';
-import { restoreHostVariables } from '../../project/index.ts';
-import { NodeOutput } from '../../sim/index.ts';
+import { NodeOutput, restoreHostVariables } from '../../sim/index.ts';
 import { readTextFile, ScenarioError } from '../../util/index.ts';
 import { resolveCodeFile } from './module-argument.ts';
 import { listCampaignCodeFiles, describeMissingCode } from './recorded-code.ts';
@@ -18,6 +16,8 @@ import {
   listScenariosWithProtocolFile,
   listServiceFiles,
 } from '../runs/service-files.ts';
+import { ModuleError } from '../../search/index.ts';
+import { loadUserModule } from './module-loader.ts';
 
 /**
  * Loads the modules that the arguments name or that a recorded run used. This must finish before
@@ -43,6 +43,7 @@ export async function loadUserCode(
   for (const argument of [...args, PROJECT_SCENARIOS]) {
     for (const file of listScenariosWithProtocolFile(argument))
       try {
+        const { loadProtocolFile } = await import('../../testing/modules/protocol-file.ts');
         await loadProtocolFile(file, overrides);
       } catch (error) {
         if (!isFileError(error)) throw error;

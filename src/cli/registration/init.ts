@@ -1,7 +1,6 @@
 import { Option, type Command } from 'commander';
 
 import type { InitOptions } from '../commands/init.ts';
-import { ProjectError } from '../../project/files/index.ts';
 import { CommandError } from '../io/exit-codes.ts';
 import { resolveCodeFile } from '../inputs/module-argument.ts';
 import type { SetExit } from './options.ts';
@@ -68,6 +67,7 @@ Examples:
       try {
         setExit(await (isEntry ? initService : init)(target, options));
       } catch (error) {
+        const { ProjectError } = await import('../../project/files/project-error.ts');
         if (!(error instanceof ProjectError)) throw error;
         throw new CommandError(`${error.problem}. ${error.fix}`);
       }

@@ -22,8 +22,8 @@ import {
 } from '../../report/index.ts';
 import {
   getOutcome,
-  recordCallSites,
   runScenario,
+  findServices,
   type RunResult,
   type World,
 } from '../../scenario/index.ts';
@@ -87,7 +87,7 @@ function probeRun(opened: OpenedRun, prepare: (world: World) => void = () => und
     trace: 'full',
     prepare: (world) => {
       probe.attach(world);
-      recordCallSites(world);
+      findServices(world.scenario)?.recordCallSites(world);
       prepare(world);
     },
   });

@@ -1,5 +1,10 @@
-import { compileDocument, readSubject, withDocument, writeScenario } from '../../search/index.ts';
-import { withProtocolFile } from '../../testing/index.ts';
+import {
+  compileDocument,
+  readSubject,
+  withDocument,
+  writeScenario,
+  withProtocolFile,
+} from '../../search/index.ts';
 import {
   createShrinkNotes,
   describeFault,

@@ -1,8 +1,7 @@
 import { dirname } from 'node:path';
 import { parseDocument } from 'yaml';
 
-import { writeScenario, type ScenarioDocument } from '../../search/index.ts';
-import { withProtocolFile } from '../../testing/index.ts';
+import { writeScenario, withProtocolFile, type ScenarioDocument } from '../../search/index.ts';
 import { getProtocolFile } from '../../scenario/index.ts';
 import { CommandError } from '../io/exit-codes.ts';
 import { copyGeneratedServices } from './generated-services.ts';

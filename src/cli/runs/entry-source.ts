@@ -3,9 +3,13 @@
 import { dirname, resolve } from 'node:path';
 import { parse } from 'yaml';
 
-import { getProtocolFile, relocateServices, type RunSource } from '../../scenario/index.ts';
-import { listSettingDifferences, type Expectation, type Snapshot } from '../../search/index.ts';
-import { ModuleError } from '../../testing/index.ts';
+import { getProtocolFile, loadServices, type RunSource } from '../../scenario/index.ts';
+import {
+  listSettingDifferences,
+  ModuleError,
+  type Expectation,
+  type Snapshot,
+} from '../../search/index.ts';
 import { readTextFile, ScenarioError } from '../../util/index.ts';
 import {
   definesServices,
@@ -82,7 +86,7 @@ async function loadChangedServices(
   if (!definesServices(current)) return null;
   const keys = listSettingDifferences(
     [current, copy].map((path) =>
-      relocateServices(parse(readTextFile(path)) as Snapshot, dirname(path), '.'),
+      loadServices().relocateServices(parse(readTextFile(path)) as Snapshot, dirname(path), '.'),
     ),
   ).flatMap(({ path }) => (PROGRAM_KEYS.includes(path[0]!) ? path.join('.') : []));
   if (keys.length === 0) return null;

@@ -4,11 +4,11 @@ import {
   projectPath,
   quoteShellArgument,
 } from '../../report/index.ts';
-import { getUsedHostVariables } from '../../project/index.ts';
 import { runScenario, type RunResult } from '../../scenario/index.ts';
 import type { OpenedRun } from './open-run.ts';
 import { selectRun } from './select-run.ts';
 import { listScenarioModules } from '../inputs/user-code.ts';
+import { getUsedHostVariables } from '../../sim/index.ts';
 
 /**
  * Explains why a rerun differs from its recording. It runs the seed once more: if the two new runs

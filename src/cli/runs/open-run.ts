@@ -23,7 +23,7 @@ import { loadScenario, readText, selectScenarios, readSource } from '../inputs/f
 import { hashJson, packageVersion, recordOrigin } from '../../report/index.ts';
 import { readRunFolder, resolveRecordedPath, resolveRunFolder } from './run-folder.ts';
 import { printStderr } from '../io/output.ts';
-import { writeGenerated } from './scenario-files.ts';
+import { writeGenerated } from './write-generated.ts';
 
 /** A resolved `<run>` argument: a scenario, a seed, and the recording if there is one. */
 export interface OpenedRun {

@@ -13,7 +13,7 @@ import type { Background } from '../background/background.ts';
 import { toSubjectData } from '../background/jobs.ts';
 import { loadScenario, readSource, readText } from '../inputs/find-scenarios.ts';
 import { writeRunFolder } from './run-folder.ts';
-import { writeGenerated } from './scenario-files.ts';
+import { writeGenerated } from './write-generated.ts';
 
 /** The failing run that a campaign saved, and its folder. */
 export interface SavedFailure {

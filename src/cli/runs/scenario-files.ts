@@ -5,16 +5,15 @@ import {
   makeFolder,
   writeAtomically,
   writeScenario,
-  type RunPlan,
+  withProtocolFile,
   type ScenarioDocument,
   type ScenarioNotes,
 } from '../../search/index.ts';
-import { withProtocolFile } from '../../testing/index.ts';
 import { hasServices, markSelfContained } from '../../scenario/index.ts';
 import { CommandError, EXIT } from '../io/exit-codes.ts';
 import { describeFileError } from '../io/file-error.ts';
 import { readText } from '../inputs/find-scenarios.ts';
-import { findOrigin, recordOrigin, selectGeneration, toSafeFileName } from '../../report/index.ts';
+import { toSafeFileName } from '../../report/index.ts';
 import { RESOLVED_FOLDER } from './service-files.ts';
 import { maskSecrets } from '../../util/index.ts';
 
@@ -25,13 +24,6 @@ export function writeResolved(document: ScenarioDocument): string {
   const seed = (document.seed ?? '1').replaceAll(/[^\w.-]/g, '_').slice(0, 40);
   const file = join(RESOLVED_FOLDER, `${toSafeFileName(document.name)}-${seed}.yaml`);
   writeScenarioFile(file, document, {});
-  return file;
-}
-
-/** Like {@link writeResolved}, and makes printed commands generate it again from `source`. */
-export function writeGenerated(document: ScenarioDocument, source: string, plan: RunPlan): string {
-  const file = writeResolved(document);
-  recordOrigin(file, { ...findOrigin(source), ...selectGeneration(plan) });
   return file;
 }
 

@@ -3,9 +3,9 @@ import { basename, delimiter, dirname, join, resolve } from 'node:path';
 
 import { rejectAt, type Place } from './compose-value.ts';
 import { withEnvFiles, type Variable } from './env-file.ts';
-import { readHostVariables } from './host-environment.ts';
 import type { Variables } from './interpolate.ts';
 import { getKind, showPath } from '../files/index.ts';
+import { readHostVariables } from '../../sim/index.ts';
 
 export interface FileOptions {
   /** A Compose file, or a directory in which `docker compose` would be run. */

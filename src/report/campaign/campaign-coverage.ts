@@ -4,9 +4,9 @@ import {
   COVERAGE,
   isCheckName,
   isExperimentCheck,
-  listUnsuccessful,
   NO_EXCEPTIONS,
-  SERVICE_INVARIANTS,
+  loadServices,
+  NO_HUNG_REQUESTS,
 } from '../../scenario/index.ts';
 import {
   countRuns,
@@ -260,7 +260,9 @@ function describeUncalled({ tally, subjects }: CampaignResult): string[] {
 
 function describeFailingRoutes({ tally, subjects }: CampaignResult): string[] {
   return listRoutes(tally).flatMap(([scenario, { counts }]) => {
-    const routes = listUnsuccessful(counts).map(({ service, route }) => `${service} ${route}`);
+    const routes = loadServices()
+      .listUnsuccessful(counts)
+      .map(({ service, route }) => `${service} ${route}`);
     const place = subjects.length === 1 ? '' : ` in ${scenario}`;
     return routes.length === 0 ? [] : `${routes.join(', ')}${place}: never succeeded`;
   });
@@ -283,7 +285,12 @@ function describeExemptions(
 
 /** Returns whether only the built-in service checks ran, with no user-defined rule or model. */
 function isOnlyServices(properties: readonly string[]): boolean {
-  const known = [NO_EXCEPTIONS, COVERAGE, ...SERVICE_INVARIANTS.map(({ name }) => name)];
+  if (!properties.includes(NO_HUNG_REQUESTS)) return false;
+  const known = [
+    NO_EXCEPTIONS,
+    COVERAGE,
+    ...loadServices().SERVICE_INVARIANTS.map(({ name }) => name),
+  ];
   const others = properties.filter((name) => !isCheckName(name) && !isExperimentCheck(name));
   return others.length === known.length && known.every((name) => others.includes(name));
 }

@@ -15,7 +15,7 @@ import {
   type RecordedSubject,
   type Subject,
 } from '../../search/index.ts';
-import { getProtocolFile, serializeRoute, toRunSubject } from '../../scenario/index.ts';
+import { getProtocolFile, toRunSubject, loadServices } from '../../scenario/index.ts';
 import { summarizeMetrics } from './metric-summary.ts';
 import { ANY_NAME } from '../../protocols/index.ts';
 import { formatBucketCommand } from './bucket-text.ts';
@@ -111,7 +111,7 @@ export function serializeCampaign(
       ...(tally.requests === undefined ? {} : { requests: tally.requests }),
       ...(tally.routes !== undefined && {
         routes: listRoutes(tally).flatMap(([scenario, { counts }]) =>
-          counts.map((count) => ({ scenario, ...serializeRoute(count) })),
+          counts.map((count) => ({ scenario, ...loadServices().serializeRoute(count) })),
         ),
       }),
       ...(tally.plans !== undefined && { systematic: listPlanCoverage(tally, result.selection) }),

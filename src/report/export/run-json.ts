@@ -1,10 +1,4 @@
-import {
-  countRoutes,
-  getVerdictLabel,
-  serializeRoute,
-  summarizeServices,
-  type RunResult,
-} from '../../scenario/index.ts';
+import { getVerdictLabel, findServices, type RunResult } from '../../scenario/index.ts';
 import { splitExplanation, type Explanation } from '../explanation.ts';
 import { listEvidence } from '../text/evidence-lines.ts';
 import { reproduceCommand } from '../reproduce.ts';
@@ -16,7 +10,7 @@ export function serializeRun(
   reproduce: string = reproduceCommand(result),
   story: Explanation | null = null,
 ): Record<string, unknown> {
-  const services = summarizeServices(result.world.simulation);
+  const services = serializeServices(result);
   return {
     scenario: result.scenario.name,
     seed: result.seed,
@@ -58,9 +52,7 @@ export function serializeRun(
     evidence: listEvidence(result),
     figures: Object.fromEntries(result.figures.map(({ name, value }) => [name, value])),
     operations: Object.fromEntries(result.operations),
-    ...(services === null
-      ? {}
-      : { services: { ...services, routes: countRoutes(result.world).map(serializeRoute) } }),
+    ...(services === null ? {} : { services }),
     messages: result.messages,
     faults: result.faults,
     ...(result.core === null ? {} : { core: result.core }),
@@ -77,4 +69,13 @@ export function serializeRun(
     notes: result.notes,
     reproduce,
   };
+}
+
+function serializeServices({ scenario, world }: RunResult): object | null {
+  const services = findServices(scenario);
+  if (services === undefined) return null;
+  const summary = services.summarizeServices(world.simulation);
+  return (
+    summary && { ...summary, routes: services.countRoutes(world).map(services.serializeRoute) }
+  );
 }

@@ -1,8 +1,8 @@
 import {
   countInvocations,
-  formatRequestCounts,
   RESPONSES_METRIC,
-  summarizeServices,
+  findServices,
+  loadServices,
   type RunResult,
 } from '../../scenario/index.ts';
 import type { FaultReport } from '../../sim/index.ts';
@@ -78,10 +78,10 @@ function summarizeOperations({ history, scenario, operations }: RunResult): stri
  * Returns, for example, `31 responses (2xx: 28, 5xx: 3)`. It is empty for a run without services.
  */
 function summarizeResponses({ figures, world }: RunResult): string {
-  const summary = summarizeServices(world.simulation);
+  const summary = findServices(world.scenario)?.summarizeServices(world.simulation) ?? null;
   const metric = figures.find(({ name }) => name === RESPONSES_METRIC);
   if (summary === null) return '';
-  const counts = formatRequestCounts(summary);
+  const counts = loadServices().formatRequestCounts(summary);
   const responses = Object.values(summary.responses).reduce((sum, count) => sum + count, 0);
   // The metric also covers protocols other than HTTP.
   const answered = responses > 0 ? responses : (metric?.value ?? 0);
@@ -94,8 +94,8 @@ function summarizeResponses({ figures, world }: RunResult): string {
 
 /** Formats the response counts of a run that did not pass. */
 export function formatResponseLines(result: RunResult, style: Style): string[] {
-  const summary = summarizeServices(result.world.simulation);
-  if (summary === null || formatRequestCounts(summary) === '') return [];
+  const summary = findServices(result.scenario)?.summarizeServices(result.world.simulation) ?? null;
+  if (summary === null || loadServices().formatRequestCounts(summary) === '') return [];
   return wrapAfterLabel('    ', summarizeResponses(result), getTextWidth(style, WIDTH));
 }
 

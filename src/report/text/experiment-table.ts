@@ -3,19 +3,20 @@
 import { because, fact, factText, type Fact } from '../../checker/index.ts';
 import {
   DIFFERENCE,
+  loadServices,
   type ComparedValues,
   type InterruptedWrite,
   type ObservedCall,
   type PropertyResult,
   type RaceStep,
 } from '../../scenario/index.ts';
-import { shorten, toOneLine } from '../../services/wire/index.ts';
 import {
   alignLeft,
   maskSecrets,
   measureWidth,
   truncateToWidth,
   visible,
+  toOneLine,
 } from '../../util/index.ts';
 import { wrap } from './format.ts';
 import type { Item } from './screen.ts';
@@ -85,7 +86,7 @@ function drawCall(
   { text, site, expectsResponse, response }: ObservedCall,
   width: number,
 ): string[] {
-  const result = response === null ? 'no response' : shorten(response, width / 2);
+  const result = response === null ? 'no response' : loadServices().shorten(response, width / 2);
   const place = site?.replace(/.*\//, '') ?? '';
   return [
     ...fitLines(text, width),

@@ -1,8 +1,6 @@
 import {
-  countRoutes,
-  formatStatuses,
-  listUncalledRoutes,
-  listUnsuccessful,
+  findServices,
+  loadServices,
   type RouteCount,
   type RunResult,
 } from '../../scenario/index.ts';
@@ -22,13 +20,13 @@ export function formatRoutes(
   indent: number,
   scenario?: string,
 ): string[] {
-  const unsuccessful = listUnsuccessful(counts);
+  const unsuccessful = loadServices().listUnsuccessful(counts);
   const hasSeveralServices = counts.some(({ service }) => service !== counts[0]!.service);
   const warning = paint(style, 'yellow', '  <- never succeeded');
   const rows = counts.map((count) => [
     `  ${hasSeveralServices ? `${count.service} ` : ''}${visible(count.route)}`,
     String(count.succeeded),
-    formatStatuses(count) + (unsuccessful.includes(count) ? warning : ''),
+    loadServices().formatStatuses(count) + (unsuccessful.includes(count) ? warning : ''),
   ]);
   const title = scenario === undefined ? 'routes' : `routes of ${scenario}`;
   return formatTable([[title, 'succeeded', 'statuses'], ...rows], { indent });
@@ -36,10 +34,10 @@ export function formatRoutes(
 
 /** Without `verbose`, the table appears only if it shows that some routes failed and others did not. */
 export function formatRunRoutes({ world }: RunResult, style: Style, verbose: boolean): string[] {
-  const counts = countRoutes(world);
+  const counts = findServices(world.scenario)?.countRoutes(world) ?? [];
   const isShown = verbose
     ? counts.length > 0
-    : counts.length > 1 && listUnsuccessful(counts).length > 0;
+    : counts.length > 1 && loadServices().listUnsuccessful(counts).length > 0;
   const uncalled = describeUncalledRoutes(world.scenario.skippedRoutes, counts);
   return [
     ...(isShown ? formatRoutes(counts, style, 4) : []),
@@ -54,7 +52,8 @@ export function describeUncalledRoutes(
   skippedRoutes: readonly string[] | undefined,
   counts: readonly RouteCount[],
 ): string | null {
-  const routes = listUncalledRoutes(skippedRoutes, counts);
+  if (skippedRoutes === undefined) return null;
+  const routes = loadServices().listUncalledRoutes(skippedRoutes, counts);
   if (routes.length === 0) return null;
   const more = routes.length > MAX_NAMED_ROUTES ? ', and the others in `skippedRoutes`' : '';
   return `${formatCount(routes.length, 'route')}: ${routes.slice(0, MAX_NAMED_ROUTES).join(', ')}${more}`;

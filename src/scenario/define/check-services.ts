@@ -1,7 +1,7 @@
 import { checkKeys, describeValue, type KeySet } from '../../util/index.ts';
 import { LIFECYCLE_KEYS, MAX_SERVERS, type Service } from '../../project/index.ts';
 import { type ClientFile, type ServiceOptions, MAX_CLIENTS } from '../spec/service-options.ts';
-import { countNodes, findNameCollision } from '../compile/clusters.ts';
+import { countNodes, findNameCollision } from '../services/lifecycle/clusters.ts';
 
 export const SERVICE_OPTION_KEYS: KeySet<ServiceOptions & { compose: unknown }> = {
   compose: true,

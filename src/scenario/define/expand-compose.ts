@@ -3,13 +3,17 @@ import { fileURLToPath } from 'node:url';
 
 import { isMapping, ScenarioError, suggest } from '../../util/index.ts';
 import { checkServices } from './check-services.ts';
-import { countNodes, listMembers, listReplicaHosts, withSentinels } from '../compile/clusters.ts';
+import {
+  countNodes,
+  listMembers,
+  listReplicaHosts,
+  withSentinels,
+} from '../services/lifecycle/clusters.ts';
 import {
   composeOptionsSchema,
   findCommandError,
   MAX_SERVERS,
   readCompose,
-  readHostVariables,
   type ComposeInput,
   type ComposeOptions,
   type ComposeProblem,
@@ -21,6 +25,7 @@ import { PARSE_OPTIONS, type Problems } from '../spec/problems.ts';
 import { createServerBuilder } from './services.ts';
 import type { ServiceOptions } from '../spec/service-options.ts';
 import { getKind, showPath } from '../../project/files/index.ts';
+import { readHostVariables } from '../../sim/index.ts';
 
 type Source = NonNullable<ServiceOptions['services']>[string];
 

@@ -2,7 +2,7 @@ import { isIP } from 'node:net';
 
 import type { HostEntries, PublishedPort } from '../../sim/index.ts';
 import { describeValue, isMapping, suggest } from '../../util/index.ts';
-import { listMembers, listReplicaHosts, withSentinels } from '../compile/clusters.ts';
+import { listMembers, listReplicaHosts, withSentinels } from '../services/lifecycle/clusters.ts';
 
 /** An invalid entry of the `hosts` option. */
 interface HostProblem {

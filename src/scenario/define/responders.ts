@@ -1,6 +1,6 @@
 import type { Service } from '../../project/index.ts';
 import type { HostEntries } from '../../sim/index.ts';
-import { listMembers } from '../compile/clusters.ts';
+import { listMembers } from '../services/lifecycle/clusters.ts';
 import type { Responder } from '../services/activity/success-rules.ts';
 import { findUpstream } from '../services/lifecycle/server-states.ts';
 import type { ServiceOptions } from '../spec/service-options.ts';

@@ -14,7 +14,7 @@ import {
 } from '../../util/index.ts';
 import { findConsistency } from '../../checker/index.ts';
 import { checkSafeRoutes, checkTopology, ROUTE, SERVERS } from '../../services/servers/index.ts';
-import { countNodes, findNameCollision } from '../compile/clusters.ts';
+import { countNodes, findNameCollision } from '../services/lifecycle/clusters.ts';
 import { compileServiceHosts } from './hosts.ts';
 import { mapVolumePaths } from './volumes.ts';
 import { findExpectedFailuresProblem } from '../services/checks/expected-failures.ts';
@@ -35,6 +35,7 @@ import { respellFaults } from '../spec/spelling/respell-faults.ts';
 import { readLifecycleOptions } from '../services/lifecycle/origin.ts';
 import type { NodeBuilder } from '../model/node-source.ts';
 import { openSource, type ScenarioSource } from '../spec/scenario-source.ts';
+import { chooseProtocolName } from '../model/changed-copy.ts';
 
 const CLIENT_ADVICE = 'send the requests from the file in `clients.entry`';
 
@@ -125,7 +126,7 @@ export function compileServicesFile(source: ScenarioSource, file: string): Simul
   };
   const definition = { name, ...written, ...omitUndefined({ title, ...checks }) };
   const made = createSimulation(definition, spec, problems);
-  const protocol = { ...made.protocol, name: chooseProtocolName(name, file) };
+  const protocol = { ...made.protocol, name: chooseProtocolName(name, basename(file)) };
   return { protocol, scenario: { ...made.scenario, protocol: protocol.name } };
 }
 
@@ -140,23 +141,6 @@ function rejectComposeFile(document: unknown, problems: Problems): void {
     'run `npx splitbrain init`, or name this file in the `compose` option of a simulation',
   );
   problems.throwIfAny();
-}
-
-/** Matches the copy of `shop.yaml` that `--set` writes: `shop-4bc32617.yaml`. */
-const CHANGED_COPY = /^(.+)-[\da-f]{8}\.ya?ml$/i;
-
-/**
- * A `--set` copy keeps the scenario's name but needs its own protocol name, because a command may
- * load both.
- */
-function chooseProtocolName(name: string, file: string): string {
-  const copy = basename(file);
-  return CHANGED_COPY.exec(copy)?.[1] === name ? copy.replace(/\.ya?ml$/i, '') : name;
-}
-
-/** Reverses {@link chooseProtocolName}. */
-export function findOriginalProtocol(protocol: string): string {
-  return CHANGED_COPY.exec(`${protocol}.yaml`)?.[1] ?? protocol;
 }
 
 /** Rewrites the relative paths of a services file for a move from the folder `from` to `to`. */

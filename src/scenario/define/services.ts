@@ -12,7 +12,7 @@ import {
   withSentinels,
   withTopology,
   listMembers,
-} from '../compile/clusters.ts';
+} from '../services/lifecycle/clusters.ts';
 import { compileVolumes } from './volumes.ts';
 import type { NodeBuilder, NodeSource, NodeSources } from '../model/node-source.ts';
 import { findExpectedFailuresProblem } from '../services/checks/expected-failures.ts';

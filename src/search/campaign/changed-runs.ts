@@ -4,14 +4,12 @@
 import { dirname, extname, join } from 'node:path';
 
 import {
-  attributeFiles,
   formatExperimentName,
   formatRunName,
-  getPlan,
   getProtocolFile,
-  listExperiments,
   PLAN_SEED,
   REQUESTS_ATOMIC,
+  loadServices,
   type Experiment,
   type Scenario,
 } from '../../scenario/index.ts';
@@ -77,6 +75,7 @@ export function selectChangedRuns(
   scenario: Scenario,
   { root, files }: Changes,
 ): PlanSelection {
+  const { attributeFiles, getPlan, listExperiments } = loadServices();
   const findAffected = attributeFiles(scenario, PLAN_SEED);
   const { runCount } = getPlan(scenario, PLAN_SEED);
   const isRead = createInputTest();

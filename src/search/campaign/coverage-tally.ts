@@ -1,22 +1,13 @@
 import { isConsistency } from '../../checker/index.ts';
 import {
-  adviseOnDeclaring,
   adviseOnTurningOff,
-  checkServiceCoverage,
-  countRoutes,
   COVERAGE,
-  describeFailingRoutes,
   isSometimes,
-  RuleMonitor,
   isUserInvariant,
-  listFailingRoutes,
-  listRestartedServices,
   LIVENESS,
-  mergeRoutes,
   REQUESTS_RECOVER,
-  ServiceActivity,
-  summarizeServices,
   UNTESTED_HISTORY,
+  loadServices,
   type PropertyResult,
   type RequestCounts,
   type RouteCount,
@@ -75,6 +66,7 @@ export function measureCoverage(
 ): CoverageTally {
   if (result.scenario.subject.kind === 'protocol')
     return { ...measureGoals(scenario, result), ...measureSkips(scenario, result) };
+  const services = loadServices();
   const aspects: Record<string, AspectCount> = {};
   const count = (name: string, reasons: readonly string[] | null): void => {
     // A violation ends a run early, so it was not expected to test the rest.
@@ -83,8 +75,9 @@ export function measureCoverage(
     aspects[`${scenario}/${name}`] =
       example === null ? { tested: 1, untested: 0 } : { tested: 0, untested: 1, example };
   };
-  const { monitor } = result.world;
-  if (monitor instanceof RuleMonitor)
+  const { monitor, simulation } = result.world;
+  const activity = services.ServiceActivity.find(simulation);
+  if (monitor instanceof services.RuleMonitor)
     for (const [goal, isReached] of monitor.goals ?? [])
       count(goal, isReached ? null : [NEVER_TRUE]);
   for (const property of properties) {
@@ -98,10 +91,10 @@ export function measureCoverage(
       count(name, isSometimes(property) && notJudged !== undefined ? [NEVER_TRUE] : reasons);
     // The runs without a restart must not hide that nothing works after one.
     if (name === REQUESTS_RECOVER && notJudged === undefined)
-      for (const service of listRestartedServices(ServiceActivity.find(result.world.simulation)!))
+      for (const service of services.listRestartedServices(activity!))
         count(`${name} after a restart of ${service}`, reasons);
     if (!hasAspects(name)) continue;
-    const checks = name === COVERAGE ? (checkServiceCoverage(result.world) ?? []) : [];
+    const checks = name === COVERAGE ? (services.checkServiceCoverage(result.world) ?? []) : [];
     // Each route is counted by itself, because another seed may succeed on it.
     const isForRoutes = checks.find(({ gap }) => gap !== null)?.name === 'routes';
     if (!isForRoutes) count(name, reasons);
@@ -111,10 +104,10 @@ export function measureCoverage(
     else if (reasons === null ? notJudged === undefined && hasReads(result) : hasSuccess(result))
       count(`${name}/results`, reasons);
   }
-  const summary = summarizeServices(result.world.simulation);
+  const summary = services.summarizeServices(simulation);
   if (summary === null) return { aspects };
   const { responses, unanswered, failedConnections } = summary;
-  const routes = countRoutes(result.world).map(({ example, ...counts }) => ({
+  const routes = services.countRoutes(result.world).map(({ example, ...counts }) => ({
     ...counts,
     ...(example !== undefined && { example: { ...example, seed: result.seed } }),
   }));
@@ -157,7 +150,7 @@ export function mergeCoverage(total: CoverageTally, other: CoverageTally): void 
     const { runs, counts } = (total.routes ??= {})[scenario] ?? { runs: 0, counts: [] };
     total.routes[scenario] = {
       runs: runs + part.runs,
-      counts: mergeRoutes([...counts, ...part.counts]),
+      counts: loadServices().mergeRoutes([...counts, ...part.counts]),
     };
   }
   for (const [name, part] of Object.entries(aspects ?? {})) {
@@ -200,6 +193,7 @@ export function listRoutes({ routes = {} }: CoverageTally): [scenario: string, R
 
 function listRouteGaps(tally: CoverageTally): CoverageGap[] {
   return listRoutes(tally).flatMap(([scenario, { runs, counts }]) => {
+    const { adviseOnDeclaring, describeFailingRoutes, listFailingRoutes } = loadServices();
     const failing = listFailingRoutes(counts, Math.min(runs, MIN_FAILED_RUNS));
     if (failing.length === 0) return [];
     const { seed, advice } = failing[0]!.example!;

@@ -1,4 +1,4 @@
-import { omitSetupNodes, runtime, type Scenario, type World } from '../../scenario/index.ts';
+import { omitSetupNodes, loadServices, type Scenario, type World } from '../../scenario/index.ts';
 import type { HandlerCoverage } from '../../services/runtime/index.ts';
 import { compareText } from '../../util/index.ts';
 import { getRunSubject, type Subject } from '../documents/document.ts';
@@ -31,14 +31,14 @@ export function requireServices(subjects: readonly Subject[]): void {
 
 /** The probes would change the branches that the user's own coverage tool reports. */
 export function recordsHandlersByDefault({ nemesis }: Scenario): boolean {
-  return nemesis?.isAuto === true && runtime.ifLoaded?.isCoverageEnabled() !== true;
+  return nemesis?.isAuto === true && loadServices().runtime.ifLoaded?.isCoverageEnabled() !== true;
 }
 
 /** Starts to record the error handlers of the services. Faults never reach a job, so jobs are left out. */
 export function recordHandlers({ scenario, simulation }: World): HandlerCoverage | undefined {
   const nodes = omitSetupNodes(scenario.subject, scenario.subject.serviceNodes);
   if (nodes.length === 0) return undefined;
-  return runtime.ifLoaded?.HandlerCoverage.attach(simulation, nodes);
+  return loadServices().runtime.ifLoaded?.HandlerCoverage.attach(simulation, nodes);
 }
 
 /** Counts one run. A handler counts once, even if several services or bundles contain it. */

@@ -1,18 +1,16 @@
 import {
-  hashBaseline,
   isExperiment,
-  listExperiments,
-  PackageCache,
   PLAN_SEED,
-  recordBaseline,
   runInSteps,
-  setBaseline,
   SetupError,
+  loadServices,
+  isFromSimulation,
   type Experiment,
   type RunOptions,
   type RunResult,
   type Scenario,
   type World,
+  type PackageCache,
 } from '../../scenario/index.ts';
 import { omit } from '../../util/index.ts';
 
@@ -21,12 +19,17 @@ import { omit } from '../../util/index.ts';
  * is repeated without the cache.
  */
 export class SearchRuns {
-  readonly #packages = new PackageCache();
+  #cache: PackageCache | undefined;
   readonly #repeated = new WeakSet<RunResult>();
 
   /** The hash of a baseline that has yet to be repeated with the cache. */
   #uncheckedHash: string | null = null;
   #runCount = 0;
+
+  get #packages(): PackageCache {
+    const { PackageCache } = loadServices();
+    return (this.#cache ??= new PackageCache());
+  }
 
   /** True if two runs had this result's hash, which makes a check of determinism redundant. */
   isRepeated(result: RunResult): boolean {
@@ -35,7 +38,7 @@ export class SearchRuns {
 
   /** The first call records the clients' requests, which loads the packages for later runs. */
   listExperiments(scenario: Scenario): readonly Experiment[] {
-    return listExperiments(scenario, this.#packages.prepareFresh);
+    return loadServices().listExperiments(scenario, this.#packages.prepareFresh);
   }
 
   /**
@@ -45,13 +48,13 @@ export class SearchRuns {
    */
   runBaseline(scenario: Scenario, checksCache: boolean, findsFiles = false): void {
     const options = { sites: true, files: findsFiles };
-    const { hash, baseline } = recordBaseline(
+    const { hash, baseline } = loadServices().recordBaseline(
       scenario,
       PLAN_SEED,
       options,
       this.#packages.prepareFresh,
     );
-    setBaseline(scenario, baseline, PLAN_SEED);
+    loadServices().setBaseline(scenario, baseline, PLAN_SEED);
 
     if (checksCache) this.#uncheckedHash = hash;
   }
@@ -59,7 +62,7 @@ export class SearchRuns {
   #repeatBaseline(scenario: Scenario): void {
     const packages = this.#packages;
     try {
-      const hash = hashBaseline(scenario, PLAN_SEED, packages.prepare);
+      const hash = loadServices().hashBaseline(scenario, PLAN_SEED, packages.prepare);
       if (packages.isUsed) packages.recordFaultFreeComparison(hash === this.#uncheckedHash);
     } catch (error) {
       if (!(error instanceof SetupError)) throw error;
@@ -75,6 +78,7 @@ export class SearchRuns {
     options: RunOptions,
     matters: (result: RunResult) => boolean,
   ): Generator<unknown, RunResult> {
+    if (!isFromSimulation(scenario.subject)) return yield* runInSteps(scenario, options);
     this.#runCount += 1;
     if (this.#uncheckedHash !== null) {
       // The first result does not wait for the check of the cache.

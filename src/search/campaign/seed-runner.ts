@@ -1,12 +1,11 @@
 import type { Figure } from '../../protocols/index.ts';
 import {
   getOutcome,
-  getPlan,
-  listExperiments,
   isExperiment,
   PLAN_SEED,
   RESPONSES_METRIC,
   selectsSmallRun,
+  loadServices,
   type Experiment,
   type Plan,
   type RunOutcome,
@@ -180,7 +179,7 @@ export class SeedRunner {
     if (!this.#hasBaseline)
       this.#runs.runBaseline(scenario, this.#plan.verifyPercent < 100, findsFiles);
     this.#hasBaseline = true;
-    return getPlan(scenario, PLAN_SEED);
+    return loadServices().getPlan(scenario, PLAN_SEED);
   }
 
   /** The known failures of this scenario. @internal */
@@ -303,7 +302,7 @@ export class SeedRunner {
       marks,
       ...(handlers !== undefined && { errorHandlers: countHandlers(handlers) }),
       ...(this.#plan.figures === true ? { figures: result.figures } : {}),
-      ...(hasExperiments && { experiments: listExperiments(scenario) }),
+      ...(hasExperiments && { experiments: loadServices().listExperiments(scenario) }),
       result,
     };
   }

@@ -1,7 +1,7 @@
 import {
   getOutcome,
   listMissedFaults,
-  listNotesForSum,
+  findServices,
   type PropertyResult,
   type PropertyVerdict,
   type RunResult,
@@ -186,7 +186,8 @@ export function addReport(
   mergeExperiments(tally, measureExperiments(scenario, report));
   if (result.experiment === undefined) addCoverage(tally, scenario, report);
   const { unsupported } = result;
-  addLimits(tally, scenario, report.seed, { unsupported, notes: listNotesForSum(result) });
+  const notes = findServices(result.scenario)?.listNotesForSum(result) ?? result.notes;
+  addLimits(tally, scenario, report.seed, { unsupported, notes });
   addExemptions(tally, scenario, report.seed, result);
   const properties = listCountedProperties(result);
   addVerdicts(tally.verdicts, scenario, properties);

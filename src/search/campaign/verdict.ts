@@ -4,9 +4,9 @@ import {
   FULLY_SIMULATED,
   isCheckName,
   isExperimentCheck,
-  listUncalledRoutes,
   resolvePropertyName,
   toRunSubject,
+  loadServices,
 } from '../../scenario/index.ts';
 import type { Subject } from '../documents/document.ts';
 import type { Omission } from '../documents/omission.ts';
@@ -374,9 +374,11 @@ function listSearchGoals({ tally, header }: CampaignResult): string[] {
 /** `skippedRoutes` declares that its routes are untested, so they are goals only on request. */
 function listRouteGoals({ tally, subjects }: CampaignResult): string[] {
   return subjects.flatMap(({ document: { name, skippedRoutes } }) =>
-    listUncalledRoutes(skippedRoutes, tally.routes?.[name]?.counts ?? []).map(
-      (route) => `no client of ${name} called ${route}`,
-    ),
+    skippedRoutes === undefined
+      ? []
+      : loadServices()
+          .listUncalledRoutes(skippedRoutes, tally.routes?.[name]?.counts ?? [])
+          .map((route) => `no client of ${name} called ${route}`),
   );
 }
 

@@ -2,12 +2,11 @@
 
 import {
   formatAcceptance,
-  getPlan,
-  listExperiments,
   parseDurationUs,
   PLAN_SEED,
   toFaultEntry,
   writeDuration,
+  loadServices,
   type FaultEntry,
   type Scenario,
 } from '../../scenario/index.ts';
@@ -119,15 +118,15 @@ export function* listPlannedRuns(
 ): Generator<Candidate, void> {
   const { experiment: saved, faults = [] } = document;
   if (saved !== undefined) {
-    const related = listExperiments(compile(omit(document, 'experiment'))).filter(
-      (one) => formatAcceptance(one) === formatAcceptance(saved),
-    );
+    const related = loadServices()
+      .listExperiments(compile(omit(document, 'experiment')))
+      .filter((one) => formatAcceptance(one) === formatAcceptance(saved));
     for (const experiment of sortByLikeness(related, [saved]))
       yield { kind: 'planned', document: { ...document, experiment } };
     return;
   }
   if (!faults.some(({ when }) => when !== undefined && 'request' in when)) return;
-  const plan = getPlan(compile(omit(document, 'faults')), PLAN_SEED);
+  const plan = loadServices().getPlan(compile(omit(document, 'faults')), PLAN_SEED);
   const related = Array.from({ length: plan.runCount }, (_, index) => plan.getRun(index + 1))
     .map((run) =>
       [...run.faults, run.extension ?? []].flat().map((fault): FaultEntry => toFaultEntry(fault)),

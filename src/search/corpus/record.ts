@@ -1,4 +1,4 @@
-import { countRoutes, runScenario, type RunOrigin, type RunResult } from '../../scenario/index.ts';
+import { runScenario, loadServices, type RunOrigin, type RunResult } from '../../scenario/index.ts';
 import { isCoveredBy, toSavedViolation, type SavedViolation } from '../campaign/identity.ts';
 import { CampaignError } from '../campaign/seeds.ts';
 import { listFailures, listViolations, type Failure } from '../campaign/signature.ts';
@@ -81,7 +81,13 @@ export function listUnexpected(result: RunResult): Failure[] {
 /** An experiment names its own routes. */
 export function listCalledRoutes({ scenario, experiment, world }: RunResult): string[] {
   if (scenario.subject.kind !== 'services' || experiment !== undefined) return [];
-  return [...new Set(countRoutes(world).map(({ route }) => route))];
+  return [
+    ...new Set(
+      loadServices()
+        .countRoutes(world)
+        .map(({ route }) => route),
+    ),
+  ];
 }
 
 function run(subject: Subject, document: ScenarioDocument): RunResult {

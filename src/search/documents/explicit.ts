@@ -1,10 +1,10 @@
 import type { History, Operation } from '../../history/index.ts';
 import {
-  findChoices,
   getClientName,
   toFaultEntry,
   withExplicitChecks,
   writeDuration,
+  findServices,
   type Experiment,
   type FaultEntry,
   type RunResult,
@@ -116,7 +116,7 @@ export function toExplicitStep(
   { scenario, world }: RunResult,
 ): StepEntry {
   const step = toStep(operation, id, scenario.clients);
-  const made = findChoices(world, operation.index);
+  const made = findServices(scenario)?.findChoices(world, operation.index);
   if (made === undefined) return step;
   const { holdUs, ...choices } = made;
   return {

@@ -1,8 +1,7 @@
 import {
-  findExperiment,
-  findPlannedRun,
   parseExperimentName,
   parseRunName,
+  loadServices,
   type PlannedRun,
 } from '../../scenario/index.ts';
 import type { Fault } from '../../sim/index.ts';
@@ -21,13 +20,14 @@ export function withPlannedFaults(
 ): { readonly subject: Subject; readonly seed: string; readonly plannedRun?: PlannedRun } | null {
   const base = parseExperimentName(getRunSubject(subject), seed)?.seed;
   if (base !== undefined) {
-    const { experiment } = findExperiment(compileDocument(subject), seed)!;
+    const { experiment } = loadServices().findExperiment(compileDocument(subject), seed)!;
     const document = { ...withExplicitExperiment(subject.document, experiment), seed: base };
     return { subject: withDocument(subject, document), seed: base };
   }
   const name = parseRunName(getRunSubject(subject), seed);
   if (name === null) return null;
-  const planned = schedule === null ? findPlannedRun(compileDocument(subject), { seed }) : null;
+  const planned =
+    schedule === null ? loadServices().findPlannedRun(compileDocument(subject), { seed }) : null;
   const faults = schedule ?? planned!.schedule;
   const document = { ...withExplicitFaults(subject.document, faults), seed: name.seed };
   return {

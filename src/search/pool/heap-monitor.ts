@@ -1,6 +1,6 @@
 import { getHeapStatistics } from 'node:v8';
 
-import { OUT_OF_HEAP_CODE } from '../../services/threads/index.ts';
+import { OUT_OF_HEAP_CODE } from './isolated-worker.ts';
 
 const MB = 1 << 20;
 /**

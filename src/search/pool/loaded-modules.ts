@@ -63,3 +63,14 @@ export function describeUnknownScenario(
     aliases.length === 0 ? '' : `; its exports are ${[...userModule.exports.keys()].join(', ')}`;
   return `${file} has no scenario "${selector}": it has ${names.join(', ')}${exports}`;
 }
+
+/**
+ * Thrown for a user module that cannot be used. The message names the file, the problem and the
+ * fix.
+ */
+export class ModuleError extends Error {
+  constructor(file: string, problem: string) {
+    super(`${file}: ${problem}`);
+    this.name = 'ModuleError';
+  }
+}

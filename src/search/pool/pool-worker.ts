@@ -1,4 +1,4 @@
-import type { WorkerLike } from '../../services/threads/index.ts';
+import type { WorkerLike } from './isolated-worker.ts';
 import { workerUrl } from '../../util/index.ts';
 import { isOutOfHeap } from './heap-monitor.ts';
 import { startWorker, type PhaseMessage } from './start-worker.ts';

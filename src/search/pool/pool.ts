@@ -1,6 +1,6 @@
 // Overview: The worker pool that runs a campaign's tasks. `tasks.ts` defines the tasks, and
-// `pool-worker.ts` controls one worker, which starts at `testing/campaign-worker.ts`. Workers that
-// fill their heap are replaced without losing results (`heap-monitor.ts`, `heap-recovery.ts`).
+// `pool-worker.ts` controls one worker, which starts at `background/campaign-worker.ts`. Workers
+// that fill their heap are replaced without losing results (`heap-monitor.ts`, `heap-recovery.ts`).
 
 import { availableParallelism } from 'node:os';
 

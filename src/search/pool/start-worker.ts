@@ -1,6 +1,6 @@
 import { parentPort, Worker } from 'node:worker_threads';
 
-import { IsolatedWorker, type WorkerLike } from '../../services/threads/index.ts';
+import { IsolatedWorker, type WorkerLike } from './isolated-worker.ts';
 import { listUserModules } from './loaded-modules.ts';
 import {
   addVariables,

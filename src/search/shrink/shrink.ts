@@ -42,12 +42,11 @@ import { toSnapshot, type Snapshot } from '../documents/snapshot.ts';
 import { listChance } from './chance/list-chance.ts';
 import { measureActiveSize, type ActiveSize } from './idle-time.ts';
 import { analyzeNecessity, type FaultNecessity } from './necessity.ts';
-import { ServiceRuns } from './services/service-runs.ts';
-import { shrinkServices } from './services/shrink-services.ts';
 import { shrinkProtocol } from './shrink-protocol.ts';
 import { MAX_EVENTS, MAX_RUNS, Trials, type Trial, type TrialLimits } from './trials.ts';
 import { findNearestPassingRun, type NearestPassingRun } from './nearest-passing-run.ts';
 import type { Operation } from '../../history/index.ts';
+import { loadServiceShrinker } from './load-service-shrinker.ts';
 
 export interface ShrinkOptions {
   readonly subject: Subject;
@@ -180,7 +179,10 @@ export function shrink(options: ShrinkOptions): ShrinkResult {
   }
   const scenario = compileDocument(subject);
   const isExperiment = scenario.experiment !== undefined;
-  const services = scenario.subject.kind === 'services' && !isExperiment ? new ServiceRuns() : null;
+  const services =
+    scenario.subject.kind === 'services' && !isExperiment
+      ? new (loadServiceShrinker().ServiceRuns)()
+      : null;
   const startMs = performance.now();
   const first = runScenario(scenario, {
     seed,
@@ -233,7 +235,7 @@ export function shrink(options: ShrinkOptions): ShrinkResult {
   const { last, minimal, required } =
     services === null
       ? { ...shrinkProtocol(subject, first, trials, { ...options, onStep }), required: [] }
-      : shrinkServices(whole, trials, services);
+      : loadServiceShrinker().shrinkServices(whole, trials, services);
 
   const stoppedBy = minimal ? null : trials.stoppedBy;
   const reports = last.result.faults;

@@ -11,7 +11,6 @@ export {
   maskIdentifiers,
   MAX_BODY_LENGTH,
   shorten,
-  toOneLine,
 } from './calls/call-text.ts';
 export { ConnectionDecoder } from './calls/connection-decoder.ts';
 export {

@@ -6,22 +6,11 @@ import { pathToFileURL } from 'node:url';
 import { withoutDeprecationWarnings } from '../../node-internals/host/index.ts';
 import { AmbientGuard, ignoreRejections } from '../../sim/index.ts';
 import { isInstalled } from '../../services/runtime/index.ts';
-import { openImportChannel, recordWhileLoading } from '../../search/index.ts';
+import { openImportChannel, recordWhileLoading, ModuleError } from '../../search/index.ts';
 import { packagePath, packageUrl, toError, workerUrl } from '../../util/index.ts';
 import { isProgramFile } from './program-file.ts';
 import { INSTANCE_PARAMETER } from './runner-exports.ts';
 import { listUserFrames } from '../user-frames.ts';
-
-/**
- * Thrown for a user module that cannot be used. The message names the file, the problem and the
- * fix.
- */
-export class ModuleError extends Error {
-  constructor(file: string, problem: string) {
-    super(`${file}: ${problem}`);
-    this.name = 'ModuleError';
-  }
-}
 
 /** The subpath exports of the package, such as `splitbrain/vitest`. */
 const SUBPATHS = ['vitest', 'jest', 'node-test', 'bun', 'services', 'resilience'];

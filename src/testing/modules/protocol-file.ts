@@ -4,9 +4,8 @@ import { parseDocument } from 'yaml';
 
 import { getProtocolFile, hasProtocolFile, markSelfContained } from '../../scenario/index.ts';
 import { readTextFile, realPath, ScenarioError } from '../../util/index.ts';
-import { ModuleError } from './import-file.ts';
-import { findProtocolFile } from './protocol-path.ts';
 import { loadUserModule } from './user-modules.ts';
+import { findProtocolFile, ModuleError } from '../../search/index.ts';
 
 /**
  * Loads the code that a scenario file names under `protocolFile`, unless one of `overrides` (the

@@ -12,12 +12,12 @@ import {
   type HostVariables,
   type SimulationModule,
 } from '../../scenario/index.ts';
-import type { Omission } from '../../search/index.ts';
+import { ModuleError, type Omission } from '../../search/index.ts';
 import { toError } from '../../util/index.ts';
 import type { AnyTest, DeclaredTest } from '../declared-test.ts';
 import type { SimWorld } from '../sim-world.ts';
 import { createTestSubject, planTestBody } from '../test-run.ts';
-import { importFile, ModuleError, toLoadError, type Exported } from './import-file.ts';
+import { importFile, toLoadError, type Exported } from './import-file.ts';
 import { findRunner, listUnsupportedSettings } from './runner-config.ts';
 import type { Runner } from './runner-declarations.ts';
 import { listRunnerVariables } from './runner-variables.ts';

@@ -22,10 +22,15 @@ import {
   type SimulationModule,
 } from '../../scenario/index.ts';
 import { getValueAt, readTextFile } from '../../util/index.ts';
-import { has, ModuleError, listExportedValues, type Exported } from './import-file.ts';
+import { has, listExportedValues, type Exported } from './import-file.ts';
 import { loadTestFile, type TestFile } from './test-file.ts';
 import { describeUnsupported } from './unsupported-features.ts';
-import { getUserModule, registerUserModule, type UserModule } from '../../search/index.ts';
+import {
+  getUserModule,
+  registerUserModule,
+  ModuleError,
+  type UserModule,
+} from '../../search/index.ts';
 
 /**
  * Imports a TypeScript or JavaScript file and registers the protocols that it exports, so that

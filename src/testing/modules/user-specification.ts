@@ -1,5 +1,6 @@
 import { findShapeProblem, SPECIFICATION_SHAPE, type Model } from '../../checker/index.ts';
-import { has, importFile, ModuleError, listExportedValues } from './import-file.ts';
+import { has, importFile, listExportedValues } from './import-file.ts';
+import { ModuleError } from '../../search/index.ts';
 
 /**
  * Loads the sequential specification that a file exports: the one named `wanted`, or else the

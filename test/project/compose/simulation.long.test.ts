@@ -15,7 +15,7 @@ import {
 import {
   getUsedHostVariables,
   restoreHostVariables,
-} from '../../../src/project/compose/host-environment.ts';
+} from '../../../src/sim/guard/host-environment.ts';
 import { Problems } from '../../../src/scenario/spec/problems.ts';
 import type { Service } from '../../../src/project/service.ts';
 import { runServices } from '../../scenario/run-services.ts';

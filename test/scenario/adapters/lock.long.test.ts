@@ -14,7 +14,7 @@ import {
   type RunResult,
 } from '../../../src/scenario/index.ts';
 import { compileDocument, type ScenarioDocument } from '../../../src/search/documents/document.ts';
-import { replayStory, toFailedRun } from '../../../src/report/story/replay-story.ts';
+import { replayStory, toFailedRun } from '../../../src/report/replay-story.ts';
 import { onNextMacrotask } from '../../../src/sim/engine/promise-jobs.ts';
 import { factText } from '../../../src/util/index.ts';
 

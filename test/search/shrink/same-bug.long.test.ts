@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs';
 import { describe, expect, it, vi } from 'vitest';
 
 import { listFindings } from '../../../src/report/campaign/shrink-text.ts';
-import { replayStory, shrunkToFailedRun } from '../../../src/report/story/replay-story.ts';
+import { replayStory, shrunkToFailedRun } from '../../../src/report/replay-story.ts';
 import { splitExplanation } from '../../../src/report/explanation.ts';
 import { getOutcome, runScenario } from '../../../src/scenario/index.ts';
 import {

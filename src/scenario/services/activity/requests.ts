@@ -4,7 +4,7 @@
 import type { NodeActivity, OutboundConnection } from '../../../services/runtime/index.ts';
 import { getRoute, maskIdentifiers } from '../../../services/wire/index.ts';
 import type { Call, Exchange } from '../../../sim/index.ts';
-import { stripQuery } from '../../checks/request-kinds.ts';
+import { stripQuery } from './request-kinds.ts';
 
 export interface Request extends Exchange {
   readonly peer: number;

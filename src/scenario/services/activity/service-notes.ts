@@ -1,7 +1,7 @@
 import type { NodeActivity, ProcessExitRecord } from '../../../services/runtime/index.ts';
 import { readText } from '../../../services/wire/index.ts';
 import { EPOCH_MS, type RunNote, type Simulation } from '../../../sim/index.ts';
-import { isPreparation, isRead } from '../../checks/request-kinds.ts';
+import { isPreparation, isRead } from './request-kinds.ts';
 import type { PropertyResult, RunResult } from '../../run/run-result.ts';
 import { ServiceActivity, type NodeExit, type Request } from './service-activity.ts';
 import type { World } from '../../run/world.ts';

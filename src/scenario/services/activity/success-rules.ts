@@ -4,13 +4,12 @@ import {
   createJudge,
   readText,
   shorten,
-  toOneLine,
   type Doubt,
   type SuccessRule,
 } from '../../../services/wire/index.ts';
 import { CallLog, type Exchange, type Simulation } from '../../../sim/index.ts';
-import { toError } from '../../../util/index.ts';
-import { stripQuery } from '../../checks/request-kinds.ts';
+import { toError, toOneLine } from '../../../util/index.ts';
+import { stripQuery } from './request-kinds.ts';
 
 const MAX_BODY_LENGTH = 120;
 

@@ -1,5 +1,5 @@
 import { findDoubt, proposeCondition, readText, shorten } from '../../../services/wire/index.ts';
-import { stripQuery } from '../../checks/request-kinds.ts';
+import { stripQuery } from '../activity/request-kinds.ts';
 import {
   findFinalExit,
   type Request,

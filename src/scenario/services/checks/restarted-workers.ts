@@ -7,12 +7,13 @@ import {
   ServiceActivity,
   type NodeExit,
 } from '../activity/service-activity.ts';
-import { EXITS, SERVICE_RECOVERS } from './service-monitor.ts';
+import { SERVICE_RECOVERS } from './service-monitor.ts';
 import type { World } from '../../run/world.ts';
 import { formatDuration } from '../../spec/units.ts';
 import { quoteLogLine } from '../activity/service-notes.ts';
 import type { FollowUps } from '../../run/follow-up.ts';
 import { withProperties } from '../../run/run-metrics.ts';
+import { EXITS } from '../../run/service-results.ts';
 
 // A worker has no port that shows whether it recovered. If it exits after a restart, it has either
 // failed to recover or it is a script that has finished. Only a run without faults can tell which.

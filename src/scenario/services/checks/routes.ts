@@ -4,7 +4,7 @@ import { READS } from '../../../checker/index.ts';
 import { labelRejection, getGrpcStatusName } from '../../../services/wire/index.ts';
 import { compareText } from '../../../util/index.ts';
 import type { World } from '../../run/world.ts';
-import { isRead, isServed, NOT_FOUND, stripQuery } from '../../checks/request-kinds.ts';
+import { isRead, isServed, NOT_FOUND, stripQuery } from '../activity/request-kinds.ts';
 import { expectsFailureOf } from './expected-failures.ts';
 import { adviseOnFailedRequests } from './request-advice.ts';
 import { mergeRoutes, NO_RESPONSE, PENDING, type RouteCount } from './route-counts.ts';

@@ -12,7 +12,7 @@ import {
   isWrite,
   NOT_FOUND,
   stripQuery,
-} from '../../checks/request-kinds.ts';
+} from '../activity/request-kinds.ts';
 import {
   findFinalExit,
   ServiceActivity,

@@ -20,7 +20,7 @@ import {
 import { because, fact, type Fact } from '../../../checker/index.ts';
 import type { SideEffect } from '../../../services/servers/index.ts';
 import { maskIdentifiers } from '../../../services/wire/index.ts';
-import { stripQuery } from '../../checks/request-kinds.ts';
+import { stripQuery } from '../activity/request-kinds.ts';
 import { findDuplicateEffects } from './duplicate-effects.ts';
 import { describeFailedRestarts } from './failed-restarts.ts';
 import { listClosedPorts, rememberPorts } from './former-ports.ts';
@@ -33,12 +33,9 @@ import { PROPERTY_ALIASES } from '../../../util/index.ts';
 import { NO_HUNG_REQUESTS, NO_DUPLICATE_SIDE_EFFECTS } from '../../model/property-names.ts';
 import type { Kernel } from '../lifecycle/service-runtime.ts';
 import type { Evidence } from '../../run/evidence.ts';
+import { DOES_NOT_LISTEN, EXITS, RESPONSES_METRIC } from '../../run/service-results.ts';
 
 export const SERVICE_RECOVERS = PROPERTY_ALIASES['service-recovers'];
-
-/** The kinds of an outage. */
-export const EXITS = 'exits';
-export const DOES_NOT_LISTEN = 'does not listen';
 
 const invariant = (name: string, statement: string): InvariantDefinition => ({
   name,
@@ -61,11 +58,6 @@ export const SERVICE_INVARIANTS: readonly InvariantDefinition[] = [
     atEnd: true,
   },
 ];
-
-/**
- * The metric that counts the responses received by clients, or by services if there are no clients.
- */
-export const RESPONSES_METRIC = 'requests-answered';
 
 /** The nodes that the service monitor observes. @internal */
 export interface MonitoredNodes {

@@ -1,7 +1,7 @@
 // Recognizes a run in which no handler ran, although no request failed.
 
 import { findCommonDoubt, readText } from '../../../services/wire/index.ts';
-import { isRead, isWrite, stripQuery } from '../../checks/request-kinds.ts';
+import { isRead, isWrite, stripQuery } from '../activity/request-kinds.ts';
 import type { World } from '../../run/world.ts';
 import type { Request, ServiceActivity } from '../activity/service-activity.ts';
 import { SERVICE_INVARIANTS } from './service-monitor.ts';

@@ -3,7 +3,7 @@
 import { maskIdentifiers } from '../../../services/wire/index.ts';
 import type { Call, SocketOwner, TcpEnd, TcpMachine } from '../../../sim/index.ts';
 import { isRecord, omit } from '../../../util/index.ts';
-import { stripQuery } from '../../checks/request-kinds.ts';
+import { stripQuery } from '../activity/request-kinds.ts';
 import { writeRequest, type RecordedRequest } from '../resilience/recorded-request.ts';
 
 const MAX_PREAMBLE = 3;

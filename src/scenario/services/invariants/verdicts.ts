@@ -1,26 +1,12 @@
 import { because, fact, renderViolation } from '../../../checker/index.ts';
 import { cutShort, skip, type CheckResult, type Findings } from '../../checks/check-result.ts';
 import { nameStatements } from '../../checks/failed-assertion.ts';
-import { STACK_FRAME, type FailurePlace, type PropertyResult } from '../../run/run-result.ts';
+import { STACK_FRAME, type FailurePlace } from '../../run/run-result.ts';
 import type { World } from '../../run/world.ts';
 import { formatDuration } from '../../spec/units.ts';
 import type { Check } from './parse-checks.ts';
 import { findInvariantRun, type Outcome } from './run-state.ts';
-
-/** The `procedure` of the properties that come from `invariants`. */
-const PROCEDURES = {
-  atEnd: 'invariant at the end',
-  eventually: 'invariant with a deadline',
-  sometimes: 'invariant across a campaign',
-} as const;
-
-export function isUserInvariant({ procedure }: Pick<PropertyResult, 'procedure'>): boolean {
-  return Object.values<string>(PROCEDURES).includes(procedure);
-}
-
-export function isSometimes({ procedure }: Pick<PropertyResult, 'procedure'>): boolean {
-  return procedure === PROCEDURES.sometimes;
-}
+import { PROCEDURES } from '../../run/service-results.ts';
 
 /** Returns one result for each of the user's invariants. */
 export function checkUserInvariants(world: World): Findings {

@@ -6,7 +6,7 @@ import {
   type Service,
   type ServiceOrigin,
 } from '../../../project/index.ts';
-import { withSentinels } from '../../compile/clusters.ts';
+import { withSentinels } from './clusters.ts';
 import { listNodeNames, type NodeBuilder, type NodeSources } from '../../model/node-source.ts';
 import type { ServiceOptions } from '../../spec/service-options.ts';
 import { checkLifecycle, listDependencies } from './check-lifecycle.ts';

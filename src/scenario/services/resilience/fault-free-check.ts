@@ -19,7 +19,7 @@ import {
   type CheckResult,
 } from '../../checks/check-result.ts';
 import { requireChecked } from '../../checks/check-run.ts';
-import { stripQuery } from '../../checks/request-kinds.ts';
+import { stripQuery } from '../activity/request-kinds.ts';
 import { WORKS_WITHOUT_FAULTS } from '../../model/resilience-checks.ts';
 import { getStatus, hasErrorStatus } from './service-state.ts';
 import { adviseOnDeclaring, expectsFailureOf } from '../checks/expected-failures.ts';
@@ -28,7 +28,7 @@ import { findFirstFaultUs } from '../checks/service-coverage.ts';
 import { quoteCause, quoteLog } from '../activity/service-notes.ts';
 import type { FollowUps } from '../../run/follow-up.ts';
 import { withProperties } from '../../run/run-metrics.ts';
-import { DOES_NOT_LISTEN, EXITS } from '../checks/service-monitor.ts';
+import { DOES_NOT_LISTEN, EXITS } from '../../run/service-results.ts';
 
 /** UNKNOWN, UNIMPLEMENTED, INTERNAL, UNAVAILABLE and DATA_LOSS. */
 const GRPC_SERVER_ERRORS = [2, 12, 13, 14, 15];
@@ -160,14 +160,6 @@ export class FaultFreeCheck {
       event,
     };
   }
-}
-
-/** Whether the property reports a service that is unavailable even without faults. */
-export function isFaultFreeOutage({ name, anomaly }: PropertyResult): boolean {
-  const isOutage = [EXITS, DOES_NOT_LISTEN].some(
-    (ending) => anomaly?.kind.endsWith(ending) === true,
-  );
-  return name === WORKS_WITHOUT_FAULTS && isOutage;
 }
 
 /** Lists the problems that the simulation does not declare, the earliest first. */

@@ -3,7 +3,6 @@ import {
   Http1Exchanges,
   MAX_JSON_BYTES,
   readText,
-  toOneLine,
   type Exchange,
 } from '../../../services/wire/index.ts';
 import {
@@ -14,6 +13,7 @@ import {
   type TcpMachine,
 } from '../../../sim/index.ts';
 import type { RecordedRequest } from './recorded-request.ts';
+import { toOneLine } from '../../../util/index.ts';
 
 const MAX_BODY_LENGTH = 200;
 

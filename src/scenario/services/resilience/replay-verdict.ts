@@ -9,7 +9,7 @@ import {
 } from '../../../services/wire/index.ts';
 import type { Call, Exchange } from '../../../sim/index.ts';
 import { groupBy } from '../../../util/index.ts';
-import { NOT_FOUND, stripQuery } from '../../checks/request-kinds.ts';
+import { NOT_FOUND, stripQuery } from '../activity/request-kinds.ts';
 import { expectsFailureOf } from '../checks/expected-failures.ts';
 import { listRestartedServices } from '../activity/service-activity.ts';
 import type { CheckPhase } from './check-phase.ts';

@@ -1,4 +1,4 @@
-import { loadBuiltIn } from '../../../util/index.ts';
+import { loadBuiltIn, toOneLine } from '../../../util/index.ts';
 
 const buffer = loadBuiltIn('node:buffer');
 
@@ -11,10 +11,6 @@ const MAX_LISTED_VALUES = 12;
 export function shorten(text: string, maxLength: number = MAX_VALUE_LENGTH): string {
   const line = toOneLine(text);
   return line.length > maxLength ? `${line.slice(0, maxLength)}...` : line;
-}
-
-export function toOneLine(text: string): string {
-  return text.replaceAll(/[\s\p{Cc}]+/gu, ' ').trim();
 }
 
 /**

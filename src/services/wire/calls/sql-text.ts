@@ -1,8 +1,9 @@
 // @guess Chooses how a statement is shown.
 
 import type { CallDescription } from '../../../sim/index.ts';
-import { formatBytes, formatList, joinWords, shorten, toOneLine } from './call-text.ts';
+import { formatBytes, formatList, joinWords, shorten } from './call-text.ts';
 import { findSqlMeaning, type Dialect } from './sql-meaning.ts';
+import { toOneLine } from '../../../util/index.ts';
 
 const MAX_SQL_LENGTH = 300;
 const MAX_SAMPLE_ROWS = 10;

@@ -1,6 +1,6 @@
-import { findTopology, type Topology } from '../../services/servers/index.ts';
-import type { ClusterLayout } from '../../sim/index.ts';
-import type { NodeBuilder } from '../model/node-source.ts';
+import { findTopology, type Topology } from '../../../services/servers/index.ts';
+import type { ClusterLayout } from '../../../sim/index.ts';
+import type { NodeBuilder } from '../../model/node-source.ts';
 
 /** A builder for the nodes of a replicated server. Under the name `db`, they are db1, db2, ... */
 export type ClusterBuilder = NodeBuilder & Topology;

@@ -1,9 +1,9 @@
 import type { RunResult } from '../../scenario/index.ts';
 import type { Point } from '../../sim/index.ts';
-import { runCorrectCode } from '../past/departure.ts';
-import { shorten } from '../past/format-data.ts';
+import { runCorrectCode } from './departure.ts';
+import { shorten } from './format-data.ts';
 import { formatSeconds } from '../text/format.ts';
-import { describeRequest } from './step-text.ts';
+import { loadStories } from '../load-stories.ts';
 
 const MAX_CALL_LENGTH = 100;
 
@@ -33,7 +33,7 @@ function listTransmissions({ world: { simulation } }: RunResult): Transmission[]
       const [from, to] = [simulation.nameOf(call.from), simulation.nameOf(call.to)];
       const request = {
         ...sent,
-        text: `${from} sends \`${shorten(describeRequest(call), MAX_CALL_LENGTH)}\` to ${to}`,
+        text: `${from} sends \`${shorten(loadStories().describeRequest(call), MAX_CALL_LENGTH)}\` to ${to}`,
       };
       if (answered === null) return [request];
       return [

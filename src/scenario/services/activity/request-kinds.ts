@@ -1,4 +1,4 @@
-import { findOperation, isClearSuccess, type Exchange } from '../../services/wire/index.ts';
+import { findOperation, isClearSuccess, type Exchange } from '../../../services/wire/index.ts';
 
 /** @standard RFC 9110 */
 const WRITE_METHODS = ['POST', 'PUT', 'PATCH', 'DELETE'];

@@ -2,7 +2,7 @@
 // ones that were read, so that it replays in any shell.
 import { resolve } from 'node:path';
 
-import { recordInput, selectVariables } from '../../sim/index.ts';
+import { recordInput, selectVariables } from './host-inputs.ts';
 import { MASK } from '../../util/index.ts';
 
 type HostVariables = Readonly<Record<string, string>>;

@@ -1,23 +1,22 @@
 import {
   getOutcome,
   isFaultFreeOutage,
-  recordCallSites,
   runScenario,
-  ServiceActivity,
+  loadServices,
   type PropertyResult,
   type RunOptions,
   type RunResult,
   type Scenario,
-} from '../../scenario/index.ts';
-import { compileDocument, withDocument, type ShrunkRun } from '../../search/index.ts';
-import type { Explanation } from '../explanation.ts';
-import { RunProbe } from '../html/run-probe.ts';
-import { MAX_PAST_EVENTS } from '../past/causal-past.ts';
-import { findCausalPast } from '../past/find-past.ts';
-import { selectReportedProperties } from '../text/run-text.ts';
-import { buildStory } from './build-story.ts';
-import type { FailureStory } from './story.ts';
-import { describeFirstDifference } from './first-difference.ts';
+} from '../scenario/index.ts';
+import { compileDocument, withDocument, type ShrunkRun } from '../search/index.ts';
+import type { Explanation } from './explanation.ts';
+import { RunProbe } from './html/run-probe.ts';
+import { MAX_PAST_EVENTS } from './past/causal-past.ts';
+import { findCausalPast } from './past/find-past.ts';
+import { selectReportedProperties } from './text/run-text.ts';
+import type { FailureStory } from './story/story.ts';
+import { loadStories } from './load-stories.ts';
+import { describeFirstDifference } from './past/first-difference.ts';
 
 /** The full trace of a longer run could exhaust the heap. */
 const MAX_STORY_EVENTS = 500_000;
@@ -36,11 +35,11 @@ interface FailedRun {
   readonly violation?: PropertyResult;
 }
 
-/** Returns the story of a run with a full trace and {@link recordCallSites}, or null if it has none. */
+/** Returns the story of a run with a full trace and `recordCallSites`, or null if it has none. */
 export function findStory(result: RunResult, name?: string): FailureStory | null {
   const property = findViolation(result, name);
-  const hasServices = result.scenario.subject.kind === 'services';
-  const story = property === undefined || !hasServices ? null : buildStory(result, property);
+  if (property === undefined || result.scenario.subject.kind !== 'services') return null;
+  const story = loadStories().buildStory(result, property);
   return (
     story && { ...story, why: [...describeFirstDifference(result, story.property), ...story.why] }
   );
@@ -50,7 +49,10 @@ function findViolation(result: RunResult, name?: string): PropertyResult | undef
   const { properties, scenario, world } = result;
   // An experiment has its own explanation.
   if (result.experiment !== undefined) return undefined;
-  if (scenario.subject.kind === 'services' && ServiceActivity.find(world.simulation) === null)
+  if (
+    scenario.subject.kind === 'services' &&
+    loadServices().ServiceActivity.find(world.simulation) === null
+  )
     return undefined;
   const reported = selectReportedProperties(properties, getOutcome(properties));
   const property = name === undefined ? reported[0] : reported.find((one) => one.name === name);
@@ -86,7 +88,7 @@ export function replayStory(run: FailedRun | null): Explanation | null {
   if (run === null) return null;
   const probe = run.scenario.subject.kind === 'services' ? null : new RunProbe();
   if (run.events > (probe === null ? MAX_STORY_EVENTS : MAX_PAST_EVENTS)) return null;
-  const prepare = probe?.attach ?? recordCallSites;
+  const prepare = probe?.attach ?? loadServices().recordCallSites;
   const checks =
     probe === null
       ? {}

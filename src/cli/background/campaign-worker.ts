@@ -1,9 +1,9 @@
 import { takeCoverage } from 'node:v8';
 import { parentPort, workerData } from 'node:worker_threads';
 
-import { toSavedRun } from '../report/index.ts';
-import { PROTOCOLS, SetupError } from '../scenario/index.ts';
-import { AmbientGuard, NodeOutput } from '../sim/index.ts';
+import { toSavedRun } from '../../report/index.ts';
+import { PROTOCOLS, SetupError } from '../../scenario/index.ts';
+import { AmbientGuard, NodeOutput } from '../../sim/index.ts';
 import {
   BLOCKING_STEP,
   forwardPhases,
@@ -13,8 +13,8 @@ import {
   type Subject,
   type Task,
   type WorkerReply,
-} from '../search/index.ts';
-import { loadUserModule } from './modules/user-modules.ts';
+} from '../../search/index.ts';
+import { loadUserModule } from '../inputs/module-loader.ts';
 
 const { subjects, plan, modules } = workerData as {
   subjects: readonly Omit<Subject, 'protocols'>[];

@@ -2,7 +2,7 @@ import { existsSync, statSync } from 'node:fs';
 import { dirname, join, relative, resolve, sep } from 'node:path';
 
 import { getProtocolFile, hasServices } from '../../scenario/index.ts';
-import type { ScenarioDocument } from '../../search/index.ts';
+import type { ScenarioDocument } from './document.ts';
 import { isInside, listAncestors, omit, readTextFile, realPath } from '../../util/index.ts';
 
 /**

@@ -1,0 +1,2 @@
+export { buildStory } from './build-story.ts';
+export { describeRequest } from './step-text.ts';

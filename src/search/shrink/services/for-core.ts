@@ -1,0 +1,2 @@
+export { ServiceRuns } from './service-runs.ts';
+export { shrinkServices } from './shrink-services.ts';
