@@ -2,6 +2,7 @@
 
 export { createFs } from './fs/fs.ts';
 export { createHostProject } from './fs/host-project.ts';
+export { createPathModule, createUrlFunctions, fileUrlToPosixPath } from './fs/posix-modules.ts';
 export { SystemCalls } from './fs/system-calls.ts';
 export { createSystemError } from './fs/system-error.ts';
 export type { CallSites, TimerScope } from './library/binding-context.ts';

@@ -159,7 +159,7 @@ export type { FileInode, Inode } from './files/inode.ts';
 export type { MachineFiles } from './files/machine-files.ts';
 export type { OpenFile, OpenFlags } from './files/open-file.ts';
 export { getAbsolutePath, type LastLink, type PathLocation } from './files/path-walk.ts';
-export type { ProjectFiles } from './files/project-files.ts';
+export type { PathTranslation, ProjectFiles } from './files/project-files.ts';
 export type { MountRequest, SavedVolumes } from './files/shared-volumes.ts';
 export { SimulatedFiles } from './files/simulated-files.ts';
 export type { WatchEventType } from './files/watches.ts';

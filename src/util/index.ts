@@ -67,7 +67,7 @@ export { hashFnv, hashKey, hashWithSeed, mixFnv, rehash, sortByHash } from './se
 export { compareText } from './text/compare.ts';
 export { decodeText, isGzip, readTextFile } from './text/decode-text.ts';
 export { parseDotenv } from './text/parse-dotenv.ts';
-export { isInside, nodePath, realPath } from './text/paths.ts';
+export { fromPosixPath, isInside, nodePath, realPath, toPosixPath } from './text/paths.ts';
 export {
   capitalizeUnlessName,
   escapeForSpreadsheet,

@@ -4,12 +4,12 @@
 // file system, and `watch-handles.ts` backs `fs.watch`.
 
 import type * as nodeFs from 'node:fs';
-import path from 'node:path';
 import { promisify } from 'node:util';
 
 import { createFileBindings } from './binding.ts';
 import { createProcessLibrary } from '../library/process-library.ts';
 import { SystemCalls, type FileContext, type FileProcess } from './system-calls.ts';
+import { createPathModule } from './posix-modules.ts';
 
 export type NodeFs = typeof nodeFs;
 
@@ -41,7 +41,7 @@ export function createFs(context: FileContext, options: FsOptions = {}): NodeFs 
   const library = createProcessLibrary({
     bindings: createFileBindings(calls),
     modules: {
-      path: createPathModule(user),
+      path: createPathModule(() => user.cwd()),
       timers: createTimersModule(context),
       'internal/blob': {
         createBlobFromFilePath: (file: string, blobOptions: object) =>
@@ -85,16 +85,6 @@ function createFileStream(
     },
     cancel: onDone,
   });
-}
-
-/** Returns a `path` module that resolves against the simulated working directory. */
-function createPathModule(user: FileProcess): typeof path {
-  const resolve = (...parts: string[]): string => path.resolve(user.cwd(), ...parts);
-  return {
-    ...path,
-    resolve,
-    relative: (from: string, to: string) => path.relative(resolve(from), resolve(to)),
-  };
 }
 
 function createTimersModule(context: FileContext): object {

@@ -1,20 +1,29 @@
 import { readdirSync, readFileSync, readlinkSync, statSync } from 'node:fs';
-import { basename } from 'node:path';
+import { basename, sep } from 'node:path';
 
-import { AmbientGuard, recordInput, type ProjectFiles } from '../../sim/index.ts';
-import { addFileSecrets } from '../../util/index.ts';
+import {
+  AmbientGuard,
+  recordInput,
+  type PathTranslation,
+  type ProjectFiles,
+} from '../../sim/index.ts';
+import { addFileSecrets, fromPosixPath, toPosixPath } from '../../util/index.ts';
 
 /**
  * Exposes real directories, such as the project and its `node_modules`, to simulated file systems.
  * They are read on demand and never written.
  */
-export function createHostProject(folders: readonly string[]): ProjectFiles {
+export function createHostProject(
+  folders: readonly string[],
+  paths?: PathTranslation,
+): ProjectFiles {
   const runUnguarded = <T>(work: () => T): T => AmbientGuard.runUnguarded(work);
   return {
-    folders,
+    folders: folders.map(toPosixPath),
+    paths,
     entriesOf: (folder) =>
       runUnguarded(() =>
-        readdirSync(folder, { withFileTypes: true })
+        readdirSync(fromPosixPath(folder), { withFileTypes: true })
           .filter((entry) => entry.isFile() || entry.isDirectory() || entry.isSymbolicLink())
           // Saved runs and build caches come and go, and must not change a run.
           .filter(({ name }) => name !== '.splitbrain')
@@ -26,10 +35,11 @@ export function createHostProject(folders: readonly string[]): ProjectFiles {
       ),
     statOf: (file) =>
       runUnguarded(() => {
-        const { size, mode } = statSync(file);
+        const { size, mode } = statSync(fromPosixPath(file));
         return { sizeBytes: size, isExecutable: (mode & 0o111) !== 0 };
       }),
-    read: (file) => {
+    read: (path) => {
+      const file = fromPosixPath(path);
       recordInput('content', file);
       return runUnguarded(() => {
         const bytes = readFileSync(file);
@@ -38,11 +48,12 @@ export function createHostProject(folders: readonly string[]): ProjectFiles {
       });
     },
     onLookup: (path) => {
-      recordInput('type', path);
+      recordInput('type', fromPosixPath(path));
     },
     onListing: (folder) => {
-      recordInput('listing', folder);
+      recordInput('listing', fromPosixPath(folder));
     },
-    targetOf: (link) => runUnguarded(() => readlinkSync(link)),
+    targetOf: (link) =>
+      runUnguarded(() => toPosixPath(readlinkSync(fromPosixPath(link))).replaceAll(sep, '/')),
   };
 }

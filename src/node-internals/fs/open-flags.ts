@@ -1,6 +1,5 @@
-import { constants } from 'node:fs';
-
 import type { OpenFlags } from '../../sim/index.ts';
+import { FILE_CONSTANTS } from './posix-modules.ts';
 
 const {
   O_WRONLY,
@@ -13,12 +12,11 @@ const {
   O_NOFOLLOW,
   O_SYNC,
   O_DSYNC,
-} = constants;
+} = FILE_CONSTANTS;
 
 /** Decodes the numeric `O_*` flags of the host's platform. */
 export function decodeOpenFlags(flags: number): OpenFlags {
-  // A flag that the platform lacks is undefined.
-  const has = (flag: number | undefined): boolean => flag !== undefined && (flags & flag) !== 0;
+  const has = (flag: number): boolean => (flags & flag) !== 0;
   return {
     reads: !has(O_WRONLY),
     writes: has(O_WRONLY) || has(O_RDWR),

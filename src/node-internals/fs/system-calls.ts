@@ -16,6 +16,7 @@ import {
 import type { EventLoop } from '../library/event-loop.ts';
 import { decodeOpenFlags } from './open-flags.ts';
 import { createSystemError } from './system-error.ts';
+import { toPosixPath } from '../../util/index.ts';
 
 /** The state of a process that file system calls depend on. */
 export interface FileProcess {
@@ -86,13 +87,16 @@ export class SystemCalls {
 
   /** Reports a change before it is made. A fault may kill the process here. */
   beforeChange(change: string, ...paths: readonly string[]): void {
-    const short = paths.map((path) => shortenPath(path, this.user.cwd()));
+    const short = paths.map((path) => shortenPath(path, this.#toDisk(this.user.cwd())));
     this.files.beforeChange(this.env, [change, short.join(' -> ')].join(' ').trimEnd());
   }
 
   #beforeFileChange(change: string, { inode, location: { folder, name, mount } }: OpenFile): void {
     const parent = getAbsolutePath(folder, mount) ?? '';
-    const path = shortenPath(`${parent === '/' ? '' : parent}/${name}`, this.user.cwd());
+    const path = shortenPath(
+      `${parent === '/' ? '' : parent}/${name}`,
+      this.#toDisk(this.user.cwd()),
+    );
     const [current = name] =
       folder.entries.get(name) === inode
         ? []
@@ -117,10 +121,19 @@ export class SystemCalls {
     }
   }
 
+  #toDisk(path: string): string {
+    return this.files.system.options.project.paths?.toDisk(path) ?? path;
+  }
+
+  #toSimulated(path: string): string {
+    return this.files.system.options.project.paths?.toSimulated(path) ?? path;
+  }
+
+  /** Returns the path on the disk, which the process must not see. */
   absolute(path: FilePath): string {
-    const text = pathToString(path);
+    const text = toPosixPath(pathToString(path));
     if (text === '') throw new FileError('ENOENT');
-    return text.startsWith('/') ? text : `${this.user.cwd()}/${text}`;
+    return this.#toDisk(text.startsWith('/') ? text : `${this.user.cwd()}/${text}`);
   }
 
   find(path: FilePath, last: LastLink = 'target'): PathLocation & { readonly inode: Inode } {
@@ -344,27 +357,32 @@ export class SystemCalls {
     this.call('symlink', [target, path], () => {
       const absolute = this.absolute(path);
       if (!this.#exists(absolute)) this.beforeChange('symlink', absolute);
-      this.files.system.makeLink(pathToString(target), absolute);
+      this.files.system.makeLink(this.#toDisk(pathToString(target)), absolute);
     });
   }
 
   readLink(path: FilePath): string {
     return this.call('readlink', [path], () => {
-      const { inode } = this.find(path, 'link');
+      const { inode, folder, mount } = this.find(path, 'link');
       if (inode.kind !== 'link') throw new FileError('EINVAL');
-      return inode.target;
+      const parent = getAbsolutePath(folder, mount) ?? '/';
+      const target = this.#toSimulated(posix.resolve(parent, inode.target));
+      // A link into or out of a renamed folder would show its real location.
+      const leadsThere = posix.resolve(this.#toSimulated(parent), inode.target) === target;
+      return leadsThere ? inode.target : target;
     });
   }
 
   /** Returns the canonical path, with all symbolic links resolved. */
   realPath(path: FilePath): string {
-    return this.call('realpath', [path], () => {
+    const onDisk = this.call('realpath', [path], () => {
       const { folder, name, inode, mount } = this.find(path);
       if (inode === mount?.root) return mount.path;
       if (inode.kind === 'folder') return getAbsolutePath(inode, mount)!;
       const parent = getAbsolutePath(folder, mount)!;
       return parent === '/' ? `/${name}` : `${parent}/${name}`;
     });
+    return this.#toSimulated(onDisk);
   }
 
   /** Lists a directory, sorted by bytes as libuv does. */
@@ -372,10 +390,20 @@ export class SystemCalls {
     return this.call(syscall, [path], () => {
       const { inode } = this.find(path);
       if (inode.kind !== 'folder') throw new FileError('ENOTDIR');
+      const hidden = this.#listWaysToProject(posix.join(this.absolute(path), '/'));
       return [...inode.entries.keys()]
+        .filter((name) => !hidden.includes(name))
         .sort((one, other) => Buffer.compare(Buffer.from(one), Buffer.from(other)))
         .map((name) => [name, inode.entries.get(name)!]);
     });
+  }
+
+  /** Returns the entries that a folder such as `/tmp/` has only because the project is in it. */
+  #listWaysToProject(folder: string): string[] {
+    return this.files.system.options.project.folders
+      .filter((one) => one.startsWith(folder) && this.#toSimulated(one) !== one)
+      .map((one) => one.slice(folder.length).split('/')[0]!)
+      .filter((name) => !['/tmp', '/root'].includes(folder + name));
   }
 
   // File attributes.

@@ -1,18 +1,18 @@
 import { isUtf8 } from 'node:buffer';
 import { addAbortListener, EventEmitter } from 'node:events';
-import { constants as fsConstants } from 'node:fs';
 import { constants as osConstants } from 'node:os';
 
 import { BlockList, SocketAddress } from 'node:net';
 import { Interface } from 'node:readline';
 import { getDefaultHighWaterMark } from 'node:stream';
-import { fileURLToPath, urlToHttpOptions } from 'node:url';
+import { urlToHttpOptions } from 'node:url';
 import { format, inspect, types } from 'node:util';
 import { constants as zlibConstants } from 'node:zlib';
 
 import { getOrCreate } from '../../util/index.ts';
 import { hostNextTick, hostQueueMicrotask } from '../host/index.ts';
 import { getHostBinding, NodeLibrary } from './node-library.ts';
+import { FILE_CONSTANTS, fileUrlToPosixPath } from '../fs/posix-modules.ts';
 
 /** Node.js library files without per-process state, which all simulated processes share. */
 const SHARED = [
@@ -70,7 +70,7 @@ function createLazyDefiner(load: (id: string) => unknown) {
 
 /** Replacements for native bindings that have no per-process state. */
 const BINDINGS: Readonly<Record<string, () => object>> = {
-  constants: () => ({ os: osConstants, fs: fsConstants, zlib: zlibConstants }),
+  constants: () => ({ os: osConstants, fs: FILE_CONSTANTS, zlib: zlibConstants }),
   buffer: () => ({ isUtf8, mask: applyMask }),
   types: () => types,
   uv: () => getHostBinding('uv'),
@@ -118,7 +118,7 @@ function applyMask(
 
 const toPathIfFileURL = (path: unknown): unknown =>
   path instanceof URL || (isLikeUrl(path) && !(path instanceof Uint8Array))
-    ? fileURLToPath(path as URL)
+    ? fileUrlToPosixPath(path as URL)
     : path;
 
 function isLikeUrl(path: unknown): boolean {
@@ -166,7 +166,7 @@ function FastBuffer(...args: Parameters<typeof Buffer.from> | []): Buffer {
 const MODULES: Readonly<Record<string, () => unknown>> = {
   'internal/url': () => ({
     toPathIfFileURL,
-    fileURLToPath,
+    fileURLToPath: fileUrlToPosixPath,
     URL,
     urlToHttpOptions,
     getURLOrigin: (url: string) => new URL(url).origin,
@@ -263,7 +263,10 @@ const shared = new NodeLibrary({
   isListed: (id) => SHARED.includes(id),
   modules: (id) => getShared(id, MODULES),
   bindings: (name) => getShared(name, BINDINGS),
-  process,
+  process:
+    process.platform === 'win32'
+      ? (Object.create(process, { platform: { value: 'linux' } }) as object)
+      : process,
 });
 
 /** The per-process overrides of the shared bindings and modules. */

@@ -1,15 +1,16 @@
-import { basename, dirname, isAbsolute, join, posix, relative, resolve } from 'node:path';
+import { basename, dirname, isAbsolute, join, posix, relative, resolve, sep } from 'node:path';
 
 import type { Container } from './container.ts';
 import type { PathSource } from './dockerfile.ts';
 import type { ComposeMount } from './mounts.ts';
 import { getKind } from '../files/index.ts';
+import { toPosixPath } from '../../util/index.ts';
 
 /** A word that may be a path: it has a slash or the extension of a script. */
 const PATH = /(?<=^|[\s='"])(?:[\w.@-]*\/[\w.@/-]+|[\w.-]+\.(?:[cm]?[jt]s|sh))(?=$|[\s'";&|])/g;
 
 function isWithin(folder: string, path: string): boolean {
-  return !/^\.\.(\/|$)/.test(posix.relative(folder, path));
+  return !/^\.\.(\/|$)/.test(posix.relative(toPosixPath(folder), toPosixPath(path)));
 }
 
 /** Maps paths in a container to the project files that its image and bind mounts come from. */
@@ -97,7 +98,9 @@ export class ContainerPaths {
         (isScript ? this.#listCandidates(path)[0] : undefined) ??
         (isAbsolute ? this.toSimulated(path) : resolve(this.cwd, written));
       if (found === resolve(this.cwd, written)) return written;
-      return changesFolder ? found : `./${relative(this.cwd, found)}`.replace(/^\.\/\.\./, '..');
+      return changesFolder
+        ? toPosixPath(found)
+        : `./${relative(this.cwd, found).replaceAll(sep, '/')}`.replace(/^\.\/\.\./, '..');
     });
   }
 }

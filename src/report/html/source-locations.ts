@@ -104,7 +104,7 @@ function captureCallers(above: FrameMarker, limit: number): readonly NodeJS.Call
   const { stackTraceLimit } = Error;
   const prepare: unknown = Reflect.get(Error, 'prepareStackTrace');
   Error.stackTraceLimit = limit;
-  Error.prepareStackTrace = returnCallSites;
+  Error.prepareStackTrace = Object.assign(returnCallSites, { seesHost: true });
   const holder: { readonly stack?: unknown } = {};
   Error.captureStackTrace(holder, above);
   const frames = holder.stack as readonly NodeJS.CallSite[];

@@ -113,6 +113,7 @@ export class AdapterNode<Monitor = unknown> implements ClientProgram {
       createContext,
       settings.env,
     );
+    this.#process.setEntry(settings.entry);
     const host = IncarnationEnv.hostOf(env);
     this.#exits = AdapterExits.of(host.simulation);
     this.#watched = this.#exits.watch(host);
@@ -198,7 +199,10 @@ export class AdapterNode<Monitor = unknown> implements ClientProgram {
     simulation.stop();
     throw simulation.context.getOrCreate(
       MISTAKE,
-      () => new SetupError(`${file}, on ${this.env.name}: ${problem}. ${fix}.`),
+      () =>
+        new SetupError(
+          `${file}, on ${this.env.name}: ${this.#process.paths.toHostText(problem)}. ${fix}.`,
+        ),
     );
   }
 
@@ -212,6 +216,7 @@ export class AdapterNode<Monitor = unknown> implements ClientProgram {
     if (this.hasEnded) throw new ProcessExit('the process has ended');
     const error = toError(thrown);
     const bug = findProgrammingError(error);
+    runtime.loaded.PortableStacks.restore(bug);
     if (bug === undefined) this.#exits.onCaught(this.#watched, member, error);
     else if (isBrokenInput(bug) && this.#exits.isDisturbed)
       this.note(`${member}() threw a ${bug.name} that a broken connection can explain.`);
@@ -236,6 +241,7 @@ export class AdapterNode<Monitor = unknown> implements ClientProgram {
   /** Fails the run, but leaves the process running. */
   reportError(member: string, error: Error): void {
     const { host } = this.#watched;
+    runtime.loaded.PortableStacks.restore(error);
     const summary = fact`${member}() threw on ${host.name}: ${error.name}: ${error.message}`;
     if (!this.hasEnded) host.simulation.recordFailure(host, error, { summary });
   }

@@ -237,6 +237,7 @@ function createExitError(exit: ProcessExitRecord): Error {
     'uncaughtError' in exit ? { cause: toError(exit.uncaughtError) } : {},
   );
   Error.stackTraceLimit = stackTraceLimit;
+  runtime.loaded.PortableStacks.restore(error);
   const [heading, ...frames] = error.stack!.split('\n');
   const caller = frames.findIndex((frame) => !isInternalFrame(frame));
   const stack = [heading, ...(caller < 0 ? [] : frames.slice(caller))].join('\n');

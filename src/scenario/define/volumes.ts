@@ -1,7 +1,7 @@
 import { resolve } from 'node:path';
 
 import type { MountRequest } from '../../sim/index.ts';
-import { describeValue, isMapping } from '../../util/index.ts';
+import { describeValue, fromPosixPath, isMapping, toPosixPath } from '../../util/index.ts';
 import { VOLUME_PATTERN, VOLUME_SOURCE } from '../spec/service-options.ts';
 
 /**
@@ -14,13 +14,18 @@ export function compileVolumes(where: string, volumes: unknown = {}): MountReque
       `${where}: expected an object such as { '/data': 'uploads' }, got ${describeValue(volumes)}`,
     );
   const requests = Object.entries(volumes).map(([written, source]): MountRequest => {
-    const path = resolve(written);
+    const path = toPosixPath(resolve(written));
     if (path === '/') throw new TypeError(`${where}: nothing can be mounted at /`);
-    if (typeof source === 'string' && VOLUME_PATTERN.test(source)) {
-      const [, name, file, mode] = VOLUME_PATTERN.exec(source)!;
+    if (typeof source === 'string' && VOLUME_PATTERN.test(toPosixPath(source))) {
+      const [, name, file, mode] = VOLUME_PATTERN.exec(toPosixPath(source))!;
       const isReadOnly = mode !== undefined;
       return name === undefined
-        ? { kind: 'bind', path, source: resolve(file!), isReadOnly }
+        ? {
+            kind: 'bind',
+            path,
+            source: resolve(file!.startsWith('/') ? fromPosixPath(file!) : file!),
+            isReadOnly,
+          }
         : { kind: 'volume', path, source: name, isReadOnly };
     }
     const [[key, value] = [], ...others] = isMapping(source) ? Object.entries(source) : [];

@@ -308,10 +308,11 @@ export function captureStack(maxFrames: number): Error {
 export function readFrames(stack: Error): readonly NodeJS.CallSite[] {
   const prepare: unknown = Reflect.get(Error, 'prepareStackTrace');
   let frames: readonly NodeJS.CallSite[] = [];
-  Error.prepareStackTrace = (_, sites) => {
+  const capture: typeof Error.prepareStackTrace = (_, sites) => {
     frames = sites;
     return '';
   };
+  Error.prepareStackTrace = Object.assign(capture, { seesHost: true });
   Reflect.get(stack, 'stack');
   Reflect.set(Error, 'prepareStackTrace', prepare);
   return frames;

@@ -20,6 +20,7 @@ import { SharedRealm } from './shared-realm.ts';
 import type { ProgramSource } from './process/process-sources.ts';
 import type { RunResources } from './process-context.ts';
 import type { ProcessPool } from './process-pool.ts';
+import { getProjectPaths } from './paths/project-layout.ts';
 
 export interface Machines extends RunResources {
   /** The pool of reusable processes. If null, every process loads its modules from scratch. */
@@ -68,12 +69,13 @@ export function getMachines(env: NodeEnv): Machines {
   const { disks } = simulation;
   if (!(disks instanceof DiskArray))
     throw new Error('services require a simulation with `disks: new DiskArray(...)`');
+  const programs = simulation.context.get(PROGRAMS) ?? [];
+  const paths = getProjectPaths(process.cwd(), programs);
   const created = {
+    paths,
     tcp: new SimulatedTcp(simulation),
     files: new SimulatedFiles(simulation, disks, {
-      project: createHostProject(
-        listProjectFolders(process.cwd(), simulation.context.get(PROGRAMS) ?? []),
-      ),
+      project: createHostProject(listProjectFolders(process.cwd(), programs), paths),
     }),
     // An observer patches packages, which a pooled process would keep.
     pool:

@@ -1,5 +1,5 @@
 import { realpathSync } from 'node:fs';
-import { basename, dirname, isAbsolute, relative, sep } from 'node:path';
+import { basename, dirname, isAbsolute, sep } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { runInThisContext } from 'node:vm';
 
@@ -7,6 +7,8 @@ import { AmbientGuard } from '../../sim/index.ts';
 import { isInternalFile } from '../../util/index.ts';
 import { locateFrame } from './modules/source-maps/script-map.ts';
 import type { Position } from './modules/source-maps/text-lines.ts';
+import { toHostSite } from './paths/call-sites.ts';
+import { ProjectPaths } from './paths/project-paths.ts';
 
 type Formatter = (error: Error, sites: NodeJS.CallSite[]) => unknown;
 
@@ -63,7 +65,8 @@ export class PortableStacks {
     Error.stackTraceLimit = this.#hostLimit;
   }
 
-  readonly #format: Formatter = (error, sites) => {
+  readonly #format: Formatter = (error, given) => {
+    const sites = given.map(toHostSite);
     const { programGlobals } = AmbientGuard;
     const directory = programGlobals === null ? undefined : entryDirectories.get(programGlobals);
     if (directory === undefined) {
@@ -162,14 +165,19 @@ function formatFullSite(site: NodeJS.CallSite): string {
 function formatSite(site: NodeJS.CallSite, base: string | null): string {
   const ownFile = getFilePath(site);
   const source = locateFrame(site);
-  if (base === null)
-    return formatAt(site, site.getFileName(), source?.file === ownFile ? source : null);
   // The origin of evaluated code also contains a path.
   if (ownFile === null) return formatAt(site, null).replace(/eval at .*, (?=<anonymous>)/, '');
+  const paths = ProjectPaths.active;
+  if (base === null)
+    return formatAt(
+      site,
+      paths.fromHost(site.getFileName()!),
+      source?.file === ownFile ? source : null,
+    );
   const file = source?.file ?? ownFile;
   // The location of a package depends on the package manager.
   const packageAt = file.lastIndexOf(`${sep}node_modules${sep}`);
-  let path = packageAt < 0 ? relative(base, file) : file.slice(packageAt + 1);
+  let path = packageAt < 0 ? paths.relative(base, file) : file.slice(packageAt + 1);
   if (source?.isPinned === true && packageAt < 0) path = basename(file);
   return formatAt(site, path.replaceAll(sep, '/'), source);
 }

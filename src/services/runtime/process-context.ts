@@ -10,11 +10,14 @@ import {
 } from '../../sim/index.ts';
 import type { CallSiteTracker } from './call-site-tracker.ts';
 import { findCaller } from './caller.ts';
+import { ProjectPaths } from './paths/project-paths.ts';
 
 /** The simulated TCP stack and file systems that all processes of a run share. */
 export interface RunResources {
   readonly tcp: SimulatedTcp;
   readonly files: SimulatedFiles;
+  /** If omitted, processes see the real paths. */
+  readonly paths?: ProjectPaths;
   /** Null unless the run is recorded with a full trace. */
   readonly callSites?: CallSiteTracker | null;
 }
@@ -57,6 +60,10 @@ export class ProcessContext {
   /** Registers a callback that resets a component when the process is reused in another run. */
   onReuse(reset: () => void): void {
     this.#resetCallbacks.push(reset);
+  }
+
+  get paths(): ProjectPaths {
+    return this.machines.paths ?? ProjectPaths.UNCHANGED;
   }
 
   findUserLine(): string | null {

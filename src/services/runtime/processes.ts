@@ -25,3 +25,4 @@ export { listProjectFolders } from './project-folders.ts';
 export { startServiceProcess } from './service-process.ts';
 export { openSqliteFile } from './sqlite/outside-access.ts';
 export { createServiceWatchdog } from './watchdog.ts';
+export { PortableStacks } from './portable-stacks.ts';

@@ -1,6 +1,6 @@
 import { readdirSync } from 'node:fs';
 import { homedir, tmpdir } from 'node:os';
-import { dirname, join } from 'node:path';
+import { dirname, join, relative, sep } from 'node:path';
 
 import { isInside, listAncestors } from '../../util/index.ts';
 import { AmbientGuard } from '../../sim/index.ts';
@@ -8,8 +8,15 @@ import { DISK, isInstalled, listPackageFolders } from './modules/typescript/sour
 import { findWorkspaceRoot } from '../../project/files/index.ts';
 import type { ProgramSource } from './process/process-sources.ts';
 
+export interface ProjectFolders {
+  /** See {@link listProjectFolders}. */
+  readonly readable: readonly string[];
+  /** For each folder that a link in `node_modules` leads to, the name of the first such package. */
+  readonly links: ReadonlyMap<string, string>;
+}
+
 /** By working directory and programs. Like module sources, they are read once in each thread. */
-const known = new Map<string, readonly string[]>();
+const known = new Map<string, ProjectFolders>();
 
 /**
  * Returns the real directories that services can read: the working directories, the programs'
@@ -20,6 +27,13 @@ export function listProjectFolders(
   cwd: string,
   programs: readonly ProgramSource[],
 ): readonly string[] {
+  return findProjectFolders(cwd, programs).readable;
+}
+
+export function findProjectFolders(
+  cwd: string,
+  programs: readonly ProgramSource[],
+): ProjectFolders {
   const key = JSON.stringify([cwd, programs.map((program) => [program.entry, program.cwd])]);
   let folders = known.get(key);
   folders ??= AmbientGuard.runUnguarded(() =>
@@ -29,21 +43,24 @@ export function listProjectFolders(
   return folders;
 }
 
+/** Returns the nearest folder with a `package.json`. */
+export function findScope(start: string): string | undefined {
+  return listAncestors(start).find((folder) => DISK.kind(join(folder, 'package.json')) === 'file');
+}
+
 function listProgramFolders({ entry, cwd }: ProgramSource): string[] {
-  const scope = listAncestors(dirname(entry)).find(
-    (folder) => DISK.kind(join(folder, 'package.json')) === 'file',
-  );
-  return [cwd, scope]
+  return [cwd, findScope(dirname(entry)), dirname(entry)]
     .filter((folder) => folder !== undefined && DISK.kind(folder) === 'folder')
     .flatMap((folder) => [folder!, DISK.realPath(folder!)]);
 }
 
 /** Directories such as these hold much more than the project, and change all the time. */
-function isShared(folder: string): boolean {
+export function isShared(folder: string): boolean {
   return dirname(folder) === folder || folder === homedir() || folder === tmpdir();
 }
 
-function findFolders(cwd: string, programFolders: readonly string[]): string[] {
+function findFolders(cwd: string, programFolders: readonly string[]): ProjectFolders {
+  const links = new Map<string, string>();
   const folders: string[] = [];
   const searched = new Set<string>();
   const add = (folder: string): void => {
@@ -57,27 +74,30 @@ function findFolders(cwd: string, programFolders: readonly string[]): string[] {
     add(packages);
     add(DISK.realPath(packages));
     // pnpm puts a package's dependencies next to it.
-    for (const target of listLinkTargets(packages))
-      add(
-        isInstalled(target)
-          ? target.replace(/(?<=node_modules)(?![^]*node_modules)[^]*/, '')
-          : target,
-      );
+    for (const link of listLinks(packages)) {
+      const target = DISK.realPath(link);
+      const folder = isInstalled(target)
+        ? target.replace(/(?<=node_modules)(?![^]*node_modules)[^]*/, '')
+        : target;
+      if (!links.has(folder)) links.set(folder, relative(packages, link).replace(sep, '/'));
+      add(folder);
+    }
   };
   add(cwd);
   for (const start of [cwd, ...programFolders])
     for (const folder of [start, findWorkspaceRoot(start, DISK)])
       if (folder !== null && !isShared(folder)) add(folder);
-  return folders.filter((folder) => !folders.some((other) => isInside(other, folder)));
+  const readable = folders.filter((folder) => !folders.some((other) => isInside(other, folder)));
+  return { readable, links };
 }
 
-/** Returns the directories that the linked packages in a `node_modules` lead to. */
-function listLinkTargets(folder: string): string[] {
+/** Returns the packages in a `node_modules` that are links. */
+function listLinks(folder: string): string[] {
   try {
     return readdirSync(folder, { withFileTypes: true }).flatMap((entry) => {
       const path = join(folder, entry.name);
-      if (entry.name.startsWith('@')) return listLinkTargets(path);
-      return entry.isSymbolicLink() && DISK.kind(path) === 'folder' ? [DISK.realPath(path)] : [];
+      if (entry.name.startsWith('@')) return listLinks(path);
+      return entry.isSymbolicLink() && DISK.kind(path) === 'folder' ? [path] : [];
     });
   } catch {
     return []; // The module loader cannot read it either.

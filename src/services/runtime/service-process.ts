@@ -1,4 +1,4 @@
-import { delimiter, join, resolve } from 'node:path';
+import { join, posix } from 'node:path';
 
 import { reportMissingPartsTo, TIMERS } from '../../node-internals/index.ts';
 import {
@@ -36,6 +36,8 @@ import { findObserverFactory, type ProcessObserver } from './process-observer.ts
 import { ThreadGroup } from './worker-threads/thread-group.ts';
 import type { ThreadStart } from './worker-threads/child-program.ts';
 import { ClockUse } from './clock-use.ts';
+import { DISK } from './modules/typescript/source-files.ts';
+import { isInternalFrame, mapValues } from '../../util/index.ts';
 
 /** A Node.js program and its start configuration. */
 export interface ServiceStart extends Partial<NodeStart> {
@@ -81,10 +83,15 @@ export class ServiceProcess implements NodeProgram {
   constructor(
     machines: ProcessContext['machines'],
     env: NodeEnv,
-    { entry, main, ...start }: ServiceStart,
+    { entry: script, main, ...start }: ServiceStart,
     thread?: ThreadStart,
   ) {
     const context = thread?.context ?? new ProcessContext(machines, env);
+    const { paths } = context;
+    const entry = paths.toHost(script);
+    const cwd = paths.toSimulated(start.cwd ?? process.cwd());
+    const translate = (text: string): string => paths.toSimulatedText(text, isMeantAsPath);
+    const variables = mapValues(start.env ?? {}, translate);
     this.#thread = thread;
     this.#context = context;
     const clocks = new Clocks(context, thread?.group?.clocks);
@@ -104,8 +111,9 @@ export class ServiceProcess implements NodeProgram {
     this.#main = main;
     this.#lines = new LogLines((line, descriptor) => {
       if (!context.hasEnded && this.onLine?.(line, descriptor) === true) return;
-      if (!context.hasEnded) getActivity(context.tcp).recordLogLine(line);
-      this.#print(line);
+      const shown = paths.toHostText(line);
+      if (!context.hasEnded) getActivity(context.tcp).recordLogLine(shown);
+      this.#print(shown);
     });
     const print = thread?.print ?? this.#lines.print;
     this.print = print;
@@ -117,15 +125,19 @@ export class ServiceProcess implements NodeProgram {
       reset,
     } = createProcessObject(
       {
-        argv: ['/usr/local/bin/node', entry, ...(start.argv ?? [])],
-        env: { ...getDefaultEnv(start.unset), ...start.env },
-        cwd: start.cwd ?? process.cwd(),
+        argv: [
+          '/usr/local/bin/node',
+          paths.toSimulated(entry),
+          ...(start.argv ?? []).map(translate),
+        ],
+        env: { ...getDefaultEnv(start.unset), ...variables },
+        cwd,
       },
       {
         clocks,
         pid: 100 + env.incarnation,
         nextTick: createNextTick(context),
-        loadAddOn: (file) => isolation.addOns.load(file),
+        loadAddOn: (file) => isolation.addOns.load(paths.toHost(file)),
         print,
         exit: (code) => this.#lifecycle.exit(code),
         signal: (name) => {
@@ -182,17 +194,19 @@ export class ServiceProcess implements NodeProgram {
       },
     });
     this.#globals = globals['globalThis'] as object;
-    if (main === undefined) PortableStacks.register(this.#globals, entry);
+    paths.register(this.#globals);
+    if (main === undefined) this.setEntry(entry);
     this.#packages = new PackageSideEffects(entry, simulatedProcess, this.#globals, rng);
     this.#graph = new ModuleGraph({
       globals,
+      paths,
       builtin: (name) => this.#builtIns.load(name),
       files: new ProcessSources(context, start),
       conditions: start.conditions,
-      globalPaths: (start.env?.['NODE_PATH'] ?? '')
-        .split(delimiter)
+      globalPaths: (variables['NODE_PATH'] ?? '')
+        .split(':')
         .filter(Boolean)
-        .map((path) => resolve(start.cwd ?? '.', path)),
+        .map((path) => posix.resolve(cwd, path)),
       packages: this.#packages,
       addOns: isolation.addOns,
       moduleFunctions: createModuleFunctions(isolation),
@@ -204,6 +218,26 @@ export class ServiceProcess implements NodeProgram {
       findCoverage: () => HandlerCoverage.find(context.host),
     });
     this.#attach();
+  }
+
+  /** Names the file that stacks are relative to. Without one, they are those of the host. */
+  setEntry(file: string): void {
+    PortableStacks.register(this.#globals, file);
+  }
+
+  /** Gives an uncaught error its full stack, and the real paths unless another program receives it. */
+  #restoreError(error: unknown): void {
+    PortableStacks.restore(error);
+    if (this.#thread === undefined) this.paths.toHostError(error);
+    else if (error instanceof Error) {
+      const lines = String(error.stack).split('\n');
+      Reflect.set(error, 'stack', lines.filter((line) => !isInternalFrame(line)).join('\n'));
+      this.paths.toSimulatedError(error);
+    }
+  }
+
+  get paths(): ProcessContext['paths'] {
+    return this.#context.paths;
   }
 
   /** Returns false if state from this run would leak into the next one. */
@@ -258,7 +292,7 @@ export class ServiceProcess implements NodeProgram {
         // Exit codes above 128 indicate signals.
         const code = lifecycle.exitCode ?? 0;
         if (code > 0 && code <= 128) checkRuntimeAfterFailure(host);
-        if (crash !== null) PortableStacks.restore(crash.error);
+        if (crash !== null) this.#restoreError(crash.error);
         if (this.onExit?.(lifecycle.exitCode ?? 1, crash) === true) return true;
         activity.recordExit(lifecycle.exitCode ?? 1, lifecycle.exitSignal);
         return false;
@@ -332,7 +366,7 @@ export class ServiceProcess implements NodeProgram {
 
   #startScript(): void {
     // Preloads are resolved from the working directory.
-    const from = join(this.process.cwd(), 'noop.js');
+    const from = join(this.#context.paths.toHost(this.process.cwd()), 'noop.js');
     for (const specifier of this.#preloads.require) this.#graph.require(specifier, from);
     if (this.#preloads.import.length > 0 || this.#graph.isEsModule(this.#entry))
       void this.#load(from);
@@ -431,6 +465,12 @@ export class ServiceProcess implements NodeProgram {
     module._compile(source, file);
     return module.exports;
   }
+}
+
+/** If the project is in `/app`, a setting such as `BASE_PATH=/app/v1` may still be part of a URL. */
+function isMeantAsPath(folder: string, rest: string): boolean {
+  if (posix.dirname(folder) !== '/') return true;
+  return rest.length > 1 && AmbientGuard.runUnguarded(() => DISK.kind(folder + rest)) !== null;
 }
 
 /** Starts a program, reusing a pooled process if the simulation has a pool. */

@@ -13,6 +13,7 @@ import { serviceGlobal } from './isolation/service-global.ts';
 import { SHARED_OBJECTS } from './isolation/shared-objects.ts';
 import { hideProbes } from './modules/error-handlers/handler-coverage.ts';
 import { redirectLocalTime } from './globals/local-time.ts';
+import { translateCallSites } from './paths/call-sites.ts';
 
 /** Switches the shared realm between processes during a run. */
 export class SharedRealm implements Realm {
@@ -35,6 +36,7 @@ export class SharedRealm implements Realm {
     pinDefaultLocale(replacements, serviceGlobal);
     for (const global of new Set([globalThis, serviceGlobal]))
       redirectLocalTime(replacements, global);
+    translateCallSites(replacements);
     hideProbes(replacements);
     keepChangesReversible(replacements, (api) => {
       this.#active.owner.onLock?.(api);

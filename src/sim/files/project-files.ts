@@ -4,6 +4,12 @@ export interface ProjectEntry {
   readonly kind: 'file' | 'folder' | 'link';
 }
 
+/** A disk has the project at its real path, but processes see it at the same path on every host. */
+export interface PathTranslation {
+  toDisk(path: string): string;
+  toSimulated(path: string): string;
+}
+
 /**
  * Read-only access to the user's real project files, which form the initial content of each
  * machine's file system.
@@ -11,6 +17,7 @@ export interface ProjectEntry {
 export interface ProjectFiles {
   /** Absolute paths of the directories that are visible, including their subdirectories. */
   readonly folders: readonly string[];
+  readonly paths?: PathTranslation | undefined;
   entriesOf(folder: string): readonly ProjectEntry[];
   statOf(file: string): { readonly sizeBytes: number; readonly isExecutable: boolean };
   read(file: string): Uint8Array;

@@ -15,8 +15,8 @@ export function mountProject(
   numberInode: NumberInode,
 ): void {
   const nowUs = root.times.bornUs;
-  for (const [index, path] of project.folders.entries()) {
-    const numberBelow: NumberInode = (file) => numberInode(`${index}${file.slice(path.length)}`);
+  const numberBelow: NumberInode = (file) => numberInode(project.paths?.toSimulated(file) ?? file);
+  for (const path of project.folders) {
     const names = path.split('/').filter((name) => name !== '');
     let folder = root;
     for (const [depth, name] of names.entries()) {

@@ -65,9 +65,16 @@ export class SharedVolumes {
     if (requests.length === 0 || system.onNewTree !== null) return;
     system.skipInodes((this.#ranges += 1) * INODES_PER_RANGE);
     system.onNewTree = () => {
-      for (const request of requests) this.#mount(system, request);
+      for (const request of requests) this.#mount(system, this.#toDiskPaths(request));
     };
     system.onNewTree();
+  }
+
+  #toDiskPaths(request: MountRequest): MountRequest {
+    const toDisk = (path: string): string => this.#options.project.paths?.toDisk(path) ?? path;
+    return request.kind === 'bind' || request.kind === 'link'
+      ? { ...request, path: toDisk(request.path), source: toDisk(request.source) }
+      : { ...request, path: toDisk(request.path) };
   }
 
   #mount(system: FileSystem, request: MountRequest): void {

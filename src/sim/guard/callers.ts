@@ -27,7 +27,7 @@ export function captureCallerFrames(callee: Callee, limit?: number): readonly No
     frames = sites;
     return '';
   };
-  Error.prepareStackTrace = capture;
+  Error.prepareStackTrace = Object.assign(capture, { seesHost: true });
   // `assert` sets the limit to 0 while it reads the source of a failed assertion.
   Error.stackTraceLimit = limit ?? Math.max(stackTraceLimit, MIN_FRAMES);
   try {

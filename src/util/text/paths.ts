@@ -27,3 +27,22 @@ export function realPath(file: string): string {
   const real = existsSync(directory) ? realpathSync(directory) : realPath(directory);
   return paths.join(real, paths.basename(absolute));
 }
+
+/**
+ * On Windows, turns `C:\a` into `/a` if C: is the current drive, and into `/C:/a` otherwise. Any
+ * other text stays as it is.
+ */
+export function toPosixPath(path: string): string {
+  if (!/^(?:[a-z]:[\\/]|\\)/i.test(path) || nodePath().sep === '/') return path;
+  const drive = nodePath().resolve('/');
+  const isOnDrive = path.toLowerCase().startsWith(drive.toLowerCase());
+  return (isOnDrive ? path.slice(drive.length) : path).replaceAll('\\', '/').replace(/^\/?/, '/');
+}
+
+/** The inverse of {@link toPosixPath}, for an absolute path. */
+export function fromPosixPath(path: string): string {
+  const paths = nodePath();
+  if (paths.sep === '/') return path;
+  if (/^\/[a-z]:/i.test(path)) return paths.normalize(path.slice(1));
+  return path.startsWith('//') ? paths.normalize(path) : paths.join(paths.resolve('/'), path);
+}

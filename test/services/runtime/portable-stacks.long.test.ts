@@ -55,7 +55,7 @@ function logOf({ trace }: RunResult): unknown[] {
 it("the hash ignores a service's log lines, but the trace still contains them", async () => {
   const source = "for (const part of __dirname.split('/')) console.log(part, __filename);";
   const short = await run(writeProject('log', source));
-  const long = await run(writeProject('a much/longer path', source));
+  const long = await run(writeProject('a much/longer path', `${source} console.log(1);`));
   expect(long.hash).toBe(short.hash);
   expect(logOf(long)).toHaveLength(logOf(short).length + 1);
 });

@@ -120,7 +120,7 @@ function startScript(
   open: (file: string) => unknown,
 ): (text: string) => void {
   const stdin = program.openStdin();
-  program.process.argv[1] = entry;
+  program.process.argv[1] = program.paths.toSimulated(entry);
   // A module that reads stdin with a top-level await never finishes loading.
   void open(entry);
   return (text) => {

@@ -1,8 +1,7 @@
 import { EventEmitter } from 'node:events';
 import { constants } from 'node:os';
-import { resolve } from 'node:path';
+import { resolve } from 'node:path/posix';
 import { PassThrough, Writable } from 'node:stream';
-import { fileURLToPath } from 'node:url';
 import { inspect } from 'node:util';
 import type { ForkOptions } from 'node:child_process';
 
@@ -15,6 +14,7 @@ import { createChildPrint, NO_PRELOADS, toEnv } from '../worker-threads/child-pr
 import type { ChildDeps, ThreadStart } from '../worker-threads/child-program.ts';
 import type { WorkerThread } from '../worker-threads/worker-thread.ts';
 import { rejectFeature } from './unsupported-apis.ts';
+import { fileUrlToPosixPath } from '../../../node-internals/index.ts';
 
 type Port = InstanceType<Ports['MessagePort']>;
 
@@ -148,7 +148,7 @@ export function createFork(deps: ChildDeps, getPorts: () => Ports): Fork {
 }
 
 const toPath = (path: string | URL): string =>
-  typeof path === 'string' ? path : fileURLToPath(path);
+  typeof path === 'string' ? path : fileUrlToPosixPath(path);
 
 /** Returns which standard streams are pipes. The others go to the service's log. */
 function findPipes(

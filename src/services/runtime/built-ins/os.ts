@@ -25,6 +25,8 @@ export function createOsModule(context: ProcessContext, clocks: Clocks): typeof 
   const user = { username: 'node', uid: 1000, gid: 1000, shell: '/bin/sh', homedir: '/root' };
   const os: typeof hostOs = {
     ...hostOs,
+    EOL: '\n',
+    devNull: '/dev/null',
     hostname: () => context.env.name,
     uptime: () => clocks.monotonicUs / 1e6,
     loadavg: () => [0, 0, 0],
@@ -51,7 +53,7 @@ export function createOsModule(context: ProcessContext, clocks: Clocks): typeof 
   // In Node.js, `${os.hostname}` gives the result of the function.
   for (const [name, value] of Object.entries<unknown>(os)) {
     const original = Reflect.get(hostOs, name) as object;
-    if (value !== original && Symbol.toPrimitive in original)
+    if (value !== original && Symbol.toPrimitive in Object(original))
       Reflect.set(value as object, Symbol.toPrimitive, value);
   }
   return os;

@@ -6,6 +6,7 @@ import type util from 'node:util';
 
 import { withOverrides } from '../built-ins/with-overrides.ts';
 import type { Boundary } from './boundary.ts';
+import { createPathModule, createUrlFunctions } from '../../../node-internals/index.ts';
 
 type Exports = Record<string, unknown>;
 
@@ -76,13 +77,16 @@ export class HostModules {
 
   create(name: string): unknown {
     const { load } = this.#deps;
+    const cwd = (): string => this.#deps.process().cwd();
     switch (name) {
       case 'sys':
         return load('util');
       case 'path/posix':
         return load('path')['posix'];
       case 'path':
-        return this.#createPath();
+        return createPathModule(cwd);
+      case 'url':
+        return copyHostModule(name, createUrlFunctions(cwd));
       case 'util':
         return this.#createUtil();
       case 'v8':
@@ -100,12 +104,6 @@ export class HostModules {
       default:
         return PURE.test(name) ? copyHostModule(name, {}) : this.#createRejected(name);
     }
-  }
-
-  #createPath(): Exports {
-    const path = copyHostModule('path', {});
-    if (path['posix'] === loadHost('path')) path['posix'] = path;
-    return path;
   }
 
   #createUtil(): Exports {

@@ -148,13 +148,13 @@ const hostProcess = serviceGlobal.process;
 export const handledLate: WeakSet<object> = new WeakSet();
 
 /**
- * Redirects the properties that `path.resolve`, `util.parseArgs`, color detection and listener
+ * Redirects the properties that `util.parseArgs`, color detection and listener
  * warnings read.
  */
 function redirectHostProcess(replacements: Replacements): void {
   const findProcess = (callee: Callee): Values | null =>
     (findGlobals(callee, isNodeModule)?.['process'] as Values | undefined) ?? null;
-  for (const key of ['env', 'argv', 'execArgv', 'cwd'])
+  for (const key of ['env', 'argv', 'execArgv'])
     redirect(replacements, hostProcess, key, findProcess);
   const emitOnHost = Reflect.get(hostProcess, 'emitWarning') as (...args: unknown[]) => void;
   const emitWarning = (...args: unknown[]): void => {

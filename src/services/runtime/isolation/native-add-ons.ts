@@ -7,6 +7,7 @@ import { findHashFunctions } from '../password-hashes/packages.ts';
 import type { ProcessSqlite } from '../sqlite/process-sqlite.ts';
 import type { Boundary } from './boundary.ts';
 import type { ThreadWork } from './thread-work.ts';
+import { translateArguments } from '../paths/add-on-arguments.ts';
 
 type Exports = Record<string, unknown>;
 
@@ -67,6 +68,7 @@ export class NativeAddOns implements AddOnLoader {
       'native-add-on',
       `The native add-on ${name} runs outside the simulation: faults do not reach it, and it can use the real disk, clock and randomness.`,
     );
+    translateArguments(addOn);
     return this.#threadWork.watch(name, addOn);
   }
 

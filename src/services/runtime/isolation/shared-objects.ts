@@ -98,6 +98,7 @@ const highWaterMark = (isObjectMode: boolean): SharedSetting => ({
 export const SHARED_SETTINGS: readonly SharedSetting[] = [
   accessor(EventEmitter, 'defaultMaxListeners'),
   accessor(EventEmitter, 'captureRejections'),
+  accessor(serviceGlobal.Error, 'prepareStackTrace'),
   highWaterMark(false),
   highWaterMark(true),
   ...Object.keys(inspect.defaultOptions).map((key) => accessor(inspect.defaultOptions, key)),

@@ -1,6 +1,5 @@
 import hostModule, { builtinModules } from 'node:module';
-import { dirname, extname, isAbsolute, join, resolve } from 'node:path';
-import { fileURLToPath } from 'node:url';
+import { basename, dirname, extname, isAbsolute, join } from 'node:path/posix';
 
 import type {
   AddOnLoader,
@@ -15,7 +14,10 @@ import type { ModuleFiles } from './module-files.ts';
 import type { RegisterFile, SourceUnit } from './source-unit.ts';
 import { builtinName, type Resolver } from './resolver.ts';
 import { linkTypeScriptModule } from './typed-commonjs.ts';
-import { isTypeScript } from './typescript/source-files.ts';
+import { isTypeScript, listPackageFolders } from './typescript/source-files.ts';
+import type { ProjectPaths } from '../paths/project-paths.ts';
+import { fileUrlToPosixPath } from '../../../node-internals/index.ts';
+import { getOrCreate } from '../../../util/index.ts';
 
 /**
  * Modules that only install a TypeScript compiler, such as `ts-node/register`. This loader compiles
@@ -41,6 +43,7 @@ interface Require {
 
 export interface CommonJsDeps {
   readonly files: ModuleFiles;
+  readonly paths: ProjectPaths;
   readonly resolver: Resolver;
   readonly globals: readonly unknown[];
   readonly globalPaths: readonly string[];
@@ -68,9 +71,14 @@ export interface CommonJs extends CommonJsSide {
   unloadUserModules(isPackage: (path: string) => boolean): void;
 }
 
-/** Creates the CommonJS loader of one process. */
+/**
+ * Creates the CommonJS loader of one process. `Module` has the paths that the process sees, whereas
+ * `deps` and the methods of the result take real ones.
+ */
 export function createCommonJsLoader(deps: CommonJsDeps): CommonJs {
-  const { files, resolver, esModules, globalPaths } = deps;
+  const { files, resolver, esModules, globalPaths, paths } = deps;
+  const resolve = (...parts: string[]): string =>
+    (deps.builtin('path') as typeof import('node:path')).resolve(...parts);
   let main: CommonJsModule | undefined;
 
   class Module implements CommonJsModule, Compiling {
@@ -104,9 +112,10 @@ export function createCommonJsLoader(deps: CommonJsDeps): CommonJs {
       if (substitute !== undefined) return substitute;
       const filename = Module._resolveFilename(request, parent, isMain);
       const cached = Module._cache[filename];
-      const isPackage = deps.packages?.isLoading === false && deps.packages.has(filename);
+      const file = paths.toHost(filename);
+      const isPackage = deps.packages?.isLoading === false && deps.packages.has(file);
       if (cached !== undefined) {
-        if (isPackage) deps.packages.request(filename);
+        if (isPackage) deps.packages.request(file);
         if (parent != null && !parent.children.includes(cached)) parent.children.push(cached);
         return cached.exports;
       }
@@ -121,7 +130,7 @@ export function createCommonJsLoader(deps: CommonJsDeps): CommonJs {
       let isDone = false;
       try {
         if (isPackage)
-          deps.packages.load(filename, () => {
+          deps.packages.load(file, () => {
             module.load(filename);
           });
         else module.load(filename);
@@ -143,42 +152,30 @@ export function createCommonJsLoader(deps: CommonJsDeps): CommonJs {
       options?: { readonly paths?: readonly string[] },
     ): string {
       if (builtinName(request) !== null) return request;
-      const from = parent?.filename ?? join(parent?.path ?? '.', 'noop.js');
-      const extensions = Object.keys(Module._extensions);
-      const searchPaths = options?.paths;
+      const filename = resolve(parent?.filename ?? join(parent?.path ?? '.', 'noop.js'));
       const found =
-        searchPaths === undefined
-          ? resolver.require(
-              request,
-              resolve(from),
-              [...(parent?.paths ?? []), ...globalPaths],
-              extensions,
-            )
-          : firstFound(searchPaths, (searchPath) => {
-              const inside = join(resolve(searchPath), 'noop.js');
-              return resolver.require(
-                request,
-                inside,
-                [...resolver.packageFolders(resolve(searchPath)), ...globalPaths],
-                extensions,
-              );
-            });
+        options?.paths === undefined
+          ? find(request, filename, parent?.paths ?? [])
+          : firstFound(options.paths, (folder) =>
+              find(request, resolve(folder, 'noop.js'), listSearchFolders(resolve(folder))),
+            );
       if (found !== null) return found;
+      const from = paths.toHost(filename);
       const requireStack: string[] = [];
       for (let at = parent; at != null; at = at.parent) requireStack.push(at.filename ?? at.id);
       const stack =
         requireStack.length === 0 ? '' : `\nRequire stack:\n- ${requireStack.join('\n- ')}`;
       const error = new Error(
-        `Cannot find module '${request}'${stack}\n${files.typescript.getNotFoundHint(request, resolve(from))}`,
+        `Cannot find module '${request}'${stack}\n${files.typescript.getNotFoundHint(paths.toHost(request), from)}`,
       );
       // The loader requires the imports of a TypeScript file, so no frame is in that file.
       if (isTypeScript(from) && files.kind(from) === 'file')
-        pointAtImport(error, from, files.read(from), request);
+        pointAtImport(error, filename, files.read(from), request);
       throw Object.assign(error, { code: 'MODULE_NOT_FOUND', requireStack });
     }
 
     static _nodeModulePaths(from: string): string[] {
-      return resolver.packageFolders(from);
+      return [...listSearchFolders(resolve(from))];
     }
 
     static _resolveLookupPaths(request: string, parent?: CommonJsModule): string[] | null {
@@ -188,10 +185,9 @@ export function createCommonJsLoader(deps: CommonJsDeps): CommonJs {
         : [...(parent?.paths ?? []), ...globalPaths];
     }
 
-    static _findPath(request: string, paths: readonly string[]): string | false {
-      const extensions = Object.keys(Module._extensions);
-      const found = firstFound(isAbsolute(request) ? [''] : paths, (folder) =>
-        resolver.require(resolve(folder, request), '/', [], extensions),
+    static _findPath(request: string, folders: readonly string[]): string | false {
+      const found = firstFound(isAbsolute(request) ? [''] : folders, (folder) =>
+        find(resolve(folder, request), '/', []),
       );
       return found ?? false;
     }
@@ -200,7 +196,7 @@ export function createCommonJsLoader(deps: CommonJsDeps): CommonJs {
       const path = typeof from === 'string' && isAbsolute(from) ? from : pathOfUrl(from);
       const module = new Module(path);
       module.filename = /[\\/]$/.test(path) ? join(path, 'noop.js') : path;
-      module.paths = resolver.packageFolders(dirname(module.filename));
+      module.paths = [...listSearchFolders(dirname(module.filename))];
       return makeRequire(module);
     }
 
@@ -212,7 +208,7 @@ export function createCommonJsLoader(deps: CommonJsDeps): CommonJs {
       this.filename = filename;
       this.paths = Module._nodeModulePaths(dirname(filename));
       const loadScript = Module._extensions['.js']!;
-      if (TYPESCRIPT_REGISTRATION.test(filename.replaceAll('\\', '/')))
+      if (TYPESCRIPT_REGISTRATION.test(filename))
         for (const extension of ['.ts', '.tsx']) Module._extensions[extension] = loadScript;
       else (Module._extensions[extname(filename)] ?? loadScript)(this, filename);
       this.loaded = true;
@@ -235,14 +231,15 @@ export function createCommonJsLoader(deps: CommonJsDeps): CommonJs {
     }
 
     _compile(content: string, filename: string): unknown {
-      const unit = deps.compile(filename, content);
+      const file = paths.toHost(filename);
+      const unit = deps.compile(file, content);
       if (unit.format === 'module') {
-        this.exports = esModules.require(filename);
+        this.exports = esModules.require(file);
         return undefined;
       }
       const importCall = (specifier: string, options?: unknown): Promise<unknown> =>
-        esModules.import(specifier, filename, options);
-      const run = unit.bind(...deps.globals, deps.registerSetter(filename), importCall) as (
+        esModules.import(specifier, file, options);
+      const run = unit.bind(...deps.globals, deps.registerSetter(file), importCall) as (
         ...args: unknown[]
       ) => unknown;
       const require = makeRequire(this);
@@ -255,7 +252,7 @@ export function createCommonJsLoader(deps: CommonJsDeps): CommonJs {
         dirname(filename),
       );
       if (unit.format === 'typed') linkTypeScriptModule(unit.syntax!, result, this, require);
-      deps.onEvaluated?.(filename, this.exports, (exports) => {
+      deps.onEvaluated?.(file, this.exports, (exports) => {
         this.exports = exports;
       });
       return result;
@@ -263,20 +260,42 @@ export function createCommonJsLoader(deps: CommonJsDeps): CommonJs {
   }
 
   const compileScript: Handler = (module, filename) => {
-    module._compile(files.read(filename), filename);
+    module._compile(files.read(paths.toHost(filename)), filename);
   };
   Module._extensions['.js'] = compileScript;
   Module._extensions['.json'] = (module, filename) => {
     try {
-      module.exports = JSON.parse(files.read(filename).replace(/^\uFEFF/, ''));
+      module.exports = JSON.parse(files.read(paths.toHost(filename)).replace(/^\uFEFF/, ''));
     } catch (error) {
       (error as Error).message = `${filename}: ${(error as Error).message}`;
       throw error;
     }
   };
   Module._extensions['.node'] = (module, filename) => {
-    module.exports = deps.addOns.load(filename);
+    module.exports = deps.addOns.load(paths.toHost(filename));
   };
+
+  function find(request: string, filename: string, searched: readonly string[]): string | null {
+    // The real file has other ancestors, so the default folders are replaced as a whole.
+    const defaults = listSearchFolders(dirname(filename));
+    const lookIn = [...searched, ...globalPaths].flatMap((folder) => {
+      if (!searched.includes(defaults[0]!) || !defaults.includes(folder))
+        return paths.toHost(resolve(folder));
+      return folder === defaults[0] ? listRealFolders(paths.toHost(dirname(filename))) : [];
+    });
+    try {
+      const extensions = Object.keys(Module._extensions);
+      const found = resolver.require(
+        paths.toHost(request),
+        paths.toHost(filename),
+        lookIn,
+        extensions,
+      );
+      return found && paths.fromHost(found);
+    } catch (error) {
+      throw paths.toSimulatedError(error);
+    }
+  }
 
   function makeRequire(module: Module): Require {
     const require = (specifier: string): unknown => module.require(specifier);
@@ -320,26 +339,27 @@ export function createCommonJsLoader(deps: CommonJsDeps): CommonJs {
         Module._extensions['.ts'] ??= (module, filename) => {
           Module._extensions['.js']!(module, filename);
         };
-      Module._load(path, null, true);
+      Module._load(paths.fromHost(path), null, true);
       return main!;
     },
-    load(path) {
+    load(file) {
+      const path = paths.fromHost(file);
       const known = Module._cache[path];
       if (known !== undefined) return known;
       // Hold on to the exports, because a module may delete itself from the cache.
       const exports = Module._load(path, undefined, false);
       return Module._cache[path] ?? Object.assign(new Module(path), { exports, loaded: true });
     },
-    loaded: (path) => Module._cache[path],
+    loaded: (path) => Module._cache[paths.fromHost(path)],
     resolve(specifier, from) {
-      return Module._resolveFilename(specifier, fileModule(from));
+      return paths.toHost(Module._resolveFilename(specifier, fileModule(paths.fromHost(from))));
     },
     builtin: (name) => deps.builtin(name),
-    requireFrom: (path) => Module.createRequire(path),
+    requireFrom: (path) => Module.createRequire(paths.fromHost(path)),
     unloadUserModules: (isPackage) => {
       main = undefined;
       for (const [path, module] of Object.entries(Module._cache))
-        if (!isPackage(path) || module?.loaded !== true)
+        if (!isPackage(paths.toHost(path)) || module?.loaded !== true)
           Reflect.deleteProperty(Module._cache, path);
     },
   };
@@ -347,9 +367,24 @@ export function createCommonJsLoader(deps: CommonJsDeps): CommonJs {
   function fileModule(path: string): Module {
     const module = new Module(path);
     module.filename = path;
-    module.paths = resolver.packageFolders(dirname(path));
+    module.paths = [...listSearchFolders(dirname(path))];
     return module;
   }
+}
+
+const searchFolders = new Map<string, readonly string[]>();
+const realFolders = new Map<string, readonly string[]>();
+
+/** Returns the default `module.paths` in a simulated folder. */
+function listSearchFolders(folder: string): readonly string[] {
+  return getOrCreate(searchFolders, folder, () => [
+    ...(basename(folder) === 'node_modules' ? [] : [join(folder, 'node_modules')]),
+    ...(dirname(folder) === folder ? [] : listSearchFolders(dirname(folder))),
+  ]);
+}
+
+function listRealFolders(folder: string): readonly string[] {
+  return getOrCreate(realFolders, folder, () => listPackageFolders(folder));
 }
 
 function firstFound(
@@ -365,7 +400,7 @@ function firstFound(
 
 function pathOfUrl(from: string | URL): string {
   try {
-    return fileURLToPath(from);
+    return fileUrlToPosixPath(from);
   } catch {
     throw moduleError(
       'ERR_INVALID_ARG_VALUE',

@@ -1,4 +1,4 @@
-import { dirname } from 'node:path';
+import { dirname } from 'node:path/posix';
 import { fileURLToPath, pathToFileURL } from 'node:url';
 
 import { findCommonJsExports } from './common-js-names.ts';
@@ -11,6 +11,7 @@ import type { Resolver } from './resolver.ts';
 import { type BodyFunction, SourceRecord } from './source-record.ts';
 import type { RegisterFile, SourceUnit } from './source-unit.ts';
 import { isTypeScript } from './typescript/source-files.ts';
+import type { ProjectPaths } from '../paths/project-paths.ts';
 
 /**
  * Implements a top-level `for await` loop as generator steps. The loader awaits each yielded value.
@@ -58,6 +59,7 @@ class AwaitedLoop<T> {
 
 export interface EsModuleDeps {
   readonly files: ModuleFiles;
+  readonly paths: ProjectPaths;
   readonly resolver: Resolver;
   readonly globals: readonly unknown[];
   readonly registerSetter: (path: string) => RegisterFile;
@@ -89,8 +91,16 @@ export class EsModules implements EsModuleSide {
     const name = String(specifier);
     const type = (options as { with?: { type?: unknown } } | undefined)?.with?.type;
     await Promise.resolve();
-    const url = this.#deps.resolver.import(name, from);
-    const record = this.#link(url, typeof type === 'string' ? type : undefined, from);
+    let record: ModuleRecord;
+    try {
+      record = this.#link(
+        this.#resolve(name, from),
+        typeof type === 'string' ? type : undefined,
+        from,
+      );
+    } catch (error) {
+      throw this.#deps.paths.toSimulatedError(error);
+    }
     const waiting = this.#evaluator.evaluate(record);
     if (waiting !== null) await waiting;
     return record.namespace;
@@ -202,9 +212,14 @@ export class EsModules implements EsModuleSide {
     return record;
   }
 
+  #resolve(specifier: string, from: string): string {
+    const url = /^\/(?!\/)/.test(specifier) ? `file://${specifier}` : specifier;
+    return this.#deps.resolver.import(this.#deps.paths.toHost(url), from);
+  }
+
   #resolveStatic(specifier: string, from: string): string {
     try {
-      return this.#deps.resolver.import(specifier, from);
+      return this.#resolve(specifier, from);
     } catch (error) {
       // An invalid tsconfig.json has a place of its own.
       if (error instanceof SyntaxError) throw error;
@@ -225,21 +240,23 @@ export class EsModules implements EsModuleSide {
   }
 
   #createImportMeta(url: string, path: string): object {
+    const { paths } = this.#deps;
     const resolve = (specifier: string): string => {
       try {
-        return this.#deps.resolver.import(specifier, path);
+        return paths.fromHost(this.#resolve(specifier, path));
       } catch (error) {
         // Node.js returns the URL even if the file does not exist.
         const { code, url: missing } = error as { code?: unknown; url?: unknown };
-        if (code === 'ERR_MODULE_NOT_FOUND' && typeof missing === 'string') return missing;
-        throw error;
+        if (code === 'ERR_MODULE_NOT_FOUND' && typeof missing === 'string')
+          return paths.fromHost(missing);
+        throw paths.toSimulatedError(error);
       }
     };
     return Object.assign(Object.create(null) as object, {
-      dirname: dirname(path),
-      filename: path,
+      dirname: dirname(paths.fromHost(path)),
+      filename: paths.fromHost(path),
       resolve,
-      url,
+      url: paths.fromHost(url),
     });
   }
 

@@ -19,6 +19,7 @@ import {
   getSourceFormat,
 } from './source-unit.ts';
 import { isTypeScript } from './typescript/source-files.ts';
+import { ProjectPaths } from '../paths/project-paths.ts';
 
 /** The environment that a process provides to its modules. */
 export interface ModuleEnvironment {
@@ -37,6 +38,8 @@ export interface ModuleEnvironment {
    * only once.
    */
   readonly files?: ModuleFiles;
+  /** If omitted, modules see their real paths. */
+  readonly paths?: ProjectPaths;
   /** The export conditions of `node --conditions`. */
   readonly conditions?: readonly string[] | undefined;
   /** The folders of `NODE_PATH`, which `require` searches after `node_modules`. */
@@ -99,6 +102,7 @@ export class ModuleGraph {
     this.#names = names;
     this.#globals = names.map((name) => environment.globals[name]);
     const shared = {
+      paths: environment.paths ?? ProjectPaths.UNCHANGED,
       files: this.#files,
       resolver: this.#resolver,
       globals: this.#globals,

@@ -5,7 +5,7 @@ import { EventEmitter } from 'node:events';
 import type * as nodeFs from 'node:fs';
 import { isBuiltin } from 'node:module';
 import { constants } from 'node:os';
-import { resolve } from 'node:path';
+import { resolve } from 'node:path/posix';
 import { Readable, Writable } from 'node:stream';
 import { format, inspect, parseEnv } from 'node:util';
 

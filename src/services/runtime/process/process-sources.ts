@@ -5,6 +5,7 @@ import { createSystemError } from '../../../node-internals/index.ts';
 import { HostFiles, type ModuleFiles } from '../modules/module-files.ts';
 import { findCompileJobs } from '../modules/find-compile-jobs.ts';
 import type { ProcessContext } from '../process-context.ts';
+import { fromPosixPath, toPosixPath } from '../../../util/index.ts';
 
 /** Shared by all processes in this thread, so that each source file is read once. */
 const project = new HostFiles();
@@ -83,7 +84,8 @@ export class ProcessSources implements ModuleFiles {
   readonly #context: ProcessContext;
 
   constructor(context: ProcessContext, start: SourceSettings) {
-    this.typescript = project.getTypeScript(findExplicitConfig(start));
+    const config = findExplicitConfig(start);
+    this.typescript = project.getTypeScript(config && context.paths.toHost(toPosixPath(config)));
     this.#context = context;
   }
 
@@ -97,10 +99,12 @@ export class ProcessSources implements ModuleFiles {
   }
 
   /** Follows bind mounts, of which the innermost comes last. */
-  #toHostPath(path: string): string {
-    let found = path;
+  #toHostPath(file: string): string {
+    const path = toPosixPath(file);
+    let found = file;
     for (const [point, source] of this.#context.files.system.moduleSources)
-      if (path === point || path.startsWith(`${point}/`)) found = source + path.slice(point.length);
+      if (path === point || path.startsWith(`${point}/`))
+        found = fromPosixPath(source + path.slice(point.length));
     return found;
   }
 
@@ -123,7 +127,7 @@ export class ProcessSources implements ModuleFiles {
   #findWritten(path: string): Inode | null {
     if (!this.#context.files.system.hasCreatedEntries) return null;
     try {
-      return this.#context.files.system.find(path).inode ?? null;
+      return this.#context.files.system.find(toPosixPath(path)).inode ?? null;
     } catch (error) {
       if (error instanceof FileError) return null;
       throw error;

@@ -1,7 +1,6 @@
 import { EventEmitter } from 'node:events';
-import { isAbsolute, resolve } from 'node:path';
+import { isAbsolute, resolve } from 'node:path/posix';
 import { PassThrough } from 'node:stream';
-import { fileURLToPath } from 'node:url';
 import { SHARE_ENV, type WorkerOptions } from 'node:worker_threads';
 
 import { ProcessExit } from '../../../sim/index.ts';
@@ -11,6 +10,7 @@ import { defineMessagePorts, type Ports } from '../globals/message-ports.ts';
 import type { ProcessContext } from '../process-context.ts';
 import { createChildPrint, NO_PRELOADS, toEnv, type ChildDeps } from './child-program.ts';
 import type { WorkerThread } from './worker-thread.ts';
+import { fileUrlToPosixPath } from '../../../node-internals/index.ts';
 
 interface ModuleDeps extends ChildDeps {
   /** Throws the error for a kind of worker that is not simulated. */
@@ -159,7 +159,7 @@ function defineWorker(
 }
 
 function resolveScript(script: string | URL, cwd: string): string {
-  if (typeof script !== 'string') return fileURLToPath(script);
+  if (typeof script !== 'string') return fileUrlToPosixPath(script);
   if (isAbsolute(script) || /^\.\.?[\\/]/.test(script)) return resolve(cwd, script);
   const message = `The worker script or module filename must be an absolute path or a relative path starting with './' or '../'. Received ${JSON.stringify(script)}`;
   throw Object.assign(new TypeError(message), { code: 'ERR_WORKER_PATH' });
