@@ -62,6 +62,16 @@ export async function runProgram(args: readonly string[]): Promise<number> {
   }
 }
 
+/** Expands the file patterns of a command that takes several files. */
+async function expandArguments(command: Command): Promise<void> {
+  const [first] = command.registeredArguments;
+  if (first?.variadic !== true || ['command', 'protocol'].includes(first.name())) return;
+  if (!command.args.some((arg) => /[*?]/.test(arg))) return;
+  const { expandFilePatterns } = await import('./inputs/file-patterns.ts');
+  command.args = expandFilePatterns(command.args, !['history', 'result'].includes(first.name()));
+  command.processedArgs[0] = command.args;
+}
+
 export function createProgram(setExit: SetExit): Command {
   const program = new Command('splitbrain')
     .description(
@@ -79,6 +89,7 @@ export function createProgram(setExit: SetExit): Command {
     )
     .hook('preAction', async (_, command) => {
       checkFlagCombinations(command);
+      await expandArguments(command);
       setChosenProtocol(null);
       suiteReplacements.clear();
       suiteLevels.clear();
@@ -173,7 +184,7 @@ Examples:
   $ splitbrain run cold-cache warmed-cache       # ends with a table of the differences
   $ splitbrain run ./my-scenario.yaml --json
   $ splitbrain run failover-async --set config.replicationDelay=10ms
-  $ splitbrain run 'raft/*'                      # every Raft scenario`,
+  $ splitbrain run "raft/*"                      # every Raft scenario`,
     )
     .action(async (names: string[], options: RunCommandOptions) => {
       const { run } = await import('./commands/run.ts');
@@ -286,7 +297,7 @@ function addList(program: Command): void {
       `
 Examples:
   $ splitbrain list
-  $ splitbrain list 'raft/*' --json
+  $ splitbrain list "raft/*" --json
   $ splitbrain list "lock after redis restart"
   $ splitbrain list 分布式锁
   $ splitbrain list faults

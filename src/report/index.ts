@@ -57,12 +57,7 @@ export { createPlaygroundDocument, MAX_PLAYGROUND_EVENTS } from './html/playgrou
 export { RunProbe } from './html/run-probe.ts';
 export { SourceLocationRecorder, type RowLocations } from './html/source-locations.ts';
 export { packageVersion } from './package-version.ts';
-export {
-  formatCommand,
-  formatReplayCommand,
-  quoteShellArgument,
-  type RunSelector,
-} from './replay-command.ts';
+export { formatCommand, formatReplayCommand, type RunSelector } from './replay-command.ts';
 export {
   formatSharedScenarioArgument,
   projectPath,
@@ -127,3 +122,4 @@ export { findMainViolation, findViolationRow } from './trace/violation-row.ts';
 export type { PlaygroundData, PlaygroundScenario } from './html/playground-data.ts';
 export { describeUnchecked } from './campaign/campaign-notes.ts';
 export { splitExplanation, type Explanation } from './explanation.ts';
+export { findSubstituteFolder, isWritable, outputPath } from './output-folder.ts';

@@ -1,4 +1,4 @@
-import { visible } from '../util/index.ts';
+import { quoteShellArgument } from '../util/index.ts';
 import { SHORT_HASH_DIGITS } from './text/format.ts';
 
 /** The arguments that select a scenario, or one of its runs, on the command line. */
@@ -31,7 +31,7 @@ export function formatCommand(
       ? [`--${key}`]
       : [value].flat().flatMap((item) => [`--${key}`, String(item)]);
   });
-  return `npx splitbrain ${name} ${[target, ...args].map(quoteShellArgument).join(' ')}`;
+  return `npx splitbrain ${name} ${[target, ...args].map((arg) => quoteShellArgument(arg)).join(' ')}`;
 }
 
 /** Returns the command that replays a run and verifies its hash. */
@@ -41,20 +41,4 @@ export function formatReplayCommand(
   options: CommandOptions = {},
 ): string {
   return formatCommand('replay', run, { ...options, expect: hash.slice(0, SHORT_HASH_DIGITS) });
-}
-
-/**
- * Quotes text as one shell argument. Control characters are escaped with `$'...'`, which bash, zsh
- * and POSIX 2024 support.
- */
-export function quoteShellArgument(text: string): string {
-  if (visible(text) !== text)
-    return `$'${text
-      .replace(/[\\']/g, '\\$&')
-      .replace(/[^ -~]/gu, (character) =>
-        [...new TextEncoder().encode(character)]
-          .map((byte) => `\\${byte.toString(8).padStart(3, '0')}`)
-          .join(''),
-      )}'`;
-  return /^[\w./:@%+=,-]+$/.test(text) ? text : `'${text.replaceAll("'", "'\\''")}'`;
 }

@@ -4,16 +4,23 @@ import { isAbsolute, join } from 'node:path';
 
 import { makeFolder, writeAtomically } from '../search/index.ts';
 import { writeJsonl } from '../history/index.ts';
-import { getOutcome, listRecordingNodes, type RunResult } from '../scenario/index.ts';
+import { getUsedHostVariables } from '../sim/index.ts';
+import {
+  getRunEnvironment,
+  type RunEnvironment,
+  getOutcome,
+  listRecordingNodes,
+  type RunResult,
+} from '../scenario/index.ts';
 import { isInside, maskData, maskSecrets, realPath } from '../util/index.ts';
 import { packageVersion } from './package-version.ts';
 import { toSafeFileName, POINTERS } from './safe-file-name.ts';
 import { findOrigin, formatScenarioArgument, projectPath, type Origin } from './reproduce.ts';
 import { serializeRun } from './export/run-json.ts';
-import { getUsedHostVariables } from '../sim/index.ts';
+import { OUTPUT_FOLDER, outputPath } from './output-folder.ts';
 
 /** The directory of saved runs, relative to the working directory. */
-export const RUNS_FOLDER = join('.splitbrain', 'runs');
+export const RUNS_FOLDER: string = join(OUTPUT_FOLDER, 'runs');
 
 /**
  * The contents of `run.json`: enough to replay the run and to detect that its inputs have changed.
@@ -21,6 +28,7 @@ export const RUNS_FOLDER = join('.splitbrain', 'runs');
 export interface RunRecord {
   readonly splitbrain: string;
   readonly node: string;
+  readonly environment?: RunEnvironment | undefined;
   readonly scenarioFile: string | null;
   /** Set if `scenarioFile` was derived. Its `file` is a path or the name of a bundled scenario. */
   readonly origin?: Origin;
@@ -49,6 +57,7 @@ export interface SavedRun extends Pick<RunResult, 'seed' | 'hash' | 'schedule' |
   readonly scenarioFile: string | null;
   readonly outcome: string;
   readonly clients: readonly string[];
+  readonly environment?: RunEnvironment | undefined;
   readonly historyText: string;
   readonly run: RunRecord['run'];
 }
@@ -64,6 +73,7 @@ export function toSavedRun(result: RunResult): SavedRun {
     checkpoints,
     outcome: getOutcome(result.properties),
     clients: listRecordingNodes(scenario),
+    environment: getRunEnvironment(result),
     historyText: writeJsonl(result.history),
     run: JSON.parse(JSON.stringify(serializeRun(result))) as RunRecord['run'],
   };
@@ -87,6 +97,7 @@ export function writeRunFiles(
   const record: RunRecord = {
     splitbrain: packageVersion(),
     node: process.version,
+    environment: data.environment,
     scenarioFile: scenarioFile === null ? null : toStoredPath(scenarioFile),
     ...(origin.file !== scenarioFile && {
       origin: maskData({ ...origin, file: formatScenarioArgument(data.scenarioName, origin.file) }),
@@ -108,14 +119,15 @@ export function writeRunFiles(
   writeAtomically(join(folder, 'schedule.json'), `${JSON.stringify(schedule, null, 2)}\n`);
   writeAtomically(join(folder, 'history.jsonl'), maskSecrets(data.historyText));
   writeAtomically(join(folder, 'run.json'), `${JSON.stringify(record, null, 2)}\n`);
-  writeAtomically(join(RUNS_FOLDER, 'last'), `${folder}\n`);
-  if (record.outcome !== 'passed') writeAtomically(join(RUNS_FOLDER, 'last-failed'), `${folder}\n`);
+  writeAtomically(outputPath('runs', 'last'), `${folder}\n`);
+  if (record.outcome !== 'passed')
+    writeAtomically(outputPath('runs', 'last-failed'), `${folder}\n`);
   return folder;
 }
 
 export function getRunFolder({ scenarioName, seed, hash }: SavedRun): string {
   const run = `${hash.slice(0, 8)}-${seed.replaceAll(/[^\w.-]/g, '_').slice(0, 40)}`;
-  return join(RUNS_FOLDER, toSafeFileName(scenarioName), run);
+  return outputPath('runs', toSafeFileName(scenarioName), run);
 }
 
 /**
@@ -124,8 +136,8 @@ export function getRunFolder({ scenarioName, seed, hash }: SavedRun): string {
  */
 function freePointers(): void {
   for (const name of POINTERS)
-    if (statSync(join(RUNS_FOLDER, name), { throwIfNoEntry: false })?.isDirectory() === true)
-      renameSync(join(RUNS_FOLDER, name), join(RUNS_FOLDER, toSafeFileName(name)));
+    if (statSync(outputPath('runs', name), { throwIfNoEntry: false })?.isDirectory() === true)
+      renameSync(outputPath('runs', name), outputPath('runs', toSafeFileName(name)));
 }
 
 /** Hashes parsed JSON, so that whitespace in the file does not matter. */

@@ -333,3 +333,9 @@ export {
 } from './run/service-results.ts';
 export { findOriginalProtocol } from './model/changed-copy.ts';
 export { findServices, loadServices } from './seam/load-services.ts';
+export {
+  describeEnvironmentChange,
+  formatEnvironment,
+  getRunEnvironment,
+  type RunEnvironment,
+} from './run/run-environment.ts';

@@ -3,9 +3,8 @@
 // `campaign()`. A failing seed is converted to a scenario (`test-run.ts`), shrunk, and formatted by
 // `test-failure.ts`. This file binds both functions to a specific runner.
 
-import { relative } from 'node:path';
+import { relative, sep } from 'node:path';
 
-import { quoteShellArgument } from '../report/index.ts';
 import type { AdapterTestOptions } from './adapter-test.ts';
 import { createCampaignTest } from './campaign-test.ts';
 import type { CampaignTestOptions } from './check-campaign.ts';
@@ -14,6 +13,7 @@ import { createSimTest, type SimTestOptions } from './sim-test.ts';
 import type { SimWorld } from './sim-world.ts';
 import { formatCampaignFailure, formatSeedFailure, type RerunTest } from './test-failure.ts';
 import { AmbientGuard } from '../sim/index.ts';
+import { quoteShellArgument } from '../util/index.ts';
 
 // Every entry point loads this module before any user file, so references that user code takes to
 // built-in functions are already guarded.
@@ -69,13 +69,13 @@ export function campaignWith(adapter: TestRunnerAdapter): CampaignTest {
 
 /**
  * Returns the shell command that reruns one test of a file:
- * `npx jest -t 'one holder' lock.test.ts`.
+ * `npx jest -t "one holder" lock.test.ts`.
  */
 export function formatRerunCommand(command: readonly string[], name: string, file = ''): string {
   // Runners treat the name as a regular expression, so special characters are escaped.
   const pattern = name.replace(/[\\^$.*+?()[\]{}|]/g, '\\$&');
-  const path = file === '' ? [] : [relative(process.cwd(), file)];
-  return [...command, pattern, ...path].map(quoteShellArgument).join(' ');
+  const path = file === '' ? [] : [relative(process.cwd(), file).replaceAll(sep, '/')];
+  return [...command, pattern, ...path].map((arg) => quoteShellArgument(arg)).join(' ');
 }
 
 export type { CampaignTestOptions } from './check-campaign.ts';

@@ -18,7 +18,6 @@ import {
   listFindings,
   listRunSections,
   PLAIN,
-  quoteShellArgument,
   replayStory,
   SHORT_HASH_DIGITS,
   toFailedRun,
@@ -28,7 +27,7 @@ import {
   toSavedRun,
   writeRunFiles,
 } from '../report/index.ts';
-import { displayName, isError } from '../util/index.ts';
+import { formatWithVariables, displayName, isError } from '../util/index.ts';
 import { EXPECTATIONS } from './test-services.ts';
 
 const WIDTH = 100;
@@ -52,14 +51,14 @@ export function formatCampaignFailure(failed: FailedCampaign, rerun: RerunTest):
   return formatFailure(
     { subject, run, shrunk, modules: isKnown ? modules : null },
     [`  ${count}`],
-    `SPLITBRAIN_SEED=${quoteShellArgument(bucket.seed)} ${rerun(name)}`,
+    formatWithVariables({ SPLITBRAIN_SEED: bucket.seed }, rerun(name)),
   );
 }
 
 /** Formats a failing `simTest` seed in the same layout as {@link formatCampaignFailure}. */
 export function formatSeedFailure(failed: FailedSeed, rerun: RerunTest): string {
   const { name, world, explained } = failed;
-  const reproduce = `SPLITBRAIN_SEED=${quoteShellArgument(world.runName)} ${rerun(name)}`;
+  const reproduce = formatWithVariables({ SPLITBRAIN_SEED: world.runName }, rerun(name));
   if (typeof explained === 'string') return formatPlainFailure(failed, explained, reproduce);
   return formatFailure({ ...explained, modules: [explained.subject.file] }, [], reproduce);
 }

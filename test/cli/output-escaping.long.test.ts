@@ -13,7 +13,7 @@ import {
   escapeWorkflowMessage,
   escapeWorkflowParameter,
 } from '../../src/util/text/plain-text.ts';
-import { quoteShellArgument } from '../../src/report/replay-command.ts';
+import { quoteShellArgument } from '../../src/util/text/shell.ts';
 import { cliIn } from '../e2e/cli.ts';
 import { STACK_FRAME } from '../message.ts';
 
@@ -76,7 +76,7 @@ describe('escaped text', () => {
     expect(escapeForTerminal('\u001b[31mred', false)).toBe('\\u001b[31mred');
     expect(escapeForSpreadsheet('-12.5')).toBe('-12.5');
     expect(escapeForSpreadsheet('a=b')).toBe('a=b');
-    expect(quoteShellArgument("it's")).toBe(String.raw`'it'\''s'`);
+    expect(quoteShellArgument("it's $1")).toBe(String.raw`'it'\''s $1'`);
     expect(quoteShellArgument('a\n\u001b')).toBe(String.raw`$'a\012\033'`);
   });
 });

@@ -1,4 +1,4 @@
-import { chmodSync, mkdirSync, symlinkSync } from 'node:fs';
+import { chmodSync, mkdirSync, readFileSync, symlinkSync } from 'node:fs';
 import { join } from 'node:path';
 
 import { afterAll, beforeAll, expect, it } from 'vitest';
@@ -43,6 +43,34 @@ it('shows the platform of the host only to packages that choose a binary', () =>
   });
   const result = shop.spawned(['run', 'app.sim.mjs'], { env: { NODE_OPTIONS: '-r ./as-mac.cjs' } });
   expect(result.code, result.stdout).toBe(0);
+});
+
+it('names the processor when a run from another one differs', () => {
+  shop.write(
+    'math.sim.mjs',
+    `${IMPORTS} export default simulation({ name: 'math', client: async () => {}, duration: '1s' });`,
+  );
+  shop.spawned(['run', 'math.sim.mjs']);
+  const file = join(readFileSync(shop.path('.splitbrain/runs/last'), 'utf8').trim(), 'run.json');
+  const record = JSON.parse(readFileSync(shop.path(file), 'utf8')) as { environment: object };
+  const environment = { ...record.environment, arch: 'mips' };
+  shop.write(file, JSON.stringify({ ...record, hash: '0'.repeat(16), environment }));
+  expect(shop.spawned(['replay', 'last']).stderr).toContain(
+    `with processor mips, but this host has processor ${process.arch},`,
+  );
+  expect(shop.spawned(['replay', 'math.sim.mjs', '--expect', '0000']).stderr).toContain(
+    `Node.js ${process.version}, platform ${process.platform}, processor ${process.arch}`,
+  );
+});
+
+it('expands a file pattern that the shell has left', async () => {
+  for (const name of ['a', 'b'])
+    writeFiles(shop.folder, {
+      [`my (files)/${name}.yaml`]: `{ name: ${name}, protocol: raft, duration: 1s }`,
+    });
+  const { stdout } = await shop.cli(['run', 'my (files)/*.yaml', '--json']);
+  expect(JSON.parse(stdout)).toMatchObject({ runs: [{ scenario: 'a' }, { scenario: 'b' }] });
+  expect((await shop.cli(['merge', 'none-*.json'])).stderr).toContain('no file matches');
 });
 
 it(

@@ -24,13 +24,13 @@ import {
   type HistoryFormat,
 } from '../../history/index.ts';
 import { withClientNames, type RunOutcome } from '../../scenario/index.ts';
-import { readTextFile, visible } from '../../util/index.ts';
+import { quoteShellArgument, readTextFile, visible } from '../../util/index.ts';
 import { MODULE_ARGUMENT } from '../inputs/module-argument.ts';
 import { CommandError, EXIT, exitFor, formatSummary } from '../io/exit-codes.ts';
 import { print, printStderr } from '../io/output.ts';
 import { catchSignals, hasBeenInterrupted } from '../io/signals.ts';
 import { basename, dirname, join } from 'node:path';
-import { formatVerdict, quoteShellArgument } from '../../report/index.ts';
+import { formatVerdict } from '../../report/index.ts';
 
 export interface CheckCommandOptions {
   readonly consistency?: readonly string[];
@@ -292,7 +292,9 @@ function parseInitial(text: string): unknown {
     // Unlike JSON.parse, this keeps integers beyond 2^53 exact.
     return new JsonParser(text, undefined, 1).parse();
   } catch {
-    throw new CommandError(`--initial ${text}: expected JSON, such as 0, null or '"text"'`);
+    throw new CommandError(
+      `--initial ${text}: expected JSON, such as 0, null or ${quoteShellArgument('"text"')}`,
+    );
   }
 }
 

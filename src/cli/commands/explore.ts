@@ -1,5 +1,3 @@
-import { join } from 'node:path';
-
 import {
   buildCounterexample,
   compileDocument,
@@ -40,6 +38,7 @@ import { ProgressPrinter } from '../io/progress.ts';
 import { writeScenarioFile } from '../runs/scenario-files.ts';
 import { catchSignals } from '../io/signals.ts';
 import { runScenario } from '../../scenario/index.ts';
+import { prepareOutputPath } from '../io/output-path.ts';
 
 export interface ExploreCommandOptions {
   readonly bounds: string;
@@ -211,7 +210,7 @@ function writeCounterexample(
   const { property, path } = violation;
   const name = slugify(`${subject.document.name}-${property}`, 80);
   const file =
-    out !== undefined && index === 0 ? out : join('.splitbrain', 'explored', `${name}.yaml`);
+    out !== undefined && index === 0 ? out : prepareOutputPath('explored', `${name}.yaml`);
   const document = {
     ...buildCounterexample(subject.document, exploration, path),
     name,

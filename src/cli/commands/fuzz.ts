@@ -1,5 +1,4 @@
 import { createHash } from 'node:crypto';
-import { join } from 'node:path';
 
 import {
   CampaignError,
@@ -77,6 +76,7 @@ import { EventStream } from '../io/event-stream.ts';
 import { catchSignals } from '../io/signals.ts';
 import { explainBucket, shrinkBucket, type ShrunkBucket } from './shrink-buckets.ts';
 import { displayName } from '../../util/index.ts';
+import { prepareOutputPath } from '../io/output-path.ts';
 
 export interface FuzzOptions {
   /** Overrides of scenario keys, as `key=value`. */
@@ -431,5 +431,5 @@ function resolveStateFile(
   const strategy = resolveStrategy(options, subjects, resolveSeeds(options));
   const digest = createHash('sha256').update(JSON.stringify([identity, strategy]));
   const name = subjects.length === 1 ? subjects[0]!.document.name : `${subjects.length}-scenarios`;
-  return join('.splitbrain', 'campaigns', `${name}-${digest.digest('hex').slice(0, 8)}.jsonl`);
+  return prepareOutputPath('campaigns', `${name}-${digest.digest('hex').slice(0, 8)}.jsonl`);
 }

@@ -1,7 +1,7 @@
 import { existsSync, readdirSync, statSync } from 'node:fs';
 import { basename, dirname, join, relative, resolve } from 'node:path';
 
-import { packageVersion, quoteShellArgument } from '../../report/index.ts';
+import { packageVersion } from '../../report/index.ts';
 import { CONTRACTS, type ContractName } from '../../scenario/index.ts';
 import { CommandError, EXIT } from '../io/exit-codes.ts';
 import { readText } from '../inputs/find-scenarios.ts';
@@ -22,7 +22,13 @@ import { createFile } from '../init/write-files.ts';
 import { EXAMPLE_FOLDER } from '../inputs/default-scenarios.ts';
 import { print, printLines } from '../io/output.ts';
 import { PROJECT_SCENARIOS } from '../runs/service-files.ts';
-import { compareText, formatTable, packagePath, visible } from '../../util/index.ts';
+import {
+  quoteShellArgument,
+  compareText,
+  formatTable,
+  packagePath,
+  visible,
+} from '../../util/index.ts';
 
 export interface InitOptions extends ChosenFiles {
   readonly example?: boolean;

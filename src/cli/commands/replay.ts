@@ -15,7 +15,11 @@ import {
 import { getOutcome, runScenario, type RunOptions, type RunResult } from '../../scenario/index.ts';
 import type { Fault } from '../../sim/index.ts';
 import { CommandError, EXIT, exitFor, formatSummary } from '../io/exit-codes.ts';
-import { suggestDiffCommand, describeHashMismatch } from '../runs/hash-mismatch.ts';
+import {
+  describeUnexpectedHash,
+  suggestDiffCommand,
+  describeHashMismatch,
+} from '../runs/hash-mismatch.ts';
 import { openRun, type OpenedRun } from '../runs/open-run.ts';
 import { findShrunkRun } from '../runs/shrunk-runs.ts';
 import { print, printLines, getStdoutStyle, getStdoutWidth, printStderr } from '../io/output.ts';
@@ -80,8 +84,7 @@ export function replay(arg: string, options: ReplayOptions): number {
     else
       printStderr(
         options.expect !== undefined && runOnce().hash === result.hash
-          ? `! DIFFERENT RUN  ${run}, twice. The run is deterministic, but it is not the expected one. If the code, the scenario or ` +
-              'splitbrain has changed, omit --expect. Otherwise check the hash, the seed and the file for a typo.'
+          ? `! DIFFERENT RUN  ${run}, twice. ${describeUnexpectedHash(opened, result)}`
           : `! NON-DETERMINISTIC  ${run}. Two runs of the same seed differ. ${suggestDiffCommand(opened)}`,
       );
     return EXIT.nondeterministic;

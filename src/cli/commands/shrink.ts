@@ -37,12 +37,13 @@ import { print, printLines, getStdoutStyle, printStderr } from '../io/output.ts'
 import { displayName, omit, slugify } from '../../util/index.ts';
 import { ProgressPrinter } from '../io/progress.ts';
 import { readRunFolder, resolveRunFolder } from '../runs/run-folder.ts';
-import { SHRUNK_FOLDER, writeScenarioFile } from '../runs/scenario-files.ts';
+import { writeScenarioFile } from '../runs/scenario-files.ts';
 import { findRunOrigin } from '../runs/run-source.ts';
 import type { OpenedFailure } from '../runs/save-entry.ts';
 import { selectRun } from '../runs/select-run.ts';
 import { rememberShrunkRun } from '../runs/shrunk-runs.ts';
 import { catchSignals } from '../io/signals.ts';
+import { prepareOutputPath } from '../io/output-path.ts';
 
 export interface ShrinkCommandOptions {
   readonly seed?: string;
@@ -127,7 +128,7 @@ function listNextSteps(
 /** Writes the shrunk scenario under a new name and returns the file's path. */
 export function writeShrunk(shrunk: ShrunkRun, origin: RunOrigin, out?: string): string {
   const name = createShrunkName(shrunk);
-  const file = out ?? join(SHRUNK_FOLDER, `${name}.yaml`);
+  const file = out ?? prepareOutputPath('shrunk', `${name}.yaml`);
   writeScenarioFile(file, createShrunkDocument(shrunk, name, origin), createShrinkNotes(shrunk));
   rememberShrunkRun(shrunk, file);
   return file;

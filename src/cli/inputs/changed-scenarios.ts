@@ -1,5 +1,5 @@
 import { createHash } from 'node:crypto';
-import { dirname, join } from 'node:path';
+import { dirname } from 'node:path';
 import { parse } from 'yaml';
 
 import { isSuite, type ScenarioDocument } from '../../search/index.ts';
@@ -23,7 +23,8 @@ import { CommandError } from '../io/exit-codes.ts';
 import { isBundled, loadScenario, readSource, type ScenarioEntry } from './find-scenarios.ts';
 import { listProtocolOverrides } from './protocol-option.ts';
 import { writeScenarioFile } from '../runs/scenario-files.ts';
-import { RESOLVED_FOLDER, listServiceFiles } from '../runs/service-files.ts';
+import { listServiceFiles } from '../runs/service-files.ts';
+import { prepareOutputPath } from '../io/output-path.ts';
 
 export const RUN_TO_END = 'runToEnd=true';
 const SERVICE_KEYS: readonly string[] = ['compose', 'services', 'hosts'];
@@ -135,7 +136,7 @@ export function writeChanged(file: string, written: readonly string[], swarm = f
   );
   const pins = (swarm || isSuite(document)) && { pinned: [...(document.pinned ?? []), ...keys] };
   const digest = createHash('sha256').update(written.join('\n')).digest('hex').slice(0, 8);
-  const changed = join(RESOLVED_FOLDER, `${document.name}-${digest}.yaml`);
+  const changed = prepareOutputPath('resolved', `${document.name}-${digest}.yaml`);
   const runnable = hasServicesKey
     ? withServices(document, changes, file)
     : { ...document, ...pins };
@@ -198,7 +199,7 @@ function withServices(
   file: string,
 ): Partial<ScenarioDocument> {
   if (changes.some(({ path }) => PROGRAM_KEYS.includes(path[0]!)))
-    return loadServices().relocateServices(document, dirname(file), RESOLVED_FOLDER);
+    return loadServices().relocateServices(document, dirname(file), prepareOutputPath('resolved'));
   return loadServices().compileServicesFile(document, file).scenario;
 }
 

@@ -76,7 +76,7 @@ const warned = new Set<string>();
 export function listModuleScenarios(): readonly ModuleScenario[] {
   return listUserModules()
     .map((file) => relative(process.cwd(), file))
-    .filter((file) => !file.startsWith(RESOLVED_FOLDER) && getUserModule(file)!.scenarios.size > 0)
+    .filter((file) => !file.includes(RESOLVED_FOLDER) && getUserModule(file)!.scenarios.size > 0)
     .flatMap((file) => selectModuleScenarios(file)!);
 }
 

@@ -12,6 +12,7 @@ import {
 } from '../../search/index.ts';
 import { writeOutputFile } from '../runs/scenario-files.ts';
 import { maskSecrets } from '../../util/index.ts';
+import { adviseOnWriteError } from './file-error.ts';
 
 /**
  * Writes the `--jsonl` events, one object per line: campaign.start, progress, failure.found (once
@@ -61,7 +62,7 @@ export class EventStream {
     try {
       appendFileSync(this.#file, `${maskSecrets(JSON.stringify(event))}\n`);
     } catch (error) {
-      this.error = `cannot write ${this.#file}: ${(error as Error).message}. Free some space or choose another path. The campaign's results are not affected.`;
+      this.error = `cannot write ${this.#file}: ${(error as Error).message}. ${adviseOnWriteError(error)}. The campaign's results are not affected.`;
     }
   }
 }

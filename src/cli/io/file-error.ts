@@ -20,9 +20,16 @@ const MESSAGES: Readonly<Record<string, string>> = {
 export function describeFileError(path: string, error: unknown): string {
   if (!isSystemError(error)) return error instanceof Error ? error.message : String(error);
   if (isFolder(path)) return 'it is a folder, not a file';
+  if (error.code === 'ENOENT' && /[*?]/.test(path)) return 'no file matches this pattern';
   if (error.code === 'ENOENT')
     return error.syscall === 'open' && error.path === path
       ? 'no such file'
       : 'its folder does not exist';
   return MESSAGES[error.code ?? ''] ?? error.message;
+}
+
+/** Returns the fix for a failed write, without a full stop. */
+export function adviseOnWriteError(error: unknown, place = 'path'): string {
+  const isFull = isSystemError(error) && ['ENOSPC', 'EDQUOT', 'EFBIG'].includes(error.code ?? '');
+  return `${isFull ? 'Free some space or choose' : 'Choose'} another ${place}`;
 }

@@ -136,7 +136,7 @@ Examples:
   $ splitbrain fuzz --strategy systematic    # each fault at each step or call
   $ splitbrain fuzz --strategy experiments   # only races and interrupted requests
   $ splitbrain fuzz --changed origin/main    # only the calls that your branch can affect
-  $ splitbrain fuzz 'raft/*' --seeds 200 --shard 2/8 --json > shard-2.json
+  $ splitbrain fuzz "raft/*" --seeds 200 --shard 2/8 --json > shard-2.json
   $ splitbrain fuzz default-faults --seeds 1000 --metrics    # availability, latency and staleness
   $ splitbrain fuzz default-faults --seeds 100000 --resume`,
     )

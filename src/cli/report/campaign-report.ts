@@ -1,3 +1,5 @@
+import { basename, dirname } from 'node:path';
+
 import {
   DEFAULT_PLAN,
   generateDocument,
@@ -13,6 +15,9 @@ import {
   type Tally,
 } from '../../search/index.ts';
 import {
+  packageVersion,
+  isWritable,
+  outputPath,
   addCause,
   describeSkipped,
   formatCommand,
@@ -31,7 +36,12 @@ import {
 } from '../inputs/recorded-code.ts';
 import { CommandError } from '../io/exit-codes.ts';
 import { readText } from '../inputs/find-scenarios.ts';
-import { compileScenario, PROTOCOLS } from '../../scenario/index.ts';
+import {
+  describeEnvironmentChange,
+  getRunEnvironment,
+  compileScenario,
+  PROTOCOLS,
+} from '../../scenario/index.ts';
 import { omit } from '../../util/index.ts';
 import { traceRun, type ReportParts } from './run-report.ts';
 
@@ -54,6 +64,7 @@ interface ShrunkEntry extends StoredFailure {
 /** The fields of the `splitbrain fuzz --json` output that the report uses. */
 interface FuzzFile {
   readonly format: string;
+  readonly splitbrain: string;
   readonly verdict: string;
   readonly reasons: readonly string[];
   readonly notRun?: readonly Omission[];
@@ -147,7 +158,7 @@ export function buildCampaignReport(file: string): ReportParts {
         divergences: tally.divergences,
       },
     },
-    file: `${file.replace(/\.json$/, '')}.html`,
+    file: `${(isWritable(dirname(file)) ? file : outputPath('reports', basename(file))).replace(/\.json$/, '')}.html`,
     nondeterministic: fuzz.divergences > 0,
     warnings: [],
   };
@@ -236,10 +247,14 @@ function traceBucket(
           shrinkCommand: '',
         }),
   });
-  if (result.hash !== hash)
-    return {
-      note: `the code has changed: the trace is now ${result.hash.slice(0, 8)}, but was ${hash.slice(0, 8)}`,
-    };
+  if (result.hash !== hash) {
+    const traces = `the trace is now ${result.hash.slice(0, 8)}, but was ${hash.slice(0, 8)}`;
+    const change = describeEnvironmentChange(
+      { splitbrain: fuzz.splitbrain, ...bucket.environment },
+      { splitbrain: packageVersion(), ...getRunEnvironment(result) },
+    );
+    return { note: change === null ? `the code has changed: ${traces}` : `${traces}. ${change}` };
+  }
   return { data: addCause(data, result, { maxMs: MAX_RERUN_MS }), note: '' };
 }
 

@@ -1,6 +1,4 @@
-import { join } from 'node:path';
-
-import { describeRow, summarizeDiff } from '../../report/index.ts';
+import { outputPath, describeRow, summarizeDiff } from '../../report/index.ts';
 import type { RunResult } from '../../scenario/index.ts';
 import { openRun } from '../runs/open-run.ts';
 import {
@@ -28,7 +26,7 @@ export function buildComparisonReport(
         summary: summarizeDiff(left.result, right.result),
       },
     },
-    file: join('.splitbrain', 'reports', 'compare.html'),
+    file: outputPath('reports', 'compare.html'),
     nondeterministic: false,
     warnings: [],
   };

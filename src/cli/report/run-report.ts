@@ -4,6 +4,8 @@
 import { join } from 'node:path';
 
 import {
+  isWritable,
+  outputPath,
   addCause,
   collectExperiment,
   collectRun,
@@ -175,9 +177,8 @@ export async function buildRunReport(arg: string, options: ReportOptions): Promi
       live: isLive ? createLiveData(opened) : null,
     },
     file:
-      folder === null
-        ? join(
-            '.splitbrain',
+      folder === null || !isWritable(folder)
+        ? outputPath(
             'reports',
             `${toSafeFileName(scenario.name)}-${toSafeFileName(seed)}${options.live === true ? '-live' : ''}.html`,
           )

@@ -1,7 +1,5 @@
 // The output of `corpus verify` for one entry.
 
-import { join } from 'node:path';
-
 import { formatReplayCommand, projectPath } from '../../report/index.ts';
 import { formatIdentity, type SettingChange } from '../../search/index.ts';
 import type { VerifiedEntry } from '../background/jobs.ts';
@@ -11,7 +9,7 @@ import { CommandError } from '../io/exit-codes.ts';
 import { printStderr } from '../io/output.ts';
 import type { EntrySource } from './entry-source.ts';
 import { writeScenarioFile } from './scenario-files.ts';
-import { RESOLVED_FOLDER } from './service-files.ts';
+import { prepareOutputPath } from '../io/output-path.ts';
 
 export interface EntryReport extends Omit<VerifiedEntry, 'failing'> {
   readonly name: string;
@@ -61,7 +59,7 @@ function prepareReplay(
       { target: projectPath(scenarioFile), seed: document.seed, set: [RUN_TO_END] },
       hash,
     );
-  const file = join(RESOLVED_FOLDER, `${name}-${hash.slice(0, 8)}.yaml`);
+  const file = prepareOutputPath('resolved', `${name}-${hash.slice(0, 8)}.yaml`);
   try {
     writeScenarioFile(
       file,

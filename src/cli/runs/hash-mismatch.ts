@@ -1,14 +1,15 @@
+import { formatCommand, packageVersion, projectPath } from '../../report/index.ts';
+import { getUsedHostVariables } from '../../sim/index.ts';
 import {
-  formatCommand,
-  packageVersion,
-  projectPath,
-  quoteShellArgument,
-} from '../../report/index.ts';
-import { runScenario, type RunResult } from '../../scenario/index.ts';
+  describeEnvironmentChange,
+  formatEnvironment,
+  getRunEnvironment,
+  runScenario,
+  type RunResult,
+} from '../../scenario/index.ts';
 import type { OpenedRun } from './open-run.ts';
 import { selectRun } from './select-run.ts';
-import { listScenarioModules } from '../inputs/user-code.ts';
-import { getUsedHostVariables } from '../../sim/index.ts';
+import { quoteShellArgument } from '../../util/index.ts';
 
 /**
  * Explains why a rerun differs from its recording. It runs the seed once more: if the two new runs
@@ -21,13 +22,13 @@ export function describeHashMismatch(
   divergence = '',
 ): string {
   const { scenario, seed, schedule } = opened;
-  const again = runScenario(scenario, { seed, schedule }).hash;
+  const again = runScenario(scenario, { seed, schedule });
   const run =
     `${scenario.name} seed ${seed}: expected trace ${String(opened.hash)}, got ${hash}: ` +
     `this is not the recorded run.${divergence === '' ? '' : ` ${divergence}`}`;
-  return again === hash
-    ? `! CHANGED SINCE THE RECORDING  ${run} ${describeLikelyChange(opened)} Use \`splitbrain run\` to record it again.`
-    : `! NON-DETERMINISTIC  ${run} A second run gave ${again}. ${suggestDiffCommand(opened)}`;
+  return again.hash === hash
+    ? `! CHANGED SINCE THE RECORDING  ${run} ${describeLikelyChange(opened, again)} Use \`splitbrain run\` to record it again.`
+    : `! NON-DETERMINISTIC  ${run} A second run gave ${again.hash}. ${suggestDiffCommand(opened)}`;
 }
 
 /** Names the command that runs the seed twice and shows where the two runs diverge. */
@@ -45,16 +46,25 @@ export function suggestDiffCommand(opened: OpenedRun): string {
   return `To find the first event that differs, run: ${command}`;
 }
 
-function describeLikelyChange({
-  scenario,
-  otherVersion,
-  nodeVersion = process.version,
-}: OpenedRun): string {
-  if (otherVersion !== null)
-    return `It was recorded by splitbrain ${otherVersion}, and runs may differ in version ${packageVersion()}.`;
-  const hasUserCode = listScenarioModules(scenario).length > 0;
-  if (hasUserCode && nodeVersion !== process.version)
-    return `The run is deterministic, so either your code changed or Node.js behaves differently: it was recorded on ${nodeVersion}, this is ${process.version}.`;
+/** Explains a hash that differs from `--expect`, which says nothing about the host that it is from. */
+export function describeUnexpectedHash(opened: OpenedRun, result: RunResult): string {
+  const environment = getRunEnvironment(result);
+  const here = formatEnvironment({ splitbrain: packageVersion(), ...environment });
+  const causes =
+    describeEnvironmentChange(opened.environment, environment) ??
+    `If the hash is from another host, compare that host with this one: ${here}.`;
+  return `The run is deterministic, but it is not the expected one. ${causes} If the code or the scenario has changed, omit --expect. Otherwise check the hash, the seed and the file for a typo.`;
+}
+
+function describeLikelyChange({ otherVersion, environment }: OpenedRun, result: RunResult): string {
+  const current = getRunEnvironment(result);
+  const changes = [
+    otherVersion &&
+      `It was recorded by splitbrain ${otherVersion}, and runs may differ in version ${packageVersion()}.`,
+    describeEnvironmentChange(environment, current),
+  ].filter(Boolean);
+  if (changes.length > 0) return changes.join(' ');
+  const hasUserCode = current !== undefined;
   if (hasUserCode && getUsedHostVariables() !== undefined)
     return 'The run is deterministic, so your code, its scenario or a variable that it reads from the shell has changed.';
   return hasUserCode

@@ -9,6 +9,7 @@ import {
   type RunPlan,
 } from '../../search/index.ts';
 import {
+  type RunEnvironment,
   compileScenario,
   parseSchedule,
   PROTOCOLS,
@@ -46,8 +47,8 @@ export interface OpenedRun {
   readonly scenarioText: string;
   /** The version of splitbrain that recorded the run, if it is not the current one. */
   readonly otherVersion: string | null;
-  /** The version of Node.js that recorded the run. */
-  readonly nodeVersion?: string;
+  /** That of the recording. Earlier releases stored only the version of Node.js. */
+  readonly environment?: RunEnvironment | undefined;
 }
 
 /** The defaults for a scenario without a recording. */
@@ -160,7 +161,7 @@ function openFolder(folder: string, seed: string | undefined): OpenedRun {
     folder,
     keptOnlyIn: scheduleEdited || hasChanged || record.scenarioFile === null ? folder : null,
     scenarioText,
-    nodeVersion: record.node,
+    environment: record.environment ?? { node: record.node },
     otherVersion: record.splitbrain === packageVersion() ? null : record.splitbrain,
   };
 }

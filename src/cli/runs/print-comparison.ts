@@ -3,7 +3,6 @@ import {
   formatCommand,
   formatComparison,
   MAX_COMPARED_RUNS,
-  quoteShellArgument,
   selectScenario,
 } from '../../report/index.ts';
 import type { RunResult, Scenario } from '../../scenario/index.ts';
@@ -15,6 +14,7 @@ import {
   readSource,
 } from '../inputs/find-scenarios.ts';
 import { getStdoutStyle, print, printLines, printStderr } from '../io/output.ts';
+import { quoteShellArgument } from '../../util/index.ts';
 
 /** Prints a few runs side by side. After a single run, it suggests the scenario's baseline. */
 export function printComparison(

@@ -1,9 +1,10 @@
-import { join, win32 } from 'node:path';
+import { win32 } from 'node:path';
 
 import type { ShrunkEntry } from '../../search/index.ts';
 import { CommandError } from '../io/exit-codes.ts';
 import { printStderr } from '../io/output.ts';
-import { SHRUNK_FOLDER, writeScenarioText } from './scenario-files.ts';
+import { writeScenarioText } from './scenario-files.ts';
+import { prepareOutputPath } from '../io/output-path.ts';
 
 /**
  * Writes a scenario that another machine shrank, and returns its path. Returns null if the shard is
@@ -12,7 +13,7 @@ import { SHRUNK_FOLDER, writeScenarioText } from './scenario-files.ts';
 export function restoreShrunk({ file, text }: ShrunkEntry): string | null {
   if (text === undefined) return null;
   // A shard does not choose the folder. `win32` accepts the separators of every host.
-  const path = join(SHRUNK_FOLDER, win32.basename(file));
+  const path = prepareOutputPath('shrunk', win32.basename(file));
   try {
     writeScenarioText(path, text);
     return path;

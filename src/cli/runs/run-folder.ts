@@ -5,6 +5,7 @@ import { existsSync } from 'node:fs';
 import { dirname, isAbsolute, join, relative, resolve, sep } from 'node:path';
 
 import {
+  outputPath,
   getRunFolder,
   hashJson,
   POINTERS,
@@ -20,18 +21,21 @@ import { CommandError, EXIT } from '../io/exit-codes.ts';
 import { readText } from '../inputs/find-scenarios.ts';
 import { listScenarioModules } from '../inputs/user-code.ts';
 import { detectResultKind } from '../inputs/result-file.ts';
+import { prepareOutputPath } from '../io/output-path.ts';
+import { adviseOnWriteError } from '../io/file-error.ts';
 
 /**
  * Writes the files of a run and returns their folder.
  * @throws CommandError if they cannot be written.
  */
 export function writeRunFolder(data: SavedRun, subject: RunSubject, scenarioText: string): string {
+  prepareOutputPath();
   try {
     return writeRunFiles(data, scenarioText, listScenarioModules({ subject }));
   } catch (error) {
     throw new CommandError(
       `cannot write the run's files to ${getRunFolder(data)}: ${(error as Error).message}. ` +
-        'Free some space or choose another working directory, or pass --no-files.',
+        `${adviseOnWriteError(error, 'working directory')}, or pass --no-files.`,
       EXIT.internal,
     );
   }
@@ -42,9 +46,11 @@ export function resolveRunFolder(arg: string): string {
   if (!POINTERS.some((name) => name === arg))
     return detectResultKind(arg) === 'run record' ? dirname(arg) : arg;
   try {
-    return readTextFile(join(RUNS_FOLDER, arg)).trim();
+    // A read-only project may have runs from the time when it was writable.
+    const pointer = outputPath('runs', arg);
+    return readTextFile(existsSync(pointer) ? pointer : join(RUNS_FOLDER, arg)).trim();
   } catch {
-    if (arg === 'last-failed' && existsSync(join(RUNS_FOLDER, 'last')))
+    if (arg === 'last-failed' && existsSync(outputPath('runs', 'last')))
       throw new CommandError(
         `no run in ${RUNS_FOLDER} has failed: use \`last\` for the latest run`,
       );

@@ -1,5 +1,5 @@
 import { appendFileSync, writeFileSync } from 'node:fs';
-import { dirname, join, resolve } from 'node:path';
+import { dirname, resolve } from 'node:path';
 
 import {
   makeFolder,
@@ -11,18 +11,16 @@ import {
 } from '../../search/index.ts';
 import { hasServices, markSelfContained } from '../../scenario/index.ts';
 import { CommandError, EXIT } from '../io/exit-codes.ts';
-import { describeFileError } from '../io/file-error.ts';
+import { adviseOnWriteError, describeFileError } from '../io/file-error.ts';
 import { readText } from '../inputs/find-scenarios.ts';
 import { toSafeFileName } from '../../report/index.ts';
-import { RESOLVED_FOLDER } from './service-files.ts';
 import { maskSecrets } from '../../util/index.ts';
-
-export const SHRUNK_FOLDER: string = join('.splitbrain', 'shrunk');
+import { prepareOutputPath } from '../io/output-path.ts';
 
 /** Writes a generated scenario and returns the file's path. */
 export function writeResolved(document: ScenarioDocument): string {
   const seed = (document.seed ?? '1').replaceAll(/[^\w.-]/g, '_').slice(0, 40);
-  const file = join(RESOLVED_FOLDER, `${toSafeFileName(document.name)}-${seed}.yaml`);
+  const file = prepareOutputPath('resolved', `${toSafeFileName(document.name)}-${seed}.yaml`);
   writeScenarioFile(file, document, {});
   return file;
 }
@@ -60,7 +58,7 @@ function writeFile(file: string, text: string): void {
     writeAtomically(file, text);
   } catch (error) {
     throw new CommandError(
-      `cannot write ${file}: ${describeFileError(file, error)}. Free some space or choose another path.`,
+      `cannot write ${file}: ${describeFileError(file, error)}. ${adviseOnWriteError(error)}.`,
       EXIT.internal,
     );
   }

@@ -1,15 +1,15 @@
 // Links a failing run of a protocol to its shrunk scenario, by the hash of its trace.
 
 import { existsSync, mkdirSync, writeFileSync } from 'node:fs';
-import { join } from 'node:path';
 
 import { runScenario, type RunResult } from '../../scenario/index.ts';
 import { getRunSubject, type ShrunkRun } from '../../search/index.ts';
 import { readTextFile } from '../../util/index.ts';
 import { printStderr } from '../io/output.ts';
 import { openRun, type OpenedRun } from './open-run.ts';
+import { outputPath } from '../../report/index.ts';
 
-const LINKS_FOLDER = join('.splitbrain', 'shrunk-links');
+const LINKS_FOLDER = 'shrunk-links';
 
 interface ShrunkLink {
   readonly file: string;
@@ -24,8 +24,8 @@ export function rememberShrunkRun({ subject, originalHash, hash }: ShrunkRun, fi
   )
     return;
   try {
-    mkdirSync(LINKS_FOLDER, { recursive: true });
-    writeFileSync(join(LINKS_FOLDER, `${originalHash}.json`), JSON.stringify({ file, hash }));
+    mkdirSync(outputPath(LINKS_FOLDER), { recursive: true });
+    writeFileSync(outputPath(LINKS_FOLDER, `${originalHash}.json`), JSON.stringify({ file, hash }));
   } catch {
     // With `-o`, the working directory may be read-only. The scenario itself has been written.
   }
@@ -37,7 +37,7 @@ export function findShrunkRun(
 ): { readonly file: string; readonly opened: OpenedRun; readonly result: RunResult } | null {
   try {
     const { file, hash } = JSON.parse(
-      readTextFile(join(LINKS_FOLDER, `${originalHash}.json`)),
+      readTextFile(outputPath(LINKS_FOLDER, `${originalHash}.json`)),
     ) as ShrunkLink;
     const opened = openRun(file, undefined);
     const result = runScenario(opened.scenario, { seed: opened.seed });
@@ -56,7 +56,7 @@ export function preferShrunkRun(
   if (
     options.original === true ||
     scenario.subject.kind === 'services' ||
-    !existsSync(LINKS_FOLDER)
+    !existsSync(outputPath(LINKS_FOLDER))
   )
     return opened;
   const shrunk = findShrunkRun(opened.hash ?? runScenario(scenario, { seed, schedule }).hash);

@@ -158,6 +158,7 @@ function serializeBucket(result: CampaignResult, bucket: Bucket): Record<string,
     ...(bucket.assumptions !== undefined && { assumptions: bucket.assumptions }),
     ...(bucket.injected !== undefined && { injected: bucket.injected }),
     hash: bucket.hash,
+    ...(bucket.environment !== undefined && { environment: bucket.environment }),
     events: bucket.events,
     reproduce: formatBucketCommand(result, bucket, projectPath),
   };

@@ -1,4 +1,4 @@
-import { describeInjection, type FailurePlace } from '../../scenario/index.ts';
+import { getRunEnvironment, describeInjection, type FailurePlace } from '../../scenario/index.ts';
 import { compareText, groupBy } from '../../util/index.ts';
 import { toIdentityKey, type FailureIdentity } from './identity.ts';
 import type { RunReport } from './seed-runner.ts';
@@ -27,6 +27,8 @@ export interface Bucket {
   seed: string;
   events: number;
   hash: string;
+  /** What `hash` depends on, if the run has user code. Shards may differ in it. */
+  environment?: Readonly<Record<string, string>>;
   sentence: string;
   /** For a liveness failure, one sentence on the state of each server in this run. */
   states?: readonly string[];
@@ -77,6 +79,7 @@ export function createBucket(
   }: Failure,
 ): Bucket {
   const injected = result.experiment?.description ?? describeInjection(result);
+  const environment = getRunEnvironment(result);
   const run = { seed, events: result.events, hash, sentence };
   return {
     scenario,
@@ -87,6 +90,7 @@ export function createBucket(
     ...(isSecondary && { isSecondary }),
     count: 1,
     ...run,
+    ...(environment !== undefined && { environment }),
     ...(states !== undefined && { states }),
     ...(assertionSite !== undefined && { assertionSite }),
     ...(checked !== undefined && { checked }),

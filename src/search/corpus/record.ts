@@ -1,4 +1,10 @@
-import { runScenario, loadServices, type RunOrigin, type RunResult } from '../../scenario/index.ts';
+import {
+  getRunEnvironment,
+  runScenario,
+  loadServices,
+  type RunOrigin,
+  type RunResult,
+} from '../../scenario/index.ts';
 import { isCoveredBy, toSavedViolation, type SavedViolation } from '../campaign/identity.ts';
 import { CampaignError } from '../campaign/seeds.ts';
 import { listFailures, listViolations, type Failure } from '../campaign/signature.ts';
@@ -48,6 +54,7 @@ export function recordExpectation(
   const violations = listDistinct(scenario, seen.filter(isOwn), []);
   const complete = saved.runToEnd === true ? result : run(subject, { ...saved, runToEnd: true });
   const otherViolations = listDistinct(scenario, listUnexpected(complete), violations);
+  const environment = getRunEnvironment(result);
   const routes = listCalledRoutes(result);
   return {
     format: CORPUS_FORMAT,
@@ -57,6 +64,7 @@ export function recordExpectation(
     property: failure.property,
     signature: failure.signature,
     hash: result.hash,
+    ...(environment && { environment }),
     violations,
     ...(otherViolations.length > 0 && { otherViolations }),
     ...(isDeclared && { isDeclared }),

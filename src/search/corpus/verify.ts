@@ -1,4 +1,9 @@
-import { EXPECTATIONS_MET, type RunResult } from '../../scenario/index.ts';
+import {
+  describeEnvironmentChange,
+  getRunEnvironment,
+  EXPECTATIONS_MET,
+  type RunResult,
+} from '../../scenario/index.ts';
 import { formatIdentity, hasPlace, type SavedViolation } from '../campaign/identity.ts';
 import { listViolations, type Failure } from '../campaign/signature.ts';
 import type { ScenarioDocument, Subject } from '../documents/document.ts';
@@ -116,12 +121,17 @@ class Verification {
     }
     const { status, asExpected = false, sentence, finding } = this.#decide();
     const run = finding?.run;
+    const { result } = this.#stored[0]!;
+    const change =
+      asExpected || result.hash === this.#recorded.hash
+        ? null
+        : describeEnvironmentChange(this.#recorded.environment, getRunEnvironment(result));
     return {
       status,
       asExpected,
       expected: this.#recorded.expected,
-      sentence,
-      result: this.#stored[0]!.result,
+      sentence: change === null ? sentence : `${sentence} ${change}`,
+      result,
       tried: this.#tried,
       remaining: this.#bug.parts.filter((part) => !this.#unseen.has(part)),
       gone: this.#listGone(),

@@ -63,6 +63,8 @@ export class SimulatorLimits {
   readonly notes: RunNote[] = [];
   readonly tolerated: (ToleratedUse & RunPosition)[] = [];
   readonly periods: SuspectPeriod[] = [];
+  /** The version of each real database engine that the run used, by name. */
+  readonly engineVersions: Record<string, string> = {};
   /** The position at which the first feature was rejected. */
   rejectedAt: RunPosition | null = null;
   onReject: (() => void) | null = null;

@@ -5,6 +5,7 @@ import { existsSync, readFileSync, statSync } from 'node:fs';
 import { dirname, extname, join, relative } from 'node:path';
 
 import { recordInput } from '../../../sim/index.ts';
+import { formatWithVariables } from '../../../util/index.ts';
 
 /** The part of the global object `WebAssembly` that Go needs. Node.js has no types for it. */
 export interface WebAssemblyApi {
@@ -21,7 +22,10 @@ export interface GoBuild {
   readonly glueFile: string;
 }
 
-export const GO_BUILD = 'GOOS=js GOARCH=wasm go build -o node.wasm';
+export const GO_BUILD: string = formatWithVariables(
+  { GOOS: 'js', GOARCH: 'wasm' },
+  'go build -o node.wasm',
+);
 const GLUE = 'wasm_exec.js';
 
 /**

@@ -59,6 +59,7 @@ export class MysqlServer implements NodeProgram {
     this.#env = env;
     this.#port = port;
     this.#engine = engine;
+    tcp.simulation.limits.engineVersions['MariaDB'] = engine.version;
     this.#lastTimeUs = getLastTimeMs(engine.version) * 1_000;
     this.#limits = new TimeLimits(env, engine, {
       nowUs: () => this.#scheduler.nowUs(),

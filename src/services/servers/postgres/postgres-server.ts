@@ -129,6 +129,7 @@ export class PostgresServer implements NodeProgram {
     this.#env = env;
     this.#settings = settings;
     this.#engine = engine;
+    tcp.simulation.limits.engineVersions[engine.name ?? 'PostgreSQL'] = engine.version;
     const { host } = tcp.machineOf(env.id);
     const observer =
       engine instanceof PgliteEngine ? new PgliteLimits(host, engine, settings.schema ?? '') : null;

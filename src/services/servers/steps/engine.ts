@@ -26,6 +26,8 @@ export interface Login {
 
 /** The database engine behind a simulated server. Calls to it take no simulated time. */
 export interface DatabaseEngine {
+  /** Set if the engine is not the installed server. */
+  readonly name?: string;
   readonly version: string;
   /** Missing if the engine's thread does not have its whole state. */
   readonly recorder?: CallRecorder | undefined;

@@ -18,6 +18,10 @@ export interface MariadbPrograms {
 
 /** @throws NotInstalledError with the command that installs MariaDB. */
 export function findPrograms(): MariadbPrograms {
+  if (process.platform === 'win32')
+    throw new NotInstalledError(
+      'mysql() needs MariaDB, which splitbrain cannot control on Windows. Run splitbrain in WSL.',
+    );
   const folders = [...(process.env['PATH'] ?? '').split(delimiter), ...EXTRA_PATHS];
   const [install, server] = ['mariadb-install-db', 'mariadbd'].map((name) =>
     folders.map((folder) => join(folder, name)).find((path) => existsSync(path)),

@@ -55,6 +55,7 @@ const FAILED_TRANSACTION = 'E';
  * connection number. Settings, advisory locks and subscriptions are kept per connection.
  */
 export class PgliteEngine implements DatabaseEngine {
+  readonly name = 'PGlite';
   readonly version: string;
   readonly waitReason =
     'which is in a transaction: PGlite runs one at a time, a server of your own several (`server: true`)';

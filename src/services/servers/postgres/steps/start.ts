@@ -16,6 +16,10 @@ const DEBIAN = '/usr/lib/postgresql';
  * @throws NotInstalledError with the command that installs PostgreSQL.
  */
 export function findPrograms(directory: string | true): string {
+  if (process.platform === 'win32')
+    throw new NotInstalledError(
+      'splitbrain cannot control an installed PostgreSQL on Windows. Run it in WSL, or use postgres() without `server` and `replicas`.',
+    );
   const newest = existsSync(DEBIAN)
     ? readdirSync(DEBIAN).sort((a, b) => Number(b) - Number(a))
     : [];

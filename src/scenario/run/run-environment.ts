@@ -1,0 +1,45 @@
+import { getProtocolFile } from '../model/registry.ts';
+import type { RunResult } from './run-result.ts';
+
+/** `node`, `platform`, `arch`, and the version of each database engine under its name. */
+export type RunEnvironment = Readonly<Record<string, string>>;
+
+const LABELS: RunEnvironment = { node: 'Node.js', arch: 'processor' };
+
+/**
+ * Returns what a trace depends on besides its seed, its code and splitbrain. That is nothing for a
+ * built-in protocol.
+ */
+export function getRunEnvironment({
+  scenario: { subject },
+  world,
+}: Pick<RunResult, 'scenario' | 'world'>): RunEnvironment | undefined {
+  const isBuiltIn =
+    subject.kind === 'protocol' &&
+    subject.adapter === undefined &&
+    getProtocolFile(subject.name) === null;
+  if (isBuiltIn) return undefined;
+  const { version: node, platform, arch } = process;
+  return { node, platform, arch, ...world.simulation.limits.engineVersions };
+}
+
+/** Returns, for example, `Node.js v22.1.0, processor x64`. */
+export function formatEnvironment(environment: RunEnvironment): string {
+  return Object.entries(environment)
+    .map(([key, value]) => `${LABELS[key] ?? key} ${value}`)
+    .join(', ');
+}
+
+/** Returns a sentence that names what differs, or null if all recorded values still hold. */
+export function describeEnvironmentChange(
+  recorded: RunEnvironment = {},
+  current: RunEnvironment = {},
+): string | null {
+  const subtract = (one: RunEnvironment, other: RunEnvironment): string =>
+    formatEnvironment(
+      Object.fromEntries(Object.entries(one).filter(([key, value]) => other[key] !== value)),
+    );
+  const [before, now] = [subtract(recorded, current), subtract(current, recorded)];
+  if (before === '' || now === '') return null;
+  return `It was recorded with ${before}, but this host has ${now}, which can change a run.`;
+}
