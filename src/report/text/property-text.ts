@@ -94,7 +94,12 @@ export function shortenFrame(line: string): string {
 }
 
 export function toRelativeFrame(frame: string): string {
-  return frame.replace('file://', '').replace(`${getWorkingDirectory()}/`, '');
+  const folder = getWorkingDirectory();
+  const text = frame.replace(/file:\/\/(?:\/(?=[a-z]:))?/i, '');
+  const isWindows = folder.includes(':\\');
+  return isWindows
+    ? text.replaceAll('\\', '/').replace(`${folder.replaceAll('\\', '/')}/`, '')
+    : text.replace(`${folder}/`, '');
 }
 
 /** A report can rerun its simulation in a browser, which has no working directory. */

@@ -304,7 +304,7 @@ export class ServiceProcess implements NodeProgram {
     AmbientGuard.nameProgram(this.#globals, host.name, this.#isolation.threadWork.report);
     this.#advice.clear();
     host.onUncaught = (error, origin, promise) => {
-      if (this.#observer?.onUncaught(error) === true) return true;
+      if (this.#observer?.onUncaught(this.paths.toHostError(error)) === true) return true;
       activity.recordUncaught(error);
       this.#explain(error);
       this.#isolation.explainCrash(error);
