@@ -57,7 +57,12 @@ export { createPlaygroundDocument, MAX_PLAYGROUND_EVENTS } from './html/playgrou
 export { RunProbe } from './html/run-probe.ts';
 export { SourceLocationRecorder, type RowLocations } from './html/source-locations.ts';
 export { packageVersion } from './package-version.ts';
-export { formatCommand, formatReplayCommand, type RunSelector } from './replay-command.ts';
+export {
+  formatCommand,
+  formatReplayCommand,
+  PACKAGE_RUNNER,
+  type RunSelector,
+} from './replay-command.ts';
 export {
   formatSharedScenarioArgument,
   projectPath,

@@ -1,6 +1,11 @@
 import { quoteShellArgument } from '../util/index.ts';
 import { SHORT_HASH_DIGITS } from './text/format.ts';
 
+const host = globalThis as { process?: { versions?: Record<string, string | undefined> } };
+/** npx cannot see the packages of Yarn's Plug'n'Play, and would look in the registry. */
+export const PACKAGE_RUNNER: string =
+  host.process?.versions?.['pnp'] === undefined ? 'npx' : 'yarn';
+
 /** The arguments that select a scenario, or one of its runs, on the command line. */
 export interface RunSelector {
   /** The name of a bundled scenario, or a path from the working directory. */
@@ -31,7 +36,7 @@ export function formatCommand(
       ? [`--${key}`]
       : [value].flat().flatMap((item) => [`--${key}`, String(item)]);
   });
-  return `npx splitbrain ${name} ${[target, ...args].map((arg) => quoteShellArgument(arg)).join(' ')}`;
+  return `${PACKAGE_RUNNER} splitbrain ${name} ${[target, ...args].map((arg) => quoteShellArgument(arg)).join(' ')}`;
 }
 
 /** Returns the command that replays a run and verifies its hash. */

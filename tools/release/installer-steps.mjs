@@ -52,6 +52,8 @@ const CHECKS = {
 
   async 'yarn-4'(project) {
     await installManager(project, YARN_4);
+    // If a printed command uses npx, it must fail instead of asking the registry.
+    project.env.npm_config_offline = 'true';
     await project.install('yarn add -D');
     await checkProtocols(project, 'yarn splitbrain');
     // Workers need Yarn's loader too.
@@ -61,6 +63,7 @@ const CHECKS = {
     const fix = 'yarn config set nodeLinker node-modules && yarn install';
     const { stdout } = await project.run(`yarn splitbrain ${SERVICE_RUN} --json`, 2);
     assert.ok(stdout.includes(fix), "the refusal of Plug'n'Play does not give its fix");
+    await project.run(JSON.parse(stdout).runs[0].reproduce, 2);
     await project.run(fix);
     await project.compareHashes('yarn splitbrain', SERVICE_RUN);
   },

@@ -1,7 +1,7 @@
 import { existsSync, readdirSync, statSync } from 'node:fs';
 import { basename, dirname, join, relative, resolve } from 'node:path';
 
-import { packageVersion } from '../../report/index.ts';
+import { PACKAGE_RUNNER, packageVersion } from '../../report/index.ts';
 import { CONTRACTS, type ContractName } from '../../scenario/index.ts';
 import { CommandError, EXIT } from '../io/exit-codes.ts';
 import { readText } from '../inputs/find-scenarios.ts';
@@ -78,8 +78,8 @@ export async function initService(entry: string, options: InitOptions): Promise<
   const [file, client] = [...files.keys()].map((name) => join(PROJECT_SCENARIOS, name));
   printNextSteps([
     [`edit ${client!}`, 'choose the requests to send and the responses to record'],
-    ['npx splitbrain fuzz', 'run 100 seeds, each with different faults'],
-    [`npx splitbrain report ${file!} --open`, 'view one run in a browser'],
+    [`${PACKAGE_RUNNER} splitbrain fuzz`, 'run 100 seeds, each with different faults'],
+    [`${PACKAGE_RUNNER} splitbrain report ${file!} --open`, 'view one run in a browser'],
   ]);
   // For a service without a framework, writing the client by hand is the normal next step.
   const { blocker } = discovery;
@@ -128,7 +128,7 @@ function initAdapter(folder: string, contract: ContractName | 'maelstrom'): numb
   printNextSteps([
     ...listFolderChange(folder),
     ...listInstallSteps(needsInstall(folder) ? ['splitbrain'] : []),
-    [`npx splitbrain fuzz ${suite}${target}/simulation.mjs`, 'test the example'],
+    [`${PACKAGE_RUNNER} splitbrain fuzz ${suite}${target}/simulation.mjs`, 'test the example'],
     isNode
       ? [`edit ${target}/node.mjs`, 'or name your own node in simulation.mjs']
       : [`edit ${target}/adapter.mjs`, 'call your own code'],
@@ -149,13 +149,13 @@ function finishProject(folder: string, written: WrittenSimulation): void {
   if (!hasRecordings && sources !== null) offerRecordings(sources);
   const steps: (readonly [command: string, meaning: string])[] = isUsable
     ? [
-        ['npx splitbrain run', 'run one seed, and see whether the requests succeed'],
-        ['npx splitbrain fuzz', 'run 100 seeds, each with different faults'],
+        [`${PACKAGE_RUNNER} splitbrain run`, 'run one seed, and see whether the requests succeed'],
+        [`${PACKAGE_RUNNER} splitbrain fuzz`, 'run 100 seeds, each with different faults'],
         [`edit ${file}`, 'check the guesses, and add invariants for your business rules'],
       ]
     : [
         [`edit ${file}`, 'see "Blocked" above'],
-        ['npx splitbrain init', 'continue from your edit'],
+        [`${PACKAGE_RUNNER} splitbrain init`, 'continue from your edit'],
       ];
   printNextSteps([
     ...listFolderChange(folder),
@@ -170,7 +170,7 @@ function offerRecordings({ folder, files }: ProjectSources): void {
   if (found.length === 0) return;
   print('\nThe project has recorded requests. To build the client from them, run:');
   for (const file of found)
-    print(`  npx splitbrain init --requests ${visible(quoteShellArgument(file))}`);
+    print(`  ${PACKAGE_RUNNER} splitbrain init --requests ${visible(quoteShellArgument(file))}`);
 }
 
 function listFolderChange(folder: string): [command: string, meaning: string][] {
@@ -188,8 +188,8 @@ function initExample(folder: string): void {
   const [, test] = [...files.keys()].map((name) => `${EXAMPLE_FOLDER}/${name}`);
   const commands: [command: string, meaning: string][] = [
     [`${getTestCommand(project)} ${test!}`, "find the example's bug and print how to reproduce it"],
-    ['npx splitbrain report last-failed --open', 'view the failing run in a browser'],
-    ['npx splitbrain fuzz', 'search for failures without a test runner'],
+    [`${PACKAGE_RUNNER} splitbrain report last-failed --open`, 'view the failing run in a browser'],
+    [`${PACKAGE_RUNNER} splitbrain fuzz`, 'search for failures without a test runner'],
   ];
   printNextSteps([
     ...listFolderChange(folder),
