@@ -31,6 +31,9 @@ async function compareProtocols(project, splitbrain) {
 }
 
 async function checkCmd(project) {
+  // The batch files that npm writes for a package do nothing in Wine's cmd, so this replaces npx.
+  project.write('npx.cmd', '@node npx.mjs %*\r\n');
+  project.write('npx.mjs', `process.argv.splice(2, 1); await import('./${BIN}');`);
   const runInCmd = (line, exitCode) => {
     project.write('line.bat', `@${line}\r\n`);
     return project.run('wine cmd /c line.bat', exitCode);
@@ -59,18 +62,17 @@ async function checkWindows(project) {
   requireProgram('wine', 'wine wine64');
   const node = installProgram(PROGRAMS, 'nodejs=22', 'node', 'win-64');
   Object.assign(project.env, {
+    npm_config_offline: 'true',
     LANG: 'C.UTF-8',
     WINEDEBUG: '-all',
     // Otherwise Wine offers to download Mono and Gecko, and adds entries to the desktop's menu.
     WINEDLLOVERRIDES: 'mscoree,mshtml,winemenubuilder.exe=',
     WINEPATH: `Z:${dirname(node).replaceAll('/', '\\')}`,
     WINEPREFIX: join(project.parent, 'wine'),
-    // npx must not look for the package in a registry.
-    npm_config_offline: 'true',
   });
   try {
     await project.run('wineboot --init && wine winecfg -v win10');
-    await project.install('wine cmd /c npm install --install-links --save-dev');
+    await project.install();
     await checkCmd(project);
     await project.compareHashes(`wine node.exe ${BIN}`, SERVICE_RUN);
     return await compareProtocols(project, `wine node.exe ${BIN}`);
