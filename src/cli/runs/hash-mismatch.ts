@@ -53,7 +53,11 @@ export function describeUnexpectedHash(opened: OpenedRun, result: RunResult): st
   const causes =
     describeEnvironmentChange(opened.environment, environment) ??
     `If the hash is from another host, compare that host with this one: ${here}.`;
-  return `The run is deterministic, but it is not the expected one. ${causes} If the code or the scenario has changed, omit --expect. Otherwise check the hash, the seed and the file for a typo.`;
+  const folder =
+    opened.scenario.subject.kind === 'services'
+      ? ' Run the command in the same folder of the project.'
+      : '';
+  return `The run is deterministic, but it is not the expected one. ${causes}${folder} If the code or the scenario has changed, omit --expect. Otherwise check the hash, the seed and the file for a typo.`;
 }
 
 function describeLikelyChange({ otherVersion, environment }: OpenedRun, result: RunResult): string {

@@ -180,7 +180,7 @@ function formatEndReason(result: CampaignResult, hasState: boolean): string {
   if (result.ended === 'bail')
     return `Stopped at the first failure after ${done}${hasState ? '; to continue, replace --bail with --resume' : ''}.`;
   if (result.ended === 'state-file')
-    return `Stopped after ${done}: cannot write the state file (${result.stateError ?? ''}). Free some disk space, choose another file with --state, or pass --no-state.`;
+    return `Stopped after ${done}: cannot write the state file (${result.stateError ?? ''}). Choose another file with --state, or pass --no-state.`;
   return `Interrupted after ${done}${hasState ? '; continue with --resume' : ''}.`;
 }
 

@@ -15,6 +15,7 @@ const MAX_IDLE_RUNS = 8;
 
 interface PoolEntry {
   readonly process: ServiceProcess;
+  readonly paths: Machines['paths'];
   readonly starts: number;
   /** The number of the last run that used the process. */
   readonly run: number;
@@ -65,12 +66,19 @@ export class ProcessPool {
       return new ServiceProcess(machines, env, start);
     const { main, ...rest } = start;
     const key = JSON.stringify([env.name, env.incarnation, rest]);
-    const pooled = this.#idle.get(key);
+    const idle = this.#idle.get(key);
+    // Loaded packages remember their paths.
+    const pooled = idle?.paths === machines.paths ? idle : undefined;
     this.#idle.delete(key);
     if (pooled !== undefined) this.isReused = true;
     const process =
       pooled?.process.reuse(machines, env, main) ?? new ServiceProcess(machines, env, start);
-    this.#running.set(key, { process, starts: (pooled?.starts ?? 0) + 1, run: this.#run });
+    this.#running.set(key, {
+      process,
+      paths: machines.paths,
+      starts: (pooled?.starts ?? 0) + 1,
+      run: this.#run,
+    });
     return process;
   }
 }

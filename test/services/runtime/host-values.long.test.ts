@@ -60,6 +60,8 @@ async function run(folder: string, server: string) {
     [`${folder}/node_modules/linked`]: linkTo(join(elsewhere, 'linked')),
     [`${folder}/node_modules/stored`]: linkTo(join(elsewhere, 'store/node_modules/stored')),
     [`${folder}/own.cjs`]: DESCRIBES_ITSELF,
+    [`${folder}/add-on.cjs`]:
+      'exports.open = ({ file }) => file; exports.Font = class { constructor(file) { this.file = file; } };',
     [`${folder}/data.txt`]: 'data',
     [`${folder}/server.mjs`]: server,
   });
@@ -101,4 +103,16 @@ it('a crash names the real files', async () => {
   const { cwd, errors } = await run('a', 'throw new Error(import.meta.filename);');
   expect(errors[0]!.message).toBe(join(cwd, 'server.mjs'));
   expect(errors[0]!.stack).not.toContain(PROJECT);
+});
+
+it('a native add-on gets real paths', async () => {
+  const { cwd, values } = await run(
+    'a',
+    `import { createServer } from 'node:http';
+    const [addOn, file] = [{}, import.meta.filename];
+    process.dlopen(addOn, 'add-on.cjs');
+    const { open, Font } = addOn.exports;
+    createServer((_, response) => response.end(open({ file }) + new Font(file).file)).listen(3000);`,
+  );
+  expect(values).toBe(join(cwd, 'server.mjs').repeat(2));
 });

@@ -1,5 +1,4 @@
 import { EventEmitter } from 'node:events';
-import { constants } from 'node:os';
 import { resolve } from 'node:path/posix';
 import { PassThrough, Writable } from 'node:stream';
 import { inspect } from 'node:util';
@@ -15,6 +14,7 @@ import type { ChildDeps, ThreadStart } from '../worker-threads/child-program.ts'
 import type { WorkerThread } from '../worker-threads/worker-thread.ts';
 import { rejectFeature } from './unsupported-apis.ts';
 import { fileUrlToPosixPath } from '../../../node-internals/index.ts';
+import { SIGNALS } from '../process/signals.ts';
 
 type Port = InstanceType<Ports['MessagePort']>;
 
@@ -59,7 +59,7 @@ export function createFork(deps: ChildDeps, getPorts: () => Ports): Fork {
     const signals = new Map<number, string>();
     const recordSignal = (signal: string | number): string => {
       const name = getSignalName(signal);
-      signals.set(SIGNAL_EXIT_CODE + constants.signals[name as NodeJS.Signals], name);
+      signals.set(SIGNAL_EXIT_CODE + SIGNALS[name as NodeJS.Signals], name);
       return name;
     };
     let childPort: Pick<Port, 'close'> = port1;

@@ -1,5 +1,4 @@
 import { types } from 'node:util';
-import { constants } from 'node:os';
 
 import {
   drainMicrotasks,
@@ -10,6 +9,7 @@ import {
 import type { ThreadGroup } from '../worker-threads/thread-group.ts';
 import type { ExceptionCapture } from './exception-capture.ts';
 import { toExitStatus } from './process-object.ts';
+import { SIGNALS } from './signals.ts';
 
 /** Signals that are ignored unless the process has a listener. */
 const IGNORED = ['SIGCHLD', 'SIGCONT', 'SIGURG', 'SIGWINCH'];
@@ -111,7 +111,7 @@ export class ProcessLifecycle {
   /** Delivers a signal to the process. */
   signal(name: string): void {
     const { process, later } = this.#deps;
-    const number = constants.signals[name as NodeJS.Signals];
+    const number = SIGNALS[name as NodeJS.Signals];
     if (process.listenerCount(name) > 0)
       later(name, () => {
         this.#emit(name, name, number);

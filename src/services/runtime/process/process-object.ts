@@ -4,7 +4,6 @@
 import { EventEmitter } from 'node:events';
 import type * as nodeFs from 'node:fs';
 import { isBuiltin } from 'node:module';
-import { constants } from 'node:os';
 import { resolve } from 'node:path/posix';
 import { Readable, Writable } from 'node:stream';
 import { format, inspect, parseEnv } from 'node:util';
@@ -14,6 +13,7 @@ import type { Clocks } from '../globals/clocks.ts';
 import { ExceptionCapture } from './exception-capture.ts';
 import { definePlatform } from './platform.ts';
 import { RELEASE_PROPERTIES, createSystemInfo } from './system-info.ts';
+import { SIGNALS } from './signals.ts';
 
 /** The names that `process.binding()` accepts in Node.js (DEP0111). */
 const NAMES = new Set(
@@ -60,8 +60,6 @@ export interface ProcessDeps {
 }
 
 const NS = 1_000n;
-
-const { signals: osSignals } = constants;
 
 /** Members of `process` that only newer Node.js releases have. */
 const NEWER = [
@@ -240,7 +238,7 @@ export function toExitStatus(code: unknown): number {
 }
 
 export function getSignalName(signal: string | number): string {
-  const found = Object.entries(osSignals).find(([name, number]) => [name, number].includes(signal));
+  const found = Object.entries(SIGNALS).find(([name, number]) => [name, number].includes(signal));
   if (found !== undefined) return found[0];
   const error = new TypeError(`Unknown signal: ${signal}`);
   throw Object.assign(error, { code: 'ERR_UNKNOWN_SIGNAL' });
