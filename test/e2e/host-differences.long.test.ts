@@ -48,7 +48,7 @@ it('shows the platform of the host only to packages that choose a binary', () =>
 it('names the processor when a run from another one differs', () => {
   shop.write(
     'math.sim.mjs',
-    `${IMPORTS} export default simulation({ name: 'math', client: async () => {}, duration: '1s' });`,
+    `${IMPORTS} export default simulation({ name: 'math', services: { cache: redis() }, client: async () => {}, duration: '1s' });`,
   );
   shop.spawned(['run', 'math.sim.mjs']);
   const file = join(readFileSync(shop.path('.splitbrain/runs/last'), 'utf8').trim(), 'run.json');

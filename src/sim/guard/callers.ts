@@ -14,7 +14,7 @@ const UNAVAILABLE_FRAMES: readonly NodeJS.CallSite[] = [];
 
 const MIN_FRAMES = 10;
 // If a service replaces the global `Error`, reading that name asks for the caller.
-const { Error } = globalThis;
+const { Error, Object } = globalThis;
 
 /** Returns the stack frames of the callers of `callee`, innermost first. */
 export function captureCallerFrames(callee: Callee, limit?: number): readonly NodeJS.CallSite[] {

@@ -8,6 +8,9 @@ import { ProjectPaths } from './project-paths.ts';
 
 type Formatter = (this: unknown, error: Error, sites: NodeJS.CallSite[]) => unknown;
 
+// If a service replaces the global `Object`, reading that name captures a stack.
+const { hasOwn } = Object;
+
 const wrappers = new WeakMap<Formatter, Formatter>();
 let hostFormatter: unknown;
 let current: unknown;
@@ -15,7 +18,7 @@ let current: unknown;
 const ACCESSOR: PropertyDescriptor = {
   get: () => current,
   set(this: object, value: unknown) {
-    if (!Object.hasOwn(this, 'prepareStackTrace')) {
+    if (!hasOwn(this, 'prepareStackTrace')) {
       // A subclass of `Error` inherits this setter.
       Reflect.defineProperty(this, 'prepareStackTrace', {
         value,
