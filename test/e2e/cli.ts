@@ -104,7 +104,7 @@ export class Workshop {
     const { env, ...rest } = this.#options(options);
     const splitbrain = `'${process.execPath}' '${BIN}'`;
     const script = line.replaceAll('$SPLITBRAIN', () => splitbrain);
-    return this.#result(spawnSync('bash', ['-c', script], { ...rest, env }));
+    return this.#result(spawnSync('bash', ['--norc', '-c', script], { ...rest, env }));
   }
 
   /** Writes a file and returns its name. */

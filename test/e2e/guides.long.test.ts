@@ -62,7 +62,7 @@ function follow(page: string): { readonly command: string; readonly code: number
   // Otherwise node:test would treat the nested test run as its own child.
   delete env['NODE_TEST_CONTEXT'];
   return commandsOf(page).map((command) => {
-    const { status, stdout, stderr } = spawnSync('bash', ['-c', withoutNpx(command)], {
+    const { status, stdout, stderr } = spawnSync('bash', ['--norc', '-c', withoutNpx(command)], {
       cwd: folder,
       env,
       encoding: 'utf8',

@@ -75,7 +75,7 @@ class Project {
     const script = `npx() { shift; "$NODE" "$BIN" "$@"; }; ${line}`;
     const env = { ...process.env, NODE: process.execPath, BIN, NO_COLOR: '1' };
     const options = { cwd: this.folder, env, encoding: 'utf8' } as const;
-    const { status, stdout, stderr } = spawnSync('bash', ['-c', script], options);
+    const { status, stdout, stderr } = spawnSync('bash', ['--norc', '-c', script], options);
     return { code: status, stdout, stderr };
   }
 

@@ -27,7 +27,7 @@ it('the project guide finds both bugs of the shop, and its patches fix them', ()
     const script = line
       .replace('../splitbrain', `'${ROOT}'`)
       .replace('npx splitbrain', `'${process.execPath}' '${BIN}'`);
-    return spawnSync('bash', ['-c', script], {
+    return spawnSync('bash', ['--norc', '-c', script], {
       cwd,
       encoding: 'utf8',
       env: { ...process.env, NO_COLOR: '1', CI: '' },

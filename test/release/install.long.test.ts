@@ -34,7 +34,7 @@ function run(line: string): string {
     npm_config_audit: 'false',
     ROOT,
   };
-  const { status, stdout, stderr } = spawnSync('bash', ['-c', line], {
+  const { status, stdout, stderr } = spawnSync('bash', ['--norc', '-c', line], {
     cwd: join(folder, 'project'),
     env,
     encoding: 'utf8',

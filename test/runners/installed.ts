@@ -75,7 +75,7 @@ export class Installed {
     );
     const path = `${join(this.folder, 'node_modules', '.bin')}:${process.env['PATH']!}`;
     const overrides = { CI: 'true', NO_COLOR: '1', npm_config_offline: 'true', PATH: path };
-    const { status, stdout, stderr } = spawnSync('bash', ['-c', line], {
+    const { status, stdout, stderr } = spawnSync('bash', ['--norc', '-c', line], {
       cwd: project,
       encoding: 'utf8',
       env: { ...Object.fromEntries(inherited), ...overrides },

@@ -35,7 +35,7 @@ export function cloneProject(workshop: Workshop, files: Readonly<Record<string, 
     SPLITBRAIN_PROGRESS: 'none',
   };
   return (line) => {
-    const { status, stdout, stderr } = spawnSync('bash', ['-c', `${COMMANDS}\n${line}`], {
+    const { status, stdout, stderr } = spawnSync('bash', ['--norc', '-c', `${COMMANDS}\n${line}`], {
       cwd,
       env,
       encoding: 'utf8',
