@@ -92,7 +92,7 @@ export function getMachines(env: NodeEnv): Machines {
   simulation.createCallDecoder = (sink) => new ConnectionDecoder(sink);
   const realm = created.pool?.realm ?? new SharedRealm();
   simulation.realm = combineRealms(
-    new PortableStacks(),
+    ...PortableStacks.createForEachContext(),
     realm,
     ...(created.callSites === null ? [] : [created.callSites]),
   );

@@ -4,7 +4,7 @@ import { fileURLToPath } from 'node:url';
 import { runInThisContext } from 'node:vm';
 
 import { AmbientGuard } from '../../sim/index.ts';
-import { isInternalFile } from '../../util/index.ts';
+import { isError, isInternalFile } from '../../util/index.ts';
 import { locateFrame } from './modules/source-maps/script-map.ts';
 import type { Position } from './modules/source-maps/text-lines.ts';
 import { toHostSite } from './paths/call-sites.ts';
@@ -35,6 +35,17 @@ export class PortableStacks {
   /** The run's `Error.stackTraceLimit`, which services may change. */
   #limit = CAPTURE_LIMIT;
 
+  readonly #errorClass: ErrorConstructor;
+
+  private constructor(errorClass: ErrorConstructor) {
+    this.#errorClass = errorClass;
+  }
+
+  /** Under Jest, services and splitbrain run in different contexts, each with its own `Error`. */
+  static createForEachContext(): PortableStacks[] {
+    return [...new Set([Error, OuterError])].map((errorClass) => new PortableStacks(errorClass));
+  }
+
   /** Enables portable stacks for the process that has this global object. */
   static register(globals: object, entry: string): void {
     entryDirectories.set(globals, dirname(realPath(entry)));
@@ -42,7 +53,7 @@ export class PortableStacks {
 
   /** Restores the full stack of an uncaught error, for the failure report. */
   static restore(error: unknown): void {
-    if (!(error instanceof Error) || typeof error.stack !== 'string') return;
+    if (!isError(error) || typeof error.stack !== 'string') return;
     const frames = formatted.get(error);
     if (frames === undefined || !error.stack.endsWith(frames.portable)) return;
     formatted.delete(error);
@@ -51,18 +62,18 @@ export class PortableStacks {
   }
 
   enter(): void {
-    const current: Formatter | undefined = Reflect.get(Error, 'prepareStackTrace');
+    const current: Formatter | undefined = Reflect.get(this.#errorClass, 'prepareStackTrace');
     if (current === this.#format) return;
     this.#hostFormatter = current;
-    this.#hostLimit = Error.stackTraceLimit;
-    Error.prepareStackTrace = this.#format;
-    Error.stackTraceLimit = this.#limit;
+    this.#hostLimit = this.#errorClass.stackTraceLimit;
+    this.#errorClass.prepareStackTrace = this.#format;
+    this.#errorClass.stackTraceLimit = this.#limit;
   }
 
   leave(): void {
-    Reflect.set(Error, 'prepareStackTrace', this.#hostFormatter);
-    this.#limit = Error.stackTraceLimit;
-    Error.stackTraceLimit = this.#hostLimit;
+    Reflect.set(this.#errorClass, 'prepareStackTrace', this.#hostFormatter);
+    this.#limit = this.#errorClass.stackTraceLimit;
+    this.#errorClass.stackTraceLimit = this.#hostLimit;
   }
 
   readonly #format: Formatter = (error, given) => {
@@ -73,7 +84,7 @@ export class PortableStacks {
       // The host's formatter would apply its own maps, which do not fit a simulated script.
       const formatter = sites.some((site) => locateFrame(site) !== null)
         ? undefined
-        : (this.#hostFormatter ?? findOuterFormatter());
+        : (this.#hostFormatter ?? findOuterFormatter(this.#errorClass));
       return (
         formatter?.(error, sites) ?? formatHeader(error) + formatFrames(sites.map(formatFullSite))
       );
@@ -81,21 +92,21 @@ export class PortableStacks {
     // Some packages find their own file by parsing `new Error().stack`, so an error without a
     // message keeps its absolute paths.
     const base = error.message ? directory : null;
-    const [calling, awaiting] = dropEngineSites(sites);
+    const [calling, awaiting] = dropEngineSites(sites, this.#errorClass.stackTraceLimit);
     const full = formatFrames([...calling, ...awaiting].map(formatFullSite));
     const shown = [...keepServiceSites(calling), ...keepServiceSites(awaiting)];
-    if (Error.stackTraceLimit === CAPTURE_LIMIT) shown.splice(NODE_STACK_LIMIT);
+    if (this.#errorClass.stackTraceLimit === CAPTURE_LIMIT) shown.splice(NODE_STACK_LIMIT);
     const portable = formatFrames(shown.map((site) => formatSite(site, base)));
     formatted.set(error, { portable, full });
     return formatHeader(error) + portable;
   };
 }
 
-const OuterError = runInThisContext('Error') as { readonly prepareStackTrace?: Formatter };
+const OuterError = runInThisContext('Error') as ErrorConstructor;
 
 /** Jest runs tests in a `vm` context, and applies its source maps in the main one. */
-function findOuterFormatter(): Formatter | undefined {
-  return OuterError === Error ? undefined : OuterError.prepareStackTrace;
+function findOuterFormatter(errorClass: ErrorConstructor): Formatter | undefined {
+  return OuterError === errorClass ? undefined : Reflect.get(OuterError, 'prepareStackTrace');
 }
 
 function realPath(file: string): string {
@@ -124,10 +135,13 @@ function formatFrames(frames: readonly { toString(): string }[]): string {
  * Returns the frames above the engine's call into the service, and the async frames. The number of
  * the engine's frames depends on the command, so an async frame must fit the limit under all of them.
  */
-function dropEngineSites(sites: NodeJS.CallSite[]): [NodeJS.CallSite[], NodeJS.CallSite[]] {
+function dropEngineSites(
+  sites: NodeJS.CallSite[],
+  limit: number,
+): [NodeJS.CallSite[], NodeJS.CallSite[]] {
   const end = sites.findIndex((site) => site.getFunctionName() === 'withProgramGlobals');
   if (end < 0) return [sites, []];
-  const room = Math.max(0, Error.stackTraceLimit - MAX_ENGINE_FRAMES - end);
+  const room = Math.max(0, limit - MAX_ENGINE_FRAMES - end);
   return [sites.slice(0, end), sites.filter((site) => site.isAsync()).slice(0, room)];
 }
 

@@ -37,7 +37,7 @@ import { ThreadGroup } from './worker-threads/thread-group.ts';
 import type { ThreadStart } from './worker-threads/child-program.ts';
 import { ClockUse } from './clock-use.ts';
 import { DISK } from './modules/typescript/source-files.ts';
-import { isInternalFrame, mapValues } from '../../util/index.ts';
+import { isError, isInternalFrame, mapValues } from '../../util/index.ts';
 
 /** A Node.js program and its start configuration. */
 export interface ServiceStart extends Partial<NodeStart> {
@@ -229,7 +229,7 @@ export class ServiceProcess implements NodeProgram {
   #restoreError(error: unknown): void {
     PortableStacks.restore(error);
     if (this.#thread === undefined) this.paths.toHostError(error);
-    else if (error instanceof Error) {
+    else if (isError(error)) {
       const lines = String(error.stack).split('\n');
       Reflect.set(error, 'stack', lines.filter((line) => !isInternalFrame(line)).join('\n'));
       this.paths.toSimulatedError(error);
