@@ -18,7 +18,8 @@ export interface Stamped {
 }
 
 export type Request =
-  { readonly type: 'query' } | { readonly type: 'store'; readonly stamped: Stamped };
+  | { readonly type: 'query' }
+  | { readonly type: 'store'; readonly stamped: Stamped };
 interface Reply {
   readonly type: 'state';
   readonly stamped: Stamped;

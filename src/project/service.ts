@@ -38,14 +38,21 @@ export interface Service extends StartOptions, LifecycleOptions {
  * - `{ link }`: a symbolic link to this path
  */
 export type VolumeSource =
-  string | { readonly content: string } | { readonly directory: true } | { readonly link: string };
+  | string
+  | { readonly content: string }
+  | { readonly directory: true }
+  | { readonly link: string };
 
 /** The state of a dependency that a service waits for. Only a job can be `completed`. */
 export type DependencyCondition = 'started' | 'ready' | 'completed';
 
 /** When a program that exits or crashes is started again. The values are those of Docker. */
 export type RestartPolicy =
-  'no' | 'always' | 'unless-stopped' | 'on-failure' | `on-failure:${number}`;
+  | 'no'
+  | 'always'
+  | 'unless-stopped'
+  | 'on-failure'
+  | `on-failure:${number}`;
 
 /**
  * The health check that ends the start-up of a program. Set one of `http`, `log` and `command`, or

@@ -4,7 +4,15 @@ import type { StoredValue } from './value.ts';
 /** A Redis command. `type` is the command or script name, so that a fault can target it. */
 export interface RedisRequest {
   readonly type:
-    'Set' | 'Get' | 'Incr' | 'Del' | 'Release' | 'Extend' | 'Fence' | 'Queue' | 'Subscribe';
+    | 'Set'
+    | 'Get'
+    | 'Incr'
+    | 'Del'
+    | 'Release'
+    | 'Extend'
+    | 'Fence'
+    | 'Queue'
+    | 'Subscribe';
   readonly command: readonly string[];
 }
 

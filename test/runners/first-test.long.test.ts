@@ -1,6 +1,6 @@
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { format, resolveConfig } from 'prettier';
+import { format } from 'oxfmt';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 
 import { Installed, type Output } from './installed.ts';
@@ -94,12 +94,12 @@ describe.each(Object.entries(PROJECTS))('splitbrain init: %s', (name, [line, fil
     expect(first.code).toBe(1);
   });
 
-  it('the generated files are formatted with Prettier', async () => {
-    const style = await resolveConfig(import.meta.filename);
+  it('the generated files are formatted', async () => {
+    const style = { printWidth: 100, singleQuote: true };
     for (const file of readdirSync(join(project, 'simulation'))) {
       const filepath = join(project, 'simulation', file);
       const text = readFileSync(filepath, 'utf8');
-      expect(await format(text, { ...style, filepath })).toBe(text);
+      expect(await format(filepath, text, style)).toEqual({ code: text, errors: [] });
     }
   });
 

@@ -17,7 +17,10 @@ import { READS } from '../recognition/independent-keys.ts';
  * failed, but the clients did too little.
  */
 export type VacuousCause =
-  'operations-failed' | 'reads-failed' | 'writes-failed' | 'nothing-to-compare';
+  | 'operations-failed'
+  | 'reads-failed'
+  | 'writes-failed'
+  | 'nothing-to-compare';
 
 /**
  * Describes what a passing history did not exercise. It is empty if both reads and writes were

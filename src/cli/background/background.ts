@@ -18,7 +18,9 @@ export interface JobMessage {
 }
 
 export type JobReply =
-  { readonly part: unknown } | { readonly value: unknown } | { readonly error: ErrorData };
+  | { readonly part: unknown }
+  | { readonly value: unknown }
+  | { readonly error: ErrorData };
 
 /** An error in serializable form. Its class does not survive `postMessage`, but its name does. */
 interface ErrorData {
@@ -36,7 +38,8 @@ export interface JobOptions {
 
 /** A job either returns a result or is aborted by a signal or its time limit. */
 export type JobEnd<R> =
-  { readonly ended: 'done'; readonly value: R } | { readonly ended: 'interrupted' | 'time' };
+  | { readonly ended: 'done'; readonly value: R }
+  | { readonly ended: 'interrupted' | 'time' };
 
 /** A job ran out of heap in a thread that had run nothing else. */
 export class HeapExhaustedError extends CommandError {

@@ -16,7 +16,13 @@ import { isTimedOperation } from './timed-operation.ts';
  * - `kv`: Porcupine's key-value logs, which are EDN maps with a `:key` and initially empty strings.
  */
 export type HistoryFormat =
-  'jsonl' | 'json' | 'edn' | 'jepsen-text' | 'porcupine' | 'porcupine-json' | 'kv';
+  | 'jsonl'
+  | 'json'
+  | 'edn'
+  | 'jepsen-text'
+  | 'porcupine'
+  | 'porcupine-json'
+  | 'kv';
 
 export const HISTORY_FORMATS: readonly HistoryFormat[] = [
   'jsonl',

@@ -12,7 +12,12 @@ export type LaneTone = 'lead' | 'bid' | 'bound' | 'rest' | 'off';
 
 /** A JSON value. */
 export type LaneValue =
-  null | boolean | number | string | readonly LaneValue[] | { readonly [name: string]: LaneValue };
+  | null
+  | boolean
+  | number
+  | string
+  | readonly LaneValue[]
+  | { readonly [name: string]: LaneValue };
 
 /**
  * A node's state as the report draws and lists it. The fields are compared after each of the node's

@@ -10,7 +10,12 @@ const MAX_DEPTH = 8;
 
 /** A JSON value. */
 export type PlainData =
-  null | boolean | number | string | readonly PlainData[] | { readonly [name: string]: PlainData };
+  | null
+  | boolean
+  | number
+  | string
+  | readonly PlainData[]
+  | { readonly [name: string]: PlainData };
 
 /**
  * Returns a program's public fields as plain data, including maps and sets, but without its env,

@@ -106,7 +106,8 @@ function listRecorded(
   { name, args }: CheckRead,
 ): Call[] {
   const [server, route = '*'] = (name === 'responses' ? [undefined, ...args] : args) as (
-    string | undefined
+    | string
+    | undefined
   )[];
   return requests.filter(({ from, to, text, routine, read }) => {
     const [method = '', path = ''] = text.split(/[ ?]/);

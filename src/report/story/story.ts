@@ -30,7 +30,14 @@ export interface FailureStory {
  * split into a `request` and a `response`. A `process` step is an exit or a restart.
  */
 type StepKind =
-  'call' | 'request' | 'response' | 'fault' | 'process' | 'log' | 'file' | 'operation';
+  | 'call'
+  | 'request'
+  | 'response'
+  | 'fault'
+  | 'process'
+  | 'log'
+  | 'file'
+  | 'operation';
 
 /** One row of the sequence diagram. */
 export interface StoryStep {

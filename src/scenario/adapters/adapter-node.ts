@@ -30,7 +30,8 @@ import type { AdapterContext, AdapterSettings } from './options.ts';
 import { Transport } from './transport.ts';
 
 type NodeContext<Monitor> =
-  ServerContext<AdapterConfig, Monitor> | ClientContext<AdapterConfig, Monitor>;
+  | ServerContext<AdapterConfig, Monitor>
+  | ClientContext<AdapterConfig, Monitor>;
 
 /** The result of {@link AdapterNode.within} when the time is up. */
 export const TIMED_OUT: unique symbol = Symbol('timed out');

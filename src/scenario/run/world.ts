@@ -86,7 +86,8 @@ export class World {
   readonly network: Network;
   /** Receives the on-demand marks, without changing the run. Set it before the start. @internal */
   onStepMark:
-    ((node: NodeId, name: string, detail: Readonly<Record<string, unknown>>) => void) | null = null;
+    | ((node: NodeId, name: string, detail: Readonly<Record<string, unknown>>) => void)
+    | null = null;
   readonly disks: DiskArray;
   /** The queueing station of each node that has a capacity. */
   readonly stations: ReadonlyMap<NodeId, Station>;

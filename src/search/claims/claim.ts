@@ -41,7 +41,8 @@ export interface Claim {
 interface ClaimSubject {
   /** The item that the pictures follow. Operations are drawn as a history. */
   readonly focus?:
-    Exclude<ViolationSubject, { kind: 'operations' }> | { readonly kind: 'operations' };
+    | Exclude<ViolationSubject, { kind: 'operations' }>
+    | { readonly kind: 'operations' };
   /** Both lists have displayed names. */
   readonly metrics?: readonly string[];
   readonly properties?: readonly string[];

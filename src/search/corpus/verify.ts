@@ -26,7 +26,12 @@ export interface VerifyOptions {
 
 export interface CorpusVerdict {
   readonly status:
-    'still failing' | 'fixed' | 'stale' | 'changed' | 'not simulated' | 'not checked';
+    | 'still failing'
+    | 'fixed'
+    | 'stale'
+    | 'changed'
+    | 'not simulated'
+    | 'not checked';
   /** True if the entry still fails and `violated` is expected, or it is fixed and `holds` is. */
   readonly asExpected: boolean;
   readonly expected: Expectation['expected'];

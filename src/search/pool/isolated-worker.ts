@@ -5,7 +5,8 @@ import type { Socket } from 'node:net';
 import { workerPath } from '../../util/index.ts';
 
 export type HostRequest =
-  { readonly url: string; readonly workerData: unknown } | { readonly message: unknown };
+  | { readonly url: string; readonly workerData: unknown }
+  | { readonly message: unknown };
 
 export type HostEvent =
   | { readonly message: unknown }

@@ -104,7 +104,8 @@ export interface Disk {
  * taken effect.
  */
 export type CallResult<M extends Message = Message> =
-  { readonly ok: true; readonly message: M } | { readonly ok: false; readonly reason: 'timeout' };
+  | { readonly ok: true; readonly message: M }
+  | { readonly ok: false; readonly reason: 'timeout' };
 
 /**
  * A value that a generator task yields to the scheduler. Only `env.sleep()` and `env.call()` create

@@ -78,15 +78,15 @@ export class NodeHost {
   aheadUs = 0;
   /** The program's handler for uncaught errors. If it returns true, the node does not crash. */
   onUncaught?:
-    ((error: unknown, origin: UncaughtOrigin, promise?: unknown) => boolean) | undefined =
-    undefined;
+    | ((error: unknown, origin: UncaughtOrigin, promise?: unknown) => boolean)
+    | undefined = undefined;
   /**
    * Sees every error first, because it may belong to a worker thread. Returns true if it is handled.
    * @internal
    */
   interceptError?:
-    ((error: unknown, origin: UncaughtOrigin, promise?: unknown) => boolean) | undefined =
-    undefined;
+    | ((error: unknown, origin: UncaughtOrigin, promise?: unknown) => boolean)
+    | undefined = undefined;
   /** Called after each socket or file event, once its ticks and promise jobs have run. */
   onQuiet?: (() => void) | undefined = undefined;
   /**

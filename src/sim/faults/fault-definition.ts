@@ -142,7 +142,8 @@ export interface FaultDefinition<Keys extends FaultKeys = FaultKeys, Word extend
    * @defaultValue The worst that such a fault can do, for example lose unsynced data.
    */
   readonly traits?:
-    readonly DeclaredTrait[] | ((action: FieldsOf<Keys>) => readonly DeclaredTrait[]);
+    | readonly DeclaredTrait[]
+    | ((action: FieldsOf<Keys>) => readonly DeclaredTrait[]);
   /**
    * The node's swimlane already shows the fault as a gap or a pause, so the report does not tint
    * it.

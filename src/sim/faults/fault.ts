@@ -68,7 +68,8 @@ export type Trigger =
 
 /** A start condition: either a virtual time, or a trigger and a delay. */
 export type Moment =
-  { readonly atUs: number } | { readonly when: Trigger; readonly delayUs: number };
+  | { readonly atUs: number }
+  | { readonly when: Trigger; readonly delayUs: number };
 
 /** The end of a fault: a duration, a condition, or null for the end of the fault phase. */
 export type FaultEnd = { readonly forUs: number } | { readonly until: Moment } | null;

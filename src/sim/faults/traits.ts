@@ -7,7 +7,11 @@ import type { TargetSelector } from './target-selector.ts';
 
 /** The effects of a fault. All but the declared traits follow from `on` and `takesDown`. */
 export type EffectTrait =
-  DeclaredTrait | 'restarts' | 'cuts-links' | 'needs-disk' | 'needs-sockets';
+  | DeclaredTrait
+  | 'restarts'
+  | 'cuts-links'
+  | 'needs-disk'
+  | 'needs-sockets';
 
 /** The effects, targets and length of a random fault. */
 export type FaultTrait =

@@ -126,7 +126,8 @@ export function guardModules(): ModuleGuard {
   };
   const load = host.process?.getBuiltinModule;
   const modules = load?.('node:module') as
-    { syncBuiltinESMExports: () => void; [GUARDING]?: ModuleGuard } | undefined;
+    | { syncBuiltinESMExports: () => void; [GUARDING]?: ModuleGuard }
+    | undefined;
   if (load === undefined || modules === undefined) return moduleGuard;
   if (modules[GUARDING] !== undefined) return modules[GUARDING];
   Object.defineProperty(modules, GUARDING, { value: moduleGuard });

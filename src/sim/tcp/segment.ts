@@ -1,7 +1,12 @@
 import type { Message } from '../engine/env.ts';
 
 export type SegmentType =
-  'tcp-syn' | 'tcp-syn-ack' | 'tcp-ack' | 'tcp-data' | 'tcp-fin' | 'tcp-rst';
+  | 'tcp-syn'
+  | 'tcp-syn-ack'
+  | 'tcp-ack'
+  | 'tcp-data'
+  | 'tcp-fin'
+  | 'tcp-rst';
 
 /** Identifies a connection and a direction on it. */
 export interface Route {

@@ -17,7 +17,10 @@ import { listStepsThrough, precedes } from '../program-order.ts';
  *   read.
  */
 export type SessionGuarantee =
-  'read-your-writes' | 'monotonic-reads' | 'monotonic-writes' | 'writes-follow-reads';
+  | 'read-your-writes'
+  | 'monotonic-reads'
+  | 'monotonic-writes'
+  | 'writes-follow-reads';
 
 const program = (from: number, to: number): Edge => ({ from, to, reason: { by: 'program' } });
 const reads = (from: number, to: number): Edge => ({ from, to, reason: { by: 'reads' } });

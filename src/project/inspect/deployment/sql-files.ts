@@ -115,7 +115,8 @@ export function addSchemas(deployment: Deployment, schemas: readonly SqlFiles[])
   if (name === undefined || schemas.length === 0) return;
   const old = deployment.services.get(name)?.value;
   const inherited = (old instanceof Call ? old.args[0] : deployment.composeServers.get(name)) as
-    { readonly schema?: string } | undefined;
+    | { readonly schema?: string }
+    | undefined;
   // The init scripts of a Compose file have created the tables.
   if (/\bcreate table\b/i.test(inherited?.schema ?? '')) return;
   const names = schemas.map((sql) => declareSql(deployment, sql, kind === 'mysql').text);

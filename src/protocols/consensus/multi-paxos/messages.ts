@@ -89,7 +89,11 @@ export type PeerMessage =
   | Learned;
 
 export type PaxosMessage =
-  PeerMessage | ForwardRequest | ForwardReply | ClientRequest | ClientReply;
+  | PeerMessage
+  | ForwardRequest
+  | ForwardReply
+  | ClientRequest
+  | ClientReply;
 
 export const messageTypes: readonly PaxosMessage['type'][] = [
   'Prepare',

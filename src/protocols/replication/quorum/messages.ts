@@ -63,7 +63,14 @@ export interface Differences {
 }
 
 export type QuorumMessage =
-  Store | HasStored | Prepare | Promised | Fetch | Fetched | Compare | Differences;
+  | Store
+  | HasStored
+  | Prepare
+  | Promised
+  | Fetch
+  | Fetched
+  | Compare
+  | Differences;
 
 export const quorumMessageTypes: readonly QuorumMessage['type'][] = [
   'Store',

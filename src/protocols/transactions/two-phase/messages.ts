@@ -143,7 +143,14 @@ export type CommitMessage =
 export type ToCoordinator = Begin | WorkReply | Restarted | Vote | Ack | Inquiry | RecoverReply;
 /** Messages that a resource manager receives. */
 export type ToParticipant =
-  Read | Work | Prepare | OnePhase | Decision | Inquiry | Forget | Recover;
+  | Read
+  | Work
+  | Prepare
+  | OnePhase
+  | Decision
+  | Inquiry
+  | Forget
+  | Recover;
 
 export const messageTypes: readonly CommitMessage['type'][] = [
   'Begin',

@@ -23,7 +23,12 @@ export type XaCode = (typeof XA)[keyof typeof XA];
 
 /** State of a branch, as in XA table 6-4, plus the heuristic outcomes. */
 export type BranchState =
-  'active' | 'ended' | 'rollbackOnly' | 'prepared' | 'heuristicCommit' | 'heuristicRollback';
+  | 'active'
+  | 'ended'
+  | 'rollbackOnly'
+  | 'prepared'
+  | 'heuristicCommit'
+  | 'heuristicRollback';
 
 export type Outcome = 'commit' | 'abort';
 

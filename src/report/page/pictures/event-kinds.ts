@@ -25,10 +25,18 @@ type LockEventKind =
   | 'wakeup';
 
 type TransactionEventKind =
-  'interrupted-commit' | 'unsent-message' | 'message-lost' | 'audit' | 'transaction-totals';
+  | 'interrupted-commit'
+  | 'unsent-message'
+  | 'message-lost'
+  | 'audit'
+  | 'transaction-totals';
 
 type StoreEventKind =
-  `result:${Result}` | 'typical-write' | 'write-spread' | 'client-switch' | 'store-totals';
+  | `result:${Result}`
+  | 'typical-write'
+  | 'write-spread'
+  | 'client-switch'
+  | 'store-totals';
 
 type LoadEventKind =
   | 'client-load'

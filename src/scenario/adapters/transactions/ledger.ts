@@ -5,7 +5,13 @@ import type { Balances, Transfer, TransferBranch } from './types.ts';
 export const INITIAL_BALANCE = 100;
 
 type BranchState =
-  'not started' | 'refused' | 'prepared' | 'committed' | 'aborted' | 'applied' | 'compensated';
+  | 'not started'
+  | 'refused'
+  | 'prepared'
+  | 'committed'
+  | 'aborted'
+  | 'applied'
+  | 'compensated';
 
 interface Transition {
   readonly from: readonly BranchState[];

@@ -20,7 +20,8 @@ const LEDGER: ContextKey<Ledger> = Symbol('ledger');
 const REFUSAL_PPM = 100_000;
 
 type Call =
-  { readonly name: Step; readonly branch: TransferBranch } | { readonly name: 'listPrepared' };
+  | { readonly name: Step; readonly branch: TransferBranch }
+  | { readonly name: 'listPrepared' };
 
 /** Connects one server to the suite's accounts, as a coordinator and as the owner of some of them. */
 export class SuppliedAccounts {

@@ -174,7 +174,8 @@ function connectIpc(
 ): IpcEnd {
   const send = (message: unknown, ...rest: unknown[]): boolean => {
     const done = rest.find((one) => typeof one === 'function') as
-      ((error: Error | null) => void) | undefined;
+      | ((error: Error | null) => void)
+      | undefined;
     if (typeof rest[0] === 'object' && rest[0] !== null)
       throw reject(
         'a socket or server in an IPC message',

@@ -2,7 +2,13 @@ import type { LuaTable } from './table.ts';
 
 /** A Lua value. `nil` is undefined, and strings hold one byte per character. */
 export type LuaValue =
-  undefined | boolean | number | string | LuaTable | LuaFunction | LightUserdata;
+  | undefined
+  | boolean
+  | number
+  | string
+  | LuaTable
+  | LuaFunction
+  | LightUserdata;
 
 /** A Lua function, which returns all its results in a new array. */
 export type LuaFunction = (...args: LuaValue[]) => readonly LuaValue[];

@@ -6,7 +6,14 @@ import type { Decimal } from './decimal.ts';
  * with such a value is a `Special`. An int64 is a bigint.
  */
 export type Value =
-  null | boolean | number | bigint | string | Special | Document | readonly Value[];
+  | null
+  | boolean
+  | number
+  | bigint
+  | string
+  | Special
+  | Document
+  | readonly Value[];
 
 /** An immutable document with ordered fields. */
 export type Document = ReadonlyMap<string, Value>;

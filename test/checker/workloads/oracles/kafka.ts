@@ -10,7 +10,8 @@ interface Entry {
 
 type Pair = readonly [offset: unknown, value: number];
 type Step =
-  readonly ['send', string, number | Pair] | readonly ['poll', Record<string, readonly Pair[]>?];
+  | readonly ['send', string, number | Pair]
+  | readonly ['poll', Record<string, readonly Pair[]>?];
 
 const KEYS = ['a', 'b'];
 

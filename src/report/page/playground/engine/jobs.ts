@@ -44,7 +44,8 @@ import { listSettings, type Setting } from '../settings.ts';
 
 /** The text of a listed scenario with its name, or a scenario that the reader has changed. */
 export type Source =
-  { readonly name: string; readonly text: string } | { readonly document: ScenarioDocument };
+  | { readonly name: string; readonly text: string }
+  | { readonly document: ScenarioDocument };
 
 /** The facts about a scenario that the page needs besides its run. */
 export interface Setup {

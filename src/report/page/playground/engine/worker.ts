@@ -3,7 +3,9 @@ import './no-eval.ts';
 import { JOBS, TOO_LONG } from './jobs.ts';
 
 export type Reply =
-  { readonly progress: Fact } | { readonly result: unknown } | { readonly error: FactOrText };
+  | { readonly progress: Fact }
+  | { readonly result: unknown }
+  | { readonly error: FactOrText };
 
 function reply(message: Reply): void {
   postMessage(message);

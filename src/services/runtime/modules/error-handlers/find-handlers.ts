@@ -8,7 +8,11 @@ import type { AnyNode, CallExpression, Function as FunctionNode, Program } from 
 import { isNode } from '../syntax/rewrite-body.ts';
 
 export type HandlerKind =
-  'catch block' | 'rejection handler' | 'error listener' | 'error branch' | 'error middleware';
+  | 'catch block'
+  | 'rejection handler'
+  | 'error listener'
+  | 'error branch'
+  | 'error middleware';
 
 export interface HandlerSyntax {
   readonly kind: HandlerKind;

@@ -140,7 +140,8 @@ export class Replication {
       return;
     }
     const [saved] = readUndamaged(this.#env.disk, POSITION_FILE) as readonly (
-      Position | undefined
+      | Position
+      | undefined
     )[];
     if (saved !== undefined) {
       this.#env.disk.remove(POSITION_FILE);
