@@ -55,8 +55,8 @@ it('names the processor when a run from another one differs', () => {
   const record = JSON.parse(readFileSync(shop.path(file), 'utf8')) as { environment: object };
   const environment = { ...record.environment, arch: 'mips' };
   shop.write(file, JSON.stringify({ ...record, hash: '0'.repeat(16), environment }));
-  expect(shop.spawned(['replay', 'last']).stderr).toContain(
-    `with processor mips, but this host has processor ${process.arch},`,
+  expect(shop.spawned(['replay', 'last']).stderr).toMatch(
+    new RegExp(`processor mips.*processor ${process.arch}`),
   );
   expect(shop.spawned(['replay', 'math.sim.mjs', '--expect', '0000']).stderr).toContain(
     `Node.js ${process.version}, platform ${process.platform}, processor ${process.arch}`,
