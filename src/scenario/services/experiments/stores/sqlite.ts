@@ -82,7 +82,7 @@ function listFiles(activity: ServiceActivity, databases: RunDatabases): SharedFi
 
 function findInode({ system }: MachineFiles, path: string): object | undefined {
   try {
-    return system.find(path).inode;
+    return system.find(system.options.project.paths?.toDisk(path) ?? path).inode;
   } catch (error) {
     if (error instanceof FileError) return undefined;
     throw error;
