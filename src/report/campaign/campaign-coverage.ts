@@ -174,14 +174,18 @@ function describeExercised({ tally, elapsedMs }: CampaignResult, rows: readonly 
     listRoutes(tally).flatMap(([, { counts }]) => counts.map(({ succeeded }) => succeeded)),
   );
   const faults = Object.values(tally.faults).flatMap(({ bit }) => (bit > 0 ? bit : []));
-  const parts = [
-    formatCount(checked.size, 'property', 'properties'),
+  const activity = [
     requests > 0
       ? formatCount(requests, 'successful request')
       : formatCount(operations, 'successful operation'),
     faults.length === 0
       ? 'no fault with an effect'
       : `${formatCount(sum(faults), 'fault')} of ${formatCount(faults.length, 'kind')}`,
+  ];
+  const parts = [
+    formatCount(checked.size, 'property', 'properties'),
+    // The tally counts neither the requests nor the faults of an experiment.
+    ...(tally.experimentRuns === tally.runs ? [formatCount(tally.runs, 'experiment')] : activity),
   ];
   const goals = new Set(listGoals(tally).flatMap(({ goal, runs }) => (runs > 0 ? goal : [])));
   if (goals.size > 0) parts.push(formatCount(goals.size, 'goal'));
