@@ -1,6 +1,6 @@
 import { fileURLToPath } from 'node:url';
 
-import { isInternalFrame } from '../util/index.ts';
+import { isInternalFrame, parseFramePlace } from '../util/index.ts';
 import { INSTANCE_PARAMETER } from './modules/runner-exports.ts';
 
 const INSTANCE_QUERY = new RegExp(`\\?${INSTANCE_PARAMETER}=\\d+`);
@@ -20,8 +20,7 @@ export function listUserFrames({ stack = '' }: { readonly stack?: string }): str
 /** Returns the file of the innermost stack frame in user code. */
 export function findUserFile(thrown: { readonly stack?: string }): string | null {
   const [frame = ''] = listUserFrames(thrown);
-  const match =
-    /(?:^\s*at |\()(?:async )?(file:\/\/\/[^()]+|(?:\/|[A-Za-z]:)[^()]+?):\d+:\d+\)?$/.exec(frame);
-  if (match === null) return null;
-  return match[1]!.startsWith('file:') ? fileURLToPath(match[1]!) : match[1]!;
+  const file = parseFramePlace(frame)?.file ?? '';
+  if (file.startsWith('file:///')) return fileURLToPath(file);
+  return /^(?:\/|[A-Za-z]:)/.test(file) ? file : null;
 }

@@ -120,3 +120,4 @@ export { HostProgramError } from './host-program-error.ts';
 export { getRequestFailure, tagRequestFailure, type RequestFailure } from './request-failure.ts';
 export { toOneLine } from './text/one-line.ts';
 export { formatWithVariables, quoteShellArgument } from './text/shell.ts';
+export { parseFramePlace } from './frame-place.ts';

@@ -6,7 +6,7 @@ import {
   type PropertyResult,
   type RunResult,
 } from '../../scenario/index.ts';
-import { readTextFile } from '../../util/index.ts';
+import { readTextFile, parseFramePlace } from '../../util/index.ts';
 import { countDiagramLines, MAX_DIAGRAM_LINES } from '../text/story-lines.ts';
 import { explain, type Explanation } from './causes/explain.ts';
 import { explainFailover } from './failovers.ts';
@@ -87,7 +87,8 @@ function findThrowSite(
       : (findInvariantRun(simulation)?.outcomes.get(name)?.frames ?? []);
   return frames
     .filter((frame) => !/node:|node_modules/.test(frame))
-    .flatMap((frame) => /([^\s(]+:\d+):\d+\)?$/.exec(toRelativeFrame(frame))?.[1] ?? [])[0];
+    .flatMap((frame) => parseFramePlace(toRelativeFrame(frame)) ?? [])
+    .map(({ file, line }) => `${file}:${line}`)[0];
 }
 
 function readSources(

@@ -95,11 +95,21 @@ export function shortenFrame(line: string): string {
 
 export function toRelativeFrame(frame: string): string {
   const folder = getWorkingDirectory();
-  const text = frame.replace(/file:\/\/(?:\/(?=[a-z]:))?/i, '');
+  const text = frame.replace(/file:\/\/(?:\/(?=[a-z]:))?(\S*)/i, (_, path: string) =>
+    decodeUrlPath(path),
+  );
   const isWindows = folder.includes(':\\');
   return isWindows
     ? text.replaceAll('\\', '/').replace(`${folder.replaceAll('\\', '/')}/`, '')
     : text.replace(`${folder}/`, '');
+}
+
+function decodeUrlPath(path: string): string {
+  try {
+    return decodeURIComponent(path);
+  } catch {
+    return path;
+  }
 }
 
 /** A report can rerun its simulation in a browser, which has no working directory. */

@@ -7,6 +7,7 @@ import { formatDuration } from '../../spec/units.ts';
 import type { Check } from './parse-checks.ts';
 import { findInvariantRun, type Outcome } from './run-state.ts';
 import { PROCEDURES } from '../../run/service-results.ts';
+import { parseFramePlace } from '../../../util/index.ts';
 
 /** Returns one result for each of the user's invariants. */
 export function checkUserInvariants(world: World): Findings {
@@ -88,5 +89,6 @@ function locate({ frames, origin = frames }: Outcome): FailurePlace {
 
 /** Campaigns show only the sentence, so it has to name the line. */
 function findPlace([frame = '']: readonly string[]): string | null {
-  return /([^\s(/\\]+:\d+):\d+\)?$/.exec(frame)?.[1] ?? null;
+  const place = parseFramePlace(frame);
+  return place && `${place.file.split(/[/\\]/).at(-1)!}:${place.line}`;
 }
