@@ -139,6 +139,10 @@ function findRepeatedWrite({
   const repeated = groups
     .flatMap((group) => {
       const [first] = group as [Call];
+      // If the check has named the duplicates, a call with another body is not one of them.
+      const named = group.filter((call) => lead.calls.includes(call)).map(getRequestText);
+      if (isAddition(first) && named.length > 1)
+        return [group.filter((call) => named.includes(getRequestText(call)))];
       // Equal calls are normal, unless they are an exception among their kind, or one is a retry.
       const isUsuallyUnique = groups.some(
         ([one, two]) => two === undefined && one!.pattern === first.pattern,
