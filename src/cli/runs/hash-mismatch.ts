@@ -53,14 +53,18 @@ export function describeUnexpectedHash(opened: OpenedRun, result: RunResult): st
   const causes =
     describeEnvironmentChange(opened.environment, environment) ??
     `If the hash is from another host, compare that host with this one: ${here}.`;
-  const folder =
-    opened.scenario.subject.kind === 'services'
-      ? ' Run the command in the same folder of the project.'
-      : '';
-  return `The run is deterministic, but it is not the expected one. ${causes}${folder} If the code or the scenario has changed, omit --expect. Otherwise check the hash, the seed and the file for a typo.`;
+  return `The run is deterministic, but it is not the expected one. ${causes}${describeFolderCauses(opened)} If the code or the scenario has changed, omit --expect. Otherwise check the hash, the seed and the file for a typo.`;
 }
 
-function describeLikelyChange({ otherVersion, environment }: OpenedRun, result: RunResult): string {
+/** The two ways in which a folder can still reach a trace. */
+function describeFolderCauses({ scenario }: OpenedRun): string {
+  return scenario.subject.kind === 'services'
+    ? ' A run can also differ if you start it in another folder of the project, or if its client sends an absolute path.'
+    : '';
+}
+
+function describeLikelyChange(opened: OpenedRun, result: RunResult): string {
+  const { otherVersion, environment } = opened;
   const current = getRunEnvironment(result);
   const changes = [
     otherVersion &&
@@ -68,10 +72,11 @@ function describeLikelyChange({ otherVersion, environment }: OpenedRun, result: 
     describeEnvironmentChange(environment, current),
   ].filter(Boolean);
   if (changes.length > 0) return changes.join(' ');
-  const hasUserCode = current !== undefined;
-  if (hasUserCode && getUsedHostVariables() !== undefined)
-    return 'The run is deterministic, so your code, its scenario or a variable that it reads from the shell has changed.';
-  return hasUserCode
-    ? 'The run is deterministic, so your code or its scenario has changed.'
-    : 'The run is deterministic, so splitbrain or the recorded files have changed.';
+  if (current === undefined)
+    return 'The run is deterministic, so splitbrain or the recorded files have changed.';
+  const inputs =
+    getUsedHostVariables() === undefined
+      ? 'your code or its scenario'
+      : 'your code, its scenario or a variable that it reads from the shell';
+  return `The run is deterministic, so ${inputs} has probably changed.${describeFolderCauses(opened)}`;
 }
