@@ -38,6 +38,8 @@ function formatAdvice(api: string, module: string | null): string {
   if (api === 'import()') return 'Import the module at the top of the file instead.';
   if (/^(?:WeakRef|FinalizationRegistry)/.test(api))
     return 'It depends on the timing of garbage collection. Use a strong reference instead.';
+  if (/^fs\b/.test(api))
+    return 'Read the file before the run, outside the client and the hooks. In a protocol, use env.disk.';
   return `Use the node's env instead (${suggestReplacement(api)}).`;
 }
 
@@ -50,7 +52,6 @@ function suggestReplacement(api: string): string {
     return 'env.send, env.call';
   if (/hostname|pid$/.test(api)) return 'env.name, env.id';
   if (/^os\b|Usage$/.test(api)) return 'a constant that you pass to the node';
-  if (/^fs\b/.test(api)) return 'env.disk, or read the file before the run';
   if (/^(?:child_process|worker_threads)\b|Channel$/.test(api)) return 'another node and env.call';
   return 'env.wallUs(), env.monotonicUs()';
 }
