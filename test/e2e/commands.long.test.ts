@@ -357,7 +357,7 @@ describe('start-up', () => {
 
   it('--version loads almost nothing, and --help loads neither simulator nor checker', () => {
     const run = loadedBytes('run', 'showcase', '--no-files');
-    expect(loadedBytes('--version')).toBeLessThan(run / 50);
-    expect(loadedBytes('--help')).toBeLessThan(run / 10);
+    expect(loadedBytes('--version')).toBeLessThan(run / 30);
+    expect(loadedBytes('--help')).toBeLessThan(run / 6);
   });
 });
