@@ -4,6 +4,7 @@ import { isAbsolute, sep } from 'node:path';
 import { escapePath, globSync } from 'tinyglobby';
 
 import { listScenarioFiles, matchName } from '../../search/index.ts';
+import { compareText } from '../../util/index.ts';
 
 /**
  * Expands `*` and `?` as a POSIX shell does, because cmd leaves that to the program. A pattern stays
@@ -16,6 +17,6 @@ export function expandFilePatterns(args: readonly string[], takesNames: boolean)
     const pattern = arg.replaceAll(sep, '/').replace(/[^*?]+/g, (text) => escapePath(text));
     const options = { absolute: isAbsolute(arg), onlyFiles: false, expandDirectories: false };
     const files = globSync(pattern, options).map((file) => file.replace(/\/$/, ''));
-    return files.length === 0 ? arg : files.sort();
+    return files.length === 0 ? arg : files.sort(compareText);
   });
 }

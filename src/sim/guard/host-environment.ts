@@ -10,7 +10,7 @@ type HostVariables = Readonly<Record<string, string>>;
 /** Holds the variables of a saved run as JSON. Worker threads inherit it. */
 const RECORDED = 'SPLITBRAIN_HOST_ENV';
 
-// This state is per thread, like the module cache.
+// eslint-disable-next-line determinism/no-module-state -- per thread, like the module cache
 let used: HostVariables | undefined;
 
 /** Returns the host's variables whose names match a pattern, in which `*` stands for any text. */
