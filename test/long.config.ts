@@ -1,6 +1,7 @@
 import { configDefaults, mergeConfig } from 'vitest/config';
 
 import shared from './support/shared-config.ts';
+import { listFilesLeftOut } from './support/slow-files.ts';
 
 export const ISOLATED = [
   // It interrupts programs at any point. Node.js may then refuse new async hooks until the process
@@ -28,6 +29,7 @@ export default mergeConfig(shared, {
   test: {
     // One more than CI has processors, because many of these tests wait for a server or a timer.
     maxWorkers: 3,
+    exclude: [...configDefaults.exclude, ...listFilesLeftOut()],
     // The copies of the checker that test/checker/mutation writes are compiled already.
     server: { deps: { external: [/\/mutants-\w{6}\//] } },
     projects: [
@@ -36,7 +38,7 @@ export default mergeConfig(shared, {
         test: {
           name: 'all',
           include: ['test/**/*.long.test.ts'],
-          exclude: [...configDefaults.exclude, ...ISOLATED, ...MOCKING],
+          exclude: [...ISOLATED, ...MOCKING],
         },
       },
       {

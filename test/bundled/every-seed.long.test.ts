@@ -9,7 +9,9 @@ import {
   readScenarioText,
 } from './bundled.ts';
 import { scaled } from '../support/full-run.ts';
-import { sample } from '../support/sample.ts';
+import { sampleTests } from '../support/sample-tests.ts';
+
+sampleTests(120);
 
 /** The scenarios with random faults, and the number of seeds on which each must pass. */
 const PROFILES: Readonly<Record<string, number>> = {
@@ -26,7 +28,7 @@ const PROFILES: Readonly<Record<string, number>> = {
 /** A scenario that sets its own seed makes a claim only about that seed. */
 const holdsForAnySeed = (name: string): boolean => !/^seed:/m.test(readScenarioText(name));
 
-it.each(sample(BUNDLED.filter(holdsForAnySeed)))(
+it.each(BUNDLED.filter(holdsForAnySeed))(
   '%s has its expected verdicts with other seeds',
   (name) => {
     // The `declared` tests run seed 1, the default.

@@ -18,7 +18,7 @@ interface CommandLine {
 const MIN_ERROR_EXIT_CODE = 64;
 
 /** These commands read the stored files, so they run for each release. */
-const STORED = /^(?:replay|check|merge|corpus|shrink)$/;
+const STORED = /^(?:replay|check|merge|corpus)$/;
 
 /** These commands load a user's modules or services, which a process keeps. */
 const LOADS_MODULES = /with-servers|lobby|runs.(?:my|own)-|adapters|\.sim\.| examples|^corpus/;
@@ -116,9 +116,7 @@ describe.each(RELEASES)('files stored by %s', (release) => {
   });
 
   it.each(json)('prints every field that a program may read: $args', async ({ args, fields }) => {
-    // Fuzzing the stored scenario sets the `last-failed` that the next command reads.
-    const isStored = STORED.test(args[0]!) || args[1] === 'votes-twice.yaml';
-    const key = [isStored ? release : '', ...args].join(' ');
+    const key = [STORED.test(args[0]!) ? release : '', ...args].join(' ');
     const now =
       printedFields.get(key) ?? withoutData(fieldsOf(JSON.parse((await cli(args)).stdout)));
     printedFields.set(key, now);

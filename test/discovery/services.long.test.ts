@@ -4,6 +4,9 @@ import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 
 import { Workshop } from '../e2e/cli.ts';
 import { writeFiles } from '../project/inspect/project-folder.ts';
+import { sampleTests } from '../support/sample-tests.ts';
+
+sampleTests(1);
 
 let shop;
 

@@ -6,6 +6,9 @@ import { matchMessage } from '../message.ts';
 import { PROJECT } from '../search/campaign/changed-project.ts';
 import { commit, git, NEEDS_GIT, writeFiles } from '../support/git.ts';
 import { Workshop } from './cli.ts';
+import { sampleTests } from '../support/sample-tests.ts';
+
+sampleTests(3);
 
 describe('fuzz --changed', NEEDS_GIT, () => {
   const shop = new Workshop();

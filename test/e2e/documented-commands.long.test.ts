@@ -5,6 +5,9 @@ import { afterAll, beforeAll, expect, it } from 'vitest';
 
 import { pagesOf } from '../../tools/docs/pages.mjs';
 import { Workshop } from './cli.ts';
+import { sampleTests } from '../support/sample-tests.ts';
+
+sampleTests();
 
 const ROOT = join(import.meta.dirname, '../..');
 const PAGES = pagesOf(ROOT);

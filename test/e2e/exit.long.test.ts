@@ -7,6 +7,9 @@ import { buildSource } from '../../tools/build/bundle.mjs';
 import { BIN, Workshop } from './cli.ts';
 import { waitUntilBusy } from './wait-until-busy.ts';
 import { matchMessage, STACK_FRAME } from '../message.ts';
+import { sampleTests } from '../support/sample-tests.ts';
+
+sampleTests();
 
 const BUGGY = `
 name: buggy

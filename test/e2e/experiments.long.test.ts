@@ -2,6 +2,9 @@ import { readFileSync } from 'node:fs';
 import { afterAll, beforeEach, expect, it } from 'vitest';
 
 import { Workshop } from './cli.ts';
+import { sampleTests } from '../support/sample-tests.ts';
+
+sampleTests();
 
 const workshop = new Workshop();
 afterAll(() => {

@@ -5,6 +5,9 @@ import { afterEach, beforeEach, expect, it } from 'vitest';
 import { displayName } from '../../src/util/index.ts';
 import { Workshop } from './cli.ts';
 import { SYSTEMS } from './loop-systems.ts';
+import { sampleTests } from '../support/sample-tests.ts';
+
+sampleTests(1);
 
 const ROOT = join(import.meta.dirname, '../..');
 const CAMPAIGN = '--seeds 3 -j 0 --strategy random --no-shrink --no-state --no-files'.split(' ');

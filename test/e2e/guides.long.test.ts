@@ -14,6 +14,9 @@ import { afterEach, beforeEach, expect, it } from 'vitest';
 
 import { requireBuild } from './cli.ts';
 import { IS_FULL_RUN } from '../support/full-run.ts';
+import { sampleTests } from '../support/sample-tests.ts';
+
+sampleTests(1);
 
 const ROOT = join(import.meta.dirname, '../..');
 

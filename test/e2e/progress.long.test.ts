@@ -7,7 +7,9 @@ import { describe, expect, it, onTestFinished, vi } from 'vitest';
 
 import { BIN, Workshop } from './cli.ts';
 import { waitUntilBusy } from './wait-until-busy.ts';
-import { sample } from '../support/sample.ts';
+import { sampleTests } from '../support/sample-tests.ts';
+
+sampleTests();
 
 const POLL = { timeout: 300_000, interval: 20 };
 const SERVER = `require('node:http').createServer((_, response) => response.end()).listen(3000);`;
@@ -137,30 +139,24 @@ describe.each([
   ['SIGINT', 130],
   ['SIGTERM', 143],
 ])('%s', (signal, code) => {
-  it.each(sample(['run', 'fuzz', 'replay']))(
-    'ends %s and its endless compiler',
-    async (command) => {
-      const shop = createProject();
-      const { send, waitFor } = start(shop, `${command} typed.sim.mjs`);
-      const readPid = (): number => Number(readFileSync(shop.path('compiler.pid'), 'utf8'));
-      await waitFor('compiling TypeScript');
-      await expect.poll(readPid, POLL).toBeGreaterThan(0);
-      expect(await send(signal)).toBe(code);
-      await expect.poll(() => isRunning(readPid()), POLL).toBe(false);
-      await expect.poll(() => listLeftovers(shop), POLL).toEqual([]);
-    },
-  );
+  it.each(['run', 'fuzz', 'replay'])('ends %s and its endless compiler', async (command) => {
+    const shop = createProject();
+    const { send, waitFor } = start(shop, `${command} typed.sim.mjs`);
+    const readPid = (): number => Number(readFileSync(shop.path('compiler.pid'), 'utf8'));
+    await waitFor('compiling TypeScript');
+    await expect.poll(readPid, POLL).toBeGreaterThan(0);
+    expect(await send(signal)).toBe(code);
+    await expect.poll(() => isRunning(readPid()), POLL).toBe(false);
+    await expect.poll(() => listLeftovers(shop), POLL).toEqual([]);
+  });
 
-  it.each(sample(['run', 'fuzz', 'shrink', 'report']))(
-    'ends %s in an endless job',
-    async (command) => {
-      const shop = createProject();
-      const { send, waitFor } = start(shop, `${command} job.sim.mjs`);
-      await waitFor('running migrate');
-      expect(await send(signal)).toBe(code);
-      expect(listLeftovers(shop)).toEqual([]);
-    },
-  );
+  it.each(['run', 'fuzz', 'shrink', 'report'])('ends %s in an endless job', async (command) => {
+    const shop = createProject();
+    const { send, waitFor } = start(shop, `${command} job.sim.mjs`);
+    await waitFor('running migrate');
+    expect(await send(signal)).toBe(code);
+    expect(listLeftovers(shop)).toEqual([]);
+  });
 
   it('ends run in an endless loop, and keeps the earlier runs', async () => {
     const shop = createProject();

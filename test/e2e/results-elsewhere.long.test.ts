@@ -4,6 +4,9 @@ import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 
 import { matchMessage } from '../message.ts';
 import { type CliResult, Workshop } from './cli.ts';
+import { sampleTests } from '../support/sample-tests.ts';
+
+sampleTests();
 
 const EXAMPLE = join(import.meta.dirname, '../../examples/orders');
 const SCENARIO = `

@@ -34,7 +34,7 @@ const CORRECT = readdirSync(new URL('correct', import.meta.url))
   .map((file) => file.replace('.js', ''))
   .filter((name) => name !== 'catalogue');
 const BUG_NAMES = BUGS.map(([name]) => name);
-const SAMPLE = sample(BUG_NAMES, 2);
+const SAMPLE = sample(BUG_NAMES, 1);
 
 const run = (name, number) =>
   splitbrain('run', `${FILE}:${name}`, '--seed', `1.e${number}`, '--no-files');
@@ -63,7 +63,7 @@ describe.for(BUGS.filter(([name]) => SAMPLE.includes(name)))(
   },
 );
 
-test.for(sample(CORRECT, 2))('%s raises no alarm', (name) => {
+test.for(sample(CORRECT, 1))('%s raises no alarm', (name) => {
   expectNoAlarm(name, 2);
 });
 

@@ -16,7 +16,9 @@ import { gunzipSync } from 'node:zlib';
 import { afterEach, beforeEach, expect, test } from 'vitest';
 
 import { Workshop } from '../e2e/cli.ts';
-import { sample } from '../support/sample.ts';
+import { sampleTests } from '../support/sample-tests.ts';
+
+sampleTests();
 
 const CACHE = 'node_modules/.cache/splitbrain';
 
@@ -115,7 +117,7 @@ const DATABASES = [
   ['MongoDB', 'mongodb', 'mongodb()', "mongodb('db', 'test.item', {})", 1],
 ] as const;
 
-test.for(sample(DATABASES, 1))(
+test.for(DATABASES)(
   'a cached job gives the same run with %s',
   ([, kind, server, query, entries]) => {
     copyFileSync(join(import.meta.dirname, 'programs/seed-job.cjs'), workshop.path('job.cjs'));

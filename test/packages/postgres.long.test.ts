@@ -7,6 +7,9 @@ import { postgres } from '../../src/services/servers/postgres/index.ts';
 import { splitbrain } from '../examples/splitbrain.ts';
 import { serviceWorld } from '../services/runtime/service-world.ts';
 import { scaled } from '../support/full-run.ts';
+import { sampleTests } from '../support/sample-tests.ts';
+
+sampleTests(2);
 
 const project = import.meta.dirname;
 const schema = 'create table account (id serial primary key, owner text, balance integer)';

@@ -3,7 +3,9 @@ import { describe, expect, test } from 'vitest';
 
 import { cliIn } from '../e2e/cli.ts';
 import { EXPERIMENTS, fuzz, ROOT } from '../renaming/verdicts.ts';
-import { sample } from '../support/sample.ts';
+import { sampleTests } from '../support/sample-tests.ts';
+
+sampleTests(2);
 
 const FOLDER = 'test/packages/races';
 const OPTIONS = '--bail --no-state --no-files --no-shrink --verify-determinism 0 -j 0'.split(' ');
@@ -38,7 +40,7 @@ const RACES: [string, string[]][] = [
   ['write-skew-report', ['bob.role: "owner"', 'does not help', 'SERIALIZABLE']],
 ];
 
-test.for(sample(RACES, 2))('%s fails, and says why', async ([name, parts]) => {
+test.for(RACES)('%s fails, and says why', async ([name, parts]) => {
   const report = await explain(`${name}/sim.js:checks`);
   for (const part of parts) expect(report).toContain(part);
 });
@@ -71,7 +73,7 @@ const DESIGNS: Record<string, string> = {
   'socket-votes': 'Two overlapping requests SEND /polls vote',
 };
 
-describe.for(sample(Object.keys(DESIGNS), 1))('%s', (name) => {
+describe.for(Object.keys(DESIGNS))('%s', (name) => {
   test('fails with its bug', async () => {
     expect(await explain(`designs/sim.js:${name}`)).toContain(DESIGNS[name]);
   });

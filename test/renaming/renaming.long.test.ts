@@ -4,10 +4,12 @@ import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 
 import { IS_FULL_RUN } from '../support/full-run.ts';
-import { sample } from '../support/sample.ts';
 import { copyRenamed, type Sources } from './rename.ts';
 import { EXPERIMENTS, fuzz, ROOT, THREE_SEEDS, type Verdicts } from './verdicts.ts';
 import { VOCABULARIES } from './vocabularies.ts';
+import { sampleTests } from '../support/sample-tests.ts';
+
+sampleTests(3);
 
 interface Suite {
   /** The simulation file, relative to `test`. */
@@ -16,8 +18,6 @@ interface Suite {
   readonly buggy: readonly string[];
   readonly correct: readonly string[];
   readonly locate: (name: string) => Sources;
-  /** How many pairs of a service and a vocabulary CI runs. */
-  readonly sampleSize: number;
   /** Whether the clients ignore the responses, so that an envelope does not change what they do. */
   readonly isWrappable?: true;
 }
@@ -42,7 +42,6 @@ const SUITES: Readonly<Record<string, Suite>> = {
     buggy: ['forgotten-key', 'unpaid-check', 'late-key-retry', 'late-key-race'],
     correct: ['marked-order'],
     locate: locateWords,
-    sampleSize: 1,
   },
   'small campaigns': {
     isWrappable: true,
@@ -51,7 +50,6 @@ const SUITES: Readonly<Record<string, Suite>> = {
     buggy: ['blind-retry', 'lasting-outage', 'lasting-graphql-error', 'missing-response'],
     correct: ['fail-fast'],
     locate: locateWords,
-    sampleSize: 1,
   },
   resilience: {
     isWrappable: true,
@@ -73,7 +71,6 @@ const SUITES: Readonly<Record<string, Suite>> = {
       own: ['renaming/resilience.sim.js'],
       shared: ['scenario/checks/resilience/programs/{api,worker,redis-client}.mjs'],
     }),
-    sampleSize: 2,
   },
   experiments: {
     file: 'experiments/catalogue.sim.js',
@@ -84,7 +81,6 @@ const SUITES: Readonly<Record<string, Suite>> = {
       own: [`experiments/*/${name.replace(/-fixed$/, '')}{,-worker}.js`],
       shared: ['experiments/**/catalogue*.js', 'experiments/services/lib/*.js'],
     }),
-    sampleSize: 1,
   },
   packages: {
     file: 'packages/correct.sim.js',
@@ -95,7 +91,6 @@ const SUITES: Readonly<Record<string, Suite>> = {
       own: [`packages/correct/${name}.js`],
       shared: ['packages/{package.json,correct.sim.js}', 'packages/correct/lib/*.js'],
     }),
-    sampleSize: 1,
   },
 };
 
@@ -121,7 +116,7 @@ describe.for(Object.entries(SUITES))('%s', ([, suite]) => {
   );
   const originals = new Map<string, Verdicts>();
 
-  for (const pair of sample(pairs, suite.sampleSize))
+  for (const pair of pairs)
     test(pair, { timeout: TIMEOUT_MS }, async () => {
       const [name, words] = pair.split(' in ') as [string, string];
       if (!originals.has(name)) originals.set(name, await fuzzCopy(suite, name, 'original'));

@@ -68,14 +68,11 @@ const PROJECTS: Readonly<Record<string, [line: string, files: Readonly<Record<st
     ],
   };
 
-/** Every project runs its first test. These also take the steps that follow its failure. */
-const FOLLOWED = sample(Object.keys(PROJECTS), 2);
-
 const traces = new Set<string>();
 
 const FIXED_LINE = 'const number = `${this.env.incarnation}-${this.orders}`;';
 
-describe.each(Object.entries(PROJECTS))('splitbrain init: %s', (name, [line, files]) => {
+describe.each(sample(Object.entries(PROJECTS), 2))('splitbrain init: %s', (name, [line, files]) => {
   let project: string;
   let first: Output;
 
@@ -102,8 +99,6 @@ describe.each(Object.entries(PROJECTS))('splitbrain init: %s', (name, [line, fil
       expect(await format(filepath, text, style)).toEqual({ code: text, errors: [] });
     }
   });
-
-  if (!FOLLOWED.includes(name)) return;
 
   it('the printed command reproduces the failure', () => {
     const again = /Reproduce +(.+)/.exec(first.text)![1]!;

@@ -11,6 +11,9 @@ import {
   listCommands,
   listFailures,
 } from './project.ts';
+import { sampleTests } from '../support/sample-tests.ts';
+
+sampleTests(4);
 
 const workshop = new Workshop();
 afterAll(() => {

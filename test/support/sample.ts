@@ -6,8 +6,8 @@ import { shuffle } from './shuffle.ts';
 const IS_EMPTY = process.env['SPLITBRAIN_TEST_EMPTY_SAMPLE'] === '1';
 
 /**
- * Returns all cases in a full run, and otherwise `count` of them (by default a third). Do not sample
- * tests with snapshots: those of the other cases would be obsolete.
+ * Returns all cases in a full run, and otherwise `count` of them (by default a third). For tests with
+ * snapshots, use `sampleTests`: here, those of the other cases would be obsolete.
  */
 export function sample<Case>(
   cases: readonly Case[],

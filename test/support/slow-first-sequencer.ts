@@ -1,44 +1,25 @@
 import { BaseSequencer, type TestSpecification } from 'vitest/node';
 
-/**
- * Path fragments in starting order. Files that mostly wait for a server alternate with busy ones.
- */
-const SLOW_FILES = [
-  'discovery/init.long',
+import { SLOW_FILES } from './slow-files.ts';
+
+/** Path fragments in starting order. */
+const FIRST_FILES = [
+  'compat/stored-files',
   'e2e/guides',
   'conformance/replication/',
-  'runners/first-test',
-  '-real.long',
-  'discovery/loop.long',
-  'compat/stored-files',
-  'runtime/watchdog',
-  'packages/project-guide',
-  'redis-restarts',
-  'packages/run-counts',
-  'mongodb-commands/probes',
-  'campaign/cli.long',
-  'campaign/heap',
-  'packages/races',
-  'packages/job-cache',
-  'experiments/catalogue',
-  'benchmarks/bugs.long',
-  'e2e/portable-project',
-  'e2e/measured-pages',
-  'packages/postgres',
-  'e2e/changed',
-  'e2e/documented-commands',
-  'e2e/progress',
-  'e2e/experiments',
-  'renaming/renaming',
-  'bundled/every-seed',
   'bundled/declared.long',
+  'discovery/init.long',
+  'e2e/failure-loop',
+  'packages/run-counts',
+  'e2e/measured-pages',
   'browser/lessons',
   'browser/playground',
+  ...SLOW_FILES,
 ];
 
 function rank({ moduleId }: TestSpecification): number {
-  const index = SLOW_FILES.findIndex((part) => moduleId.includes(part));
-  return index === -1 ? SLOW_FILES.length : index;
+  const index = FIRST_FILES.findIndex((part) => moduleId.includes(part));
+  return index === -1 ? FIRST_FILES.length : index;
 }
 
 /**

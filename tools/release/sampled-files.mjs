@@ -40,7 +40,11 @@ function listTestFiles(config, env) {
 export function listSampledFiles(config) {
   const all = listTestFiles(config, { SPLITBRAIN_TEST_FULL: '1' });
   const always = isSampled(config)
-    ? listTestFiles(config, { SPLITBRAIN_TEST_FULL: '', SPLITBRAIN_TEST_EMPTY_SAMPLE: '1' })
+    ? listTestFiles(config, {
+        SPLITBRAIN_TEST_FULL: '',
+        SPLITBRAIN_TEST_SEED: '1',
+        SPLITBRAIN_TEST_EMPTY_SAMPLE: '1',
+      })
     : all;
   return all.filter((file) => isSampled(file) || !always.includes(file)).sort();
 }

@@ -20,6 +20,9 @@ import { shuffle } from '../../support/shuffle.ts';
 import { CHECKS, falsify, isTrue, type Caption } from './caption-oracle.ts';
 import { open, openBundled } from './playground/random-actions.ts';
 import { findCursorAt } from '../../../src/report/page/model/cursor.ts';
+import { sampleTests } from '../../support/sample-tests.ts';
+
+sampleTests();
 
 const SEED_COUNT = IS_FULL_RUN ? 10 : 2;
 const MAX_SEEDS = 60;

@@ -21,6 +21,9 @@ import { Kind, RandomStream } from '../../../src/sim/index.ts';
 import { IS_FULL_RUN } from '../../support/full-run.ts';
 import { act, actRandomly, open, openBundled } from './playground/random-actions.ts';
 import { findCursorAt } from '../../../src/report/page/model/cursor.ts';
+import { sampleTests } from '../../support/sample-tests.ts';
+
+sampleTests();
 
 const FILES = listScenarioFiles();
 const SAMPLE = FILES.filter(

@@ -14,6 +14,9 @@ import {
   writeAdapter,
   type Options,
 } from './operations.ts';
+import { sampleTests } from '../../support/sample-tests.ts';
+
+sampleTests();
 
 const contract = 'store';
 const EMBEDDED = { contract, entry: findProgram('memory-store.mjs') } as const;

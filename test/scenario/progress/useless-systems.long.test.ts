@@ -10,6 +10,9 @@ import { compileDocument, readSubject } from '../../../src/search/documents/docu
 import { applySwarm } from '../../../src/search/strategies/swarm.ts';
 import { listViolated, writeAdapter } from '../adapters/operations.ts';
 import { WRAPPERS } from './useless-protocols.ts';
+import { sampleTests } from '../../support/sample-tests.ts';
+
+sampleTests();
 
 /** The property that each way violates, unless a row says otherwise. */
 const WAYS = {

@@ -12,6 +12,9 @@ import type { NodeEnv } from '../../../src/sim/engine/env.ts';
 import { isMapping, ScenarioError } from '../../../src/util/index.ts';
 import { createService } from '../service-runs.ts';
 import { toy } from '../toy-protocol.ts';
+import { sampleTests } from '../../support/sample-tests.ts';
+
+sampleTests();
 
 /** Sends the time and what it found on its disk to all nodes, and keeps appending to its file. */
 function createGossiper(env: NodeEnv) {

@@ -22,6 +22,9 @@ import {
 } from '../../../src/search/index.ts';
 import { omit } from '../../../src/util/index.ts';
 import { Workshop } from '../../e2e/cli.ts';
+import { sampleTests } from '../../support/sample-tests.ts';
+
+sampleTests();
 
 const SOUND = `name: sound
 protocol: raft

@@ -19,6 +19,9 @@ import { onNextMacrotask } from '../../../src/sim/engine/promise-jobs.ts';
 import { createSimTest } from '../../../src/testing/sim-test.ts';
 import { define } from '../../scenario/lifecycle/support.ts';
 import { sendAll } from '../../scenario/service-runs.ts';
+import { sampleTests } from '../../support/sample-tests.ts';
+
+sampleTests();
 
 /** A package with the typical load-time side effects: globals, a listener and a random number. */
 const TIDY = `

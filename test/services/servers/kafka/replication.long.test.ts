@@ -5,6 +5,9 @@ import type { KafkaServerOptions } from '../../../../src/services/servers/kafka/
 import { RandomStream } from '../../../../src/sim/engine/random.ts';
 import { DirectClient } from './direct-client.ts';
 import { createKafkaWorld, SECOND_US, type KafkaWorld } from './kafka-world.ts';
+import { sampleTests } from '../../../support/sample-tests.ts';
+
+sampleTests();
 
 /** `KAFKA_SEEDS=500` runs more random sequences. */
 const SEEDS = Array.from({ length: Number(process.env['KAFKA_SEEDS'] ?? 2) }, (_, at) => `${at}`);
