@@ -53,6 +53,8 @@ type CommandLine = (args: readonly string[]) => Promise<CliResult>;
 const built: CommandLine = (args) =>
   (createRequire(import.meta.url)(BUILT) as { runInProcess: CommandLine }).runInProcess(args);
 
+const SIGNALS = ['SIGINT', 'SIGTERM'] as const;
+
 let isRunning = false;
 
 /**
@@ -66,6 +68,7 @@ export async function cliIn(
 ): Promise<CliResult> {
   if (isRunning) throw new Error('a process has one working folder: await the command before');
   const [home, env] = [process.cwd(), { ...process.env }];
+  const listeners = new Set(SIGNALS.flatMap((name) => process.listeners(name)));
   isRunning = true;
   try {
     process.chdir(folder);
@@ -75,6 +78,10 @@ export async function cliIn(
     isRunning = false;
     setEnvironment(env);
     process.chdir(home);
+    // A command keeps its handlers until it exits. Node.js would warn about them in a later test.
+    for (const name of SIGNALS)
+      for (const listener of process.listeners(name))
+        if (!listeners.has(listener)) process.off(name, listener);
   }
 }
 
