@@ -1,4 +1,4 @@
-// What campaigns, reports and commands may use of the code for services, through `loadServices`.
+// The service code that campaigns, reports and commands may use, through `loadServices`.
 
 export { SERVERS } from '../../services/servers/index.ts';
 export { shorten } from '../../services/wire/index.ts';

@@ -27,7 +27,7 @@ export interface Bucket {
   seed: string;
   events: number;
   hash: string;
-  /** What `hash` depends on, if the run has user code. Shards may differ in it. */
+  /** The host details that `hash` depends on, if the run has user code. Shards may differ. */
   environment?: Readonly<Record<string, string>>;
   sentence: string;
   /** For a liveness failure, one sentence on the state of each server in this run. */

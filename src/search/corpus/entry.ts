@@ -25,7 +25,7 @@ const expectation = z.strictObject({
   property: z.string(),
   signature: z.string(),
   hash: z.string(),
-  /** What `hash` depends on, if the run has user code. */
+  /** The host details that `hash` depends on, if the run has user code. */
   environment: z.record(z.string(), z.string()).optional(),
   /**
    * The faults that started in the recorded run, their targets, and whether each had an effect

@@ -106,7 +106,7 @@ function reportUnexercised(
   const skipped =
     restarted === undefined
       ? `${symptom} since the faults, so its recovery was not tested.`
-      : `${symptom} since ${restarted} restarted, so its recovery was not tested. If a restart is meant to end sessions or lose data, let the clients log in or create the data again.`;
+      : `${symptom} after ${restarted} restarted, so its recovery was not tested. If a restart is meant to end sessions or lose data, let the clients log in or create the data again.`;
   return { skipped, isUnexercised: true };
 }
 
