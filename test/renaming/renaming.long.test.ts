@@ -3,7 +3,7 @@ import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 
-import { IS_FULL_RUN } from '../support/full-run.ts';
+import { IS_FULL_RUN, selectPart } from '../support/full-run.ts';
 import { copyRenamed, type Sources } from './rename.ts';
 import { EXPERIMENTS, fuzz, ROOT, THREE_SEEDS, type Verdicts } from './verdicts.ts';
 import { VOCABULARIES } from './vocabularies.ts';
@@ -110,18 +110,16 @@ function fuzzCopy(suite: Suite, name: string, words: string): Promise<Verdicts> 
 /** At full size, two whole plans of `order-saga` take over seven minutes beside other tests. */
 const TIMEOUT_MS = 1_800_000;
 
-describe.for(Object.entries(SUITES))('%s', ([, suite]) => {
-  const pairs = [...suite.buggy, ...suite.correct].flatMap((name) =>
-    Object.keys(VOCABULARIES).map((words) => `${name} in ${words}`),
-  );
-  const originals = new Map<string, Verdicts>();
+const SERVICES = Object.entries(SUITES).flatMap(([title, suite]) =>
+  [...suite.buggy, ...suite.correct].map((name) => [title, name, suite] as const),
+);
 
-  for (const pair of pairs)
-    test(pair, { timeout: TIMEOUT_MS }, async () => {
-      const [name, words] = pair.split(' in ') as [string, string];
-      if (!originals.has(name)) originals.set(name, await fuzzCopy(suite, name, 'original'));
-      const original = originals.get(name)!;
-      expect(original.violated.length > 0, 'the original fails').toBe(suite.buggy.includes(name));
-      expect(await fuzzCopy(suite, name, words)).toEqual(original);
-    });
+describe.for(selectPart(SERVICES))('%s: %s', ([, name, suite]) => {
+  let original: Verdicts | undefined;
+
+  test.for(Object.keys(VOCABULARIES))('in %s', { timeout: TIMEOUT_MS }, async (words) => {
+    original ??= await fuzzCopy(suite, name, 'original');
+    expect(original.violated.length > 0, 'the original fails').toBe(suite.buggy.includes(name));
+    expect(await fuzzCopy(suite, name, words)).toEqual(original);
+  });
 });

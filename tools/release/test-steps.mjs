@@ -11,6 +11,8 @@ import { listSampledFiles, readWithHelpers } from './sampled-files.mjs';
 const LONG = 'test/long.config.ts';
 const CONFIGS = [LONG, 'vitest.config.ts', 'test/browser/vitest.config.ts'];
 const RELEASES = 'test/releases.config.ts';
+/** These files take hours, so each is divided into this many steps: see `selectPart`. */
+const PART_COUNTS = { 'test/renaming/renaming.long.test.ts': 30 };
 const TIMING = [
   'test/conformance/etcd/etcd-timing.long.test.ts',
   'test/conformance/zookeeper/zookeeper-real.long.test.ts',
@@ -77,29 +79,37 @@ function findMongod() {
 }
 
 /** Without a `release`, the running Node.js runs the file. */
-function createFullStep(config, file, release) {
+function createFullStep(config, file, { release, part } = {}) {
   const snapshot = `${dirname(file)}/__snapshots__/${basename(file)}.snap`;
   const source = [...readWithHelpers(file).values()].join('\n');
   const others = OTHER_INPUTS.filter((name) => source.includes(name)).map((name) => [`${name}*`]);
   return {
-    name: release ? `node/${release}/${file}` : file,
+    name: [release && `node/${release}`, file, part].filter(Boolean).join('/'),
     inputs: [PRODUCT, FIXTURES, [file, snapshot], ...others],
     run: (log) =>
       runTests(log, config, [file], {
         node: release && installNode(release),
-        env: { SPLITBRAIN_TEST_FULL: '1' },
+        env: { SPLITBRAIN_TEST_FULL: '1', SPLITBRAIN_TEST_PART: part },
       }),
   };
+}
+
+function listFileSteps(config, file) {
+  const count = PART_COUNTS[file];
+  if (count === undefined) return [createFullStep(config, file)];
+  return Array.from({ length: count }, (_, index) =>
+    createFullStep(config, file, { part: `${index + 1}-of-${count}` }),
+  );
 }
 
 export function listFullSteps() {
   const repeated = listSampledFiles(RELEASES);
   return [
     ...CONFIGS.flatMap((config) =>
-      listSampledFiles(config).map((file) => createFullStep(config, file)),
+      listSampledFiles(config).flatMap((file) => listFileSteps(config, file)),
     ),
     ...listOtherReleases().flatMap((release) =>
-      repeated.map((file) => createFullStep(RELEASES, file, release)),
+      repeated.map((file) => createFullStep(RELEASES, file, { release })),
     ),
   ];
 }
