@@ -96,6 +96,19 @@ it('repeats the write that each ending needs, and reads what the ending creates'
   expect(text).toMatch(/if \(newOrder\d*\) \{\n.*pay.*\n.*ship.*\n.*deliver/);
 });
 
+it('does not take a redirect to the login page for a new item', () => {
+  const routes = `let count = 0;
+    app.post('/notes', (request, response) => response.status(201).json({ id: ++count }));
+    app.delete('/notes/:id', (request, response) => response.sendStatus(204));`;
+  writeExpress(routes);
+  expect(init().text).toContain('newNote.id');
+  writeExpress(`app.post('/notes', (request, response, next) =>
+    count < 3 ? next() : response.redirect('/login'));\n${routes}`);
+  const { stdout } = shop.spawned(['run', '--set', 'faults=none', '-v']);
+  expect(stdout).toContain('DELETE /notes/*');
+  expect(stdout).not.toContain('/undefined');
+});
+
 it('repeats a write for an ending that succeeded only on what discovery had left', () => {
   writeExpress(`let holds = 0;
     app.post('/basket/reserve', ({ body: { shopper } }, response) => response.json({ shopper, holds: ++holds }));

@@ -46,7 +46,8 @@ async function check(request, statuses) {
   if (!response?.succeeded) return null;
   const { method, path, status, body } = response;
 ${hasGraphql ? GRAPHQL_CHECK : ''}  assert(statuses?.includes(status) ?? true, \`\${method} \${path} responded \${status}, not \${statuses}\`);
-  return body;
+  // The text of a redirect, such as one to a login page, is not an item.
+  return status >= 300 && typeof body === 'string' ? null : body;
 }`;
 
 const printSucceed = (
