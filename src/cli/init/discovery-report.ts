@@ -109,7 +109,7 @@ function listCrashes({ exploration }: Discovery): string[] {
 }
 
 function summarize({ results, exploration, plan, blocker }: Discovery): string[] {
-  const { operationCount, notes, login, hasSession } = exploration;
+  const { operationCount, notes, login, hasSession, untried } = exploration;
   const succeeded = results.filter(({ outcome }) => outcome === 'succeeded' || outcome === 'yours');
   const ownCount = results.filter(({ outcome }) => outcome === 'yours').length;
   const sends =
@@ -124,12 +124,13 @@ function summarize({ results, exploration, plan, blocker }: Discovery): string[]
   const failing = results.filter(({ status, isInClient }) => isInClient && (status ?? 0) >= 500);
   // These follow from a blocker.
   const { omissions = [], idleChecks = [] } = blocker === null ? plan : {};
+  const including = untried.length === 0 ? '' : ` (${untried.length} not tried)`;
   return [
     `${succeeded.length} of ${results.length} operations succeeded${sends}${hasSession ? session : ''}`,
     failing.length > 0 &&
       `The client keeps ${failing.map(({ name }) => name).join(', ')}, so runs fail until that is fixed or listed in \`expectedFailures\`.`,
     omissions.length > 0 &&
-      `The client leaves out ${formatCount(omissions.length, 'operation')}: see its comments and \`skippedRoutes\`.`,
+      `The client leaves out ${formatCount(omissions.length, 'operation')}${including}: see its comments and \`skippedRoutes\`.`,
     idleChecks.length > 0 &&
       `No request suits ${idleChecks.join(' or ')}, so \`checks\` turns that off.`,
     operationCount > MAX_OPERATIONS &&
