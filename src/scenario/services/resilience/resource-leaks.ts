@@ -1,4 +1,5 @@
 import { because, fact, type Fact } from '../../../checker/index.ts';
+import { runPhase } from '../../../util/index.ts';
 import { formatDuration } from '../../spec/units.ts';
 import { explainNoRecovery } from './applicability.ts';
 import type { CheckPhase } from './check-phase.ts';
@@ -27,7 +28,12 @@ export function checkLeaks(phase: CheckPhase): CheckOutcome {
   const suspects = phase.services
     .flatMap((owner) => listResources(phase, owner))
     .filter(hasSurplus);
-  return [...transactions, ...suspects.flatMap((group) => investigate(phase, group) ?? [])];
+  const leaks = suspects.flatMap((group) => {
+    // Simulating many leaked connections can take minutes, which would look like a hang.
+    const title = `checking whether ${getServiceName(group.owner)} leaks ${group.type}`;
+    return runPhase(title, () => investigate(phase, group)) ?? [];
+  });
+  return [...transactions, ...leaks];
 }
 
 function hasSurplus(group: ResourceGroup | undefined): group is ResourceGroup {
