@@ -108,6 +108,20 @@ describe('the story of a failure', () => {
     expect(await tell({ ...createShop(), faults })).toMatchSnapshot();
   });
 
+  it('does not count a similar request as a duplicate', async () => {
+    const client: Client = async ({ http, wait }) => {
+      for (const id of ['a-1 gift', 'a-1', 'a-2', 'a-3', 'a-4']) {
+        await wait('300ms');
+        await http.post('api', '/orders', { id });
+      }
+    };
+    const when = { request: 'POST /mails', on: 'answered', nth: 2 } as const;
+    const faults = [{ when, kind: 'close-connection' }] as const;
+    const text = await tell({ ...createShop(), client, faults, invariants: {} });
+    expect(text).toContain('twice');
+    expect(text).not.toContain('3 times');
+  });
+
   it('shows the requests that raced for a key', async () => {
     const client: Client = async ({ http, wait, record }) => {
       await wait('100ms');
