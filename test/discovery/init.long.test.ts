@@ -96,6 +96,12 @@ it('repeats the write that each ending needs, and reads what the ending creates'
   expect(text).toMatch(/if \(newOrder\d*\) \{\n.*pay.*\n.*ship.*\n.*deliver/);
 });
 
+it('says how many of the omitted operations it never tried', () => {
+  writeExpress(`app.get('/notes', (request, response) => response.json([]));
+    app.get('/health', (request, response) => response.sendStatus(200));`);
+  expect(init().stdout).toContain('The client leaves out 1 operation (1 not tried)');
+});
+
 it('does not take a redirect to the login page for a new item', () => {
   const routes = `let count = 0;
     app.post('/notes', (request, response) => response.status(201).json({ id: ++count }));

@@ -1,10 +1,11 @@
-import { expect, test } from 'vitest';
+import { expect, onTestFinished, test } from 'vitest';
 
 import { postgres, redis } from '../../../../src/api/services.ts';
 import { recordCallSites } from '../../../../src/scenario/index.ts';
 import { RunRecord } from '../../../../src/report/story/run-record.ts';
 import { runScenario } from '../../../../src/scenario/index.ts';
 import { onNextMacrotask } from '../../../../src/sim/engine/promise-jobs.ts';
+import { setPhaseListener } from '../../../../src/util/index.ts';
 import type { Definition } from '../../service-runs.ts';
 import { createApi, explain, program, resetAt, run, summarize, type Env } from './support.ts';
 
@@ -89,4 +90,12 @@ test('a story leaves out the faults that this check repeats after the run', asyn
   expect(new RunRecord(result).spans.faults.map(({ fault }) => fault.id)).toEqual(
     result.faults.map(({ id }) => id),
   );
+});
+
+test('the progress line names the resource under investigation', async () => {
+  const phases = [];
+  setPhaseListener((phase) => phases.push(phase));
+  onTestFinished(() => setPhaseListener(null));
+  await run(repeat('/connection'));
+  expect(phases).toContain('checking whether api leaks connections');
 });
