@@ -1,6 +1,5 @@
 import { type ChildProcess, spawn, spawnSync } from 'node:child_process';
 import { once } from 'node:events';
-import { mkdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout as pause } from 'node:timers/promises';
 import type { Connection, RowDataPacket } from 'mysql2/promise';
@@ -23,6 +22,31 @@ const CODES: Readonly<Record<number, string>> = {
 const OTHER_CONNECTIONS = `SELECT id FROM information_schema.processlist
   WHERE user = 'root' AND id <> CONNECTION_ID()`;
 
+/** A starting server deletes the temporary tables in its `tmpdir`, even those of another server. */
+export function listFolderOptions(folder: string): string[] {
+  return ['--no-defaults', `--datadir=${folder}`, `--tmpdir=${folder}`];
+}
+
+/** Creates an empty data directory. */
+export function makeDataFolder(folder: string): void {
+  const made = spawnSync(
+    'mariadb-install-db',
+    [
+      ...listFolderOptions(folder),
+      '--auth-root-authentication-method=normal',
+      '--skip-test-db',
+      '--innodb-log-file-size=4M',
+      ...(process.getuid?.() === 0 ? ['--user=root'] : []),
+    ],
+    { encoding: 'utf8' },
+  );
+  if (made.error !== undefined)
+    throw new Error(
+      'mariadb-install-db does not run. Install it (Debian: apt-get install mariadb-server).',
+    );
+  if (made.status !== 0) throw new Error(`mariadb-install-db failed: ${made.stderr}`);
+}
+
 /**
  * A MariaDB server that the test starts on loopback, with one connection per transaction branch.
  */
@@ -42,22 +66,7 @@ export class MariaDb {
    * @throws Error with installation instructions if the binaries are missing.
    */
   async create(): Promise<void> {
-    const data = join(this.#folder, 'data');
-    mkdirSync(data, { recursive: true });
-    const made = spawnSync(
-      'mariadb-install-db',
-      [
-        '--no-defaults',
-        `--datadir=${data}`,
-        '--auth-root-authentication-method=normal',
-        '--user=root',
-      ],
-      { stdio: 'ignore' },
-    );
-    if (made.error !== undefined || made.status !== 0)
-      throw new Error(
-        'mariadb-install-db does not run. Install it (Debian: apt-get install mariadb-server).',
-      );
+    makeDataFolder(join(this.#folder, 'data'));
     await this.#start();
     const root = await this.#connect();
     await root.query('CREATE DATABASE bank');
@@ -71,8 +80,7 @@ export class MariaDb {
     this.#server = spawn(
       'mariadbd',
       [
-        '--no-defaults',
-        `--datadir=${join(this.#folder, 'data')}`,
+        ...listFolderOptions(join(this.#folder, 'data')),
         `--port=${this.#port}`,
         `--socket=${join(this.#folder, 'socket')}`,
         '--bind-address=127.0.0.1',

@@ -3,10 +3,11 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll } from 'vitest';
 
+import { makeDataFolder } from '../mariadb.ts';
 import { MARIADB_CASES } from './mariadb-cases.ts';
 import { MONGO_CASES } from './mongo-cases.ts';
 import { POSTGRES_CASES } from './postgres-cases.ts';
-import { hasMariaDb, makeDataFolder, RealMariaDbCluster } from './real-mariadb-cluster.ts';
+import { hasMariaDb, RealMariaDbCluster } from './real-mariadb-cluster.ts';
 import { hasMongoDb, RealMongoCluster } from './real-mongo-cluster.ts';
 import { hasPostgres, makeTemplate, RealPostgresCluster } from './real-postgres-cluster.ts';
 import { testOnRealServers } from './test-on-real-servers.ts';

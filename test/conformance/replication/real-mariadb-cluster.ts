@@ -3,6 +3,7 @@ import { join } from 'node:path';
 import type { Connection, RowDataPacket } from 'mysql2/promise';
 
 import { mysql } from '../clients.ts';
+import { listFolderOptions } from '../mariadb.ts';
 import { copyFolder } from './copy-folder.ts';
 import { findFreePorts } from '../free-ports.ts';
 import { RealCluster } from './real-cluster.ts';
@@ -43,7 +44,7 @@ export class RealMariaDbCluster extends RealCluster {
   readonly #template: string;
   readonly #servers = new Map<ServerName, Server>();
 
-  /** `template` is a data directory that {@link makeDataFolder} created. */
+  /** `template` is a data directory that `makeDataFolder` created. */
   constructor({ system, config = {} }: ReplicationCase, template: string) {
     super('MariaDB');
     this.#template = template;
@@ -64,8 +65,7 @@ export class RealMariaDbCluster extends RealCluster {
         const port = ports[at]!;
         const role = place === 'a' ? this.#settings : ['--rpl-semi-sync-slave-enabled=1'];
         const args = [
-          '--no-defaults',
-          `--datadir=${data}`,
+          ...listFolderOptions(data),
           `--port=${port}`,
           `--socket=${join(this.folder, `${place}.socket`)}`,
           `--bind-address=${HOST}`,
@@ -152,23 +152,6 @@ export class RealMariaDbCluster extends RealCluster {
   protected override disconnect(): void {
     for (const { client } of this.#servers.values()) client.destroy();
   }
-}
-
-/** Creates an empty data directory. */
-export function makeDataFolder(folder: string): void {
-  const made = spawnSync(
-    'mariadb-install-db',
-    [
-      '--no-defaults',
-      `--datadir=${folder}`,
-      '--auth-root-authentication-method=normal',
-      '--skip-test-db',
-      '--innodb-log-file-size=4M',
-      ...(process.getuid?.() === 0 ? ['--user=root'] : []),
-    ],
-    { encoding: 'utf8' },
-  );
-  if (made.status !== 0) throw new Error(`mariadb-install-db failed: ${made.stderr}`);
 }
 
 async function connect(port: number): Promise<Connection> {
