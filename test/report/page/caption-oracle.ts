@@ -139,7 +139,16 @@ export const CHECKS: readonly (readonly [RegExp, Check])[] = [
       +count,
   ],
   [
-    /^(\S+) reads (\w+) (?:and gets|=) (\d+|null)\b/d,
+    // This read is part of an increment, so the history has no operation for it.
+    /^(\S+) reads (\w+) = (\d+) under the downgraded lock/d,
+    (s, name, key, value) =>
+      s.holds(name, key).length > 0 &&
+      s
+        .rowsNow(Kind.DELIVER)
+        .some(({ node, payload }) => node === s.id(name) && payload.value === +value),
+  ],
+  [
+    /^(\S+) reads (\w+) (?:and gets|=) (\d+|null)\b(?! under the downgraded lock)/d,
     (s, name, key, value) =>
       s.ended.some(
         (read) =>

@@ -32,6 +32,7 @@ const EXAMPLES = [
   'leader-fail-reelect',
   'kleppmann-gc-pause',
   'zk-herd',
+  'zk-downgrade-by-release',
   '2pc-coordinator-crash-in-window',
   'sync-all-stops',
   'read-replicas',
