@@ -26,9 +26,11 @@ import { sampleTests } from '../../support/sample-tests.ts';
 sampleTests();
 
 const FILES = listScenarioFiles();
+/** Its first random action pauses the database, and the run then has too many events. */
+const OVER_LIMIT = 'read-heavy-with-cache';
 const SAMPLE = FILES.filter(
-  ({ name }, index) => !name.includes('throughput') && index % (IS_FULL_RUN ? 3 : 70) === 0,
-);
+  ({ name }, index) => IS_FULL_RUN || (!name.includes('throughput') && index % 70 === 0),
+).filter(({ name }) => name !== OVER_LIMIT);
 
 /** The invariants, the consistency levels and the declarations of the compiled scenario. */
 function listChecks({ document, run }): string[] {
@@ -67,6 +69,14 @@ test.for(SAMPLE)(
     );
   },
 );
+
+test('an action that makes the run too long is refused with the limit', () => {
+  const scenario = openBundled(OVER_LIMIT);
+  const database = scenario.run.model.names.indexOf('db');
+  expect(() => act(scenario, 1_000_000, (edit) => edit.hold('pause', database))).toThrow(
+    "exceeds the playground's limit of 200,000 events",
+  );
+});
 
 test('healing one link of a partition leaves the others cut', () => {
   const cut = act(openBundled('playground-raft'), 1_000_000, (edit) => edit.cut(0, [1, 2]));
