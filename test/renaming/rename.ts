@@ -10,8 +10,12 @@ import type { Role, Vocabulary } from './vocabularies.ts';
 const TESTS = join(import.meta.dirname, '..');
 const IMPORT = "import { simulation } from 'splitbrain';";
 const ENVELOPE = join(import.meta.dirname, 'envelope.mjs');
-const WRAPPED_API =
-  '...(all.services.api && { api: { ...all.services.api, succeeded: ({ body }) => body.lage === 7 && !body.data.errors } })';
+const SUCCESS_RULES = {
+  envelope: '({ body }) => body.lage === 7 && !body.data.errors',
+  status: '() => true',
+};
+
+export type SuccessRule = keyof typeof SUCCESS_RULES;
 
 export interface Sources {
   /** Globs of the files that only this service uses. Their words are renamed first. */
@@ -49,19 +53,21 @@ const RENAMABLE = new RegExp(ROLES.map((role) => `(${PATTERNS[role]})`).join('|'
 /**
  * Writes the files to `folder`, which takes the place of `test`. Each simulation gets the folder's
  * name as a prefix, because a process cannot load two with the same name.
- * @param isWrapped Whether `api` responds in an envelope, which the simulation declares.
+ * @param rule What the simulation declares as a success of `api`. `envelope` also wraps its responses.
  */
 export function copyRenamed(
   sources: Sources,
   vocabulary: Vocabulary | null,
   folder: string,
-  isWrapped = false,
+  rule?: SuccessRule,
 ): void {
   const list = (globs: readonly string[]): string[] => globSync(globs, { cwd: TESTS }).sort();
   const files = [...new Set([...list(sources.own), ...list(sources.shared)])];
   const texts = files.map((file) => readFileSync(join(TESTS, file), 'utf8'));
   const rename = vocabulary && createRenamer(vocabulary, texts.join('\n'), files[0]!);
-  const services = isWrapped ? `services: { ...all.services, ${WRAPPED_API} }, ` : '';
+  const isWrapped = rule === 'envelope';
+  const api = rule && `{ api: { ...all.services.api, succeeded: ${SUCCESS_RULES[rule]} } }`;
+  const services = api ? `services: { ...all.services, ...(all.services.api && ${api}) }, ` : '';
   const importWithPrefix = `import { simulation as original } from 'splitbrain';
 const simulation = (all) => original({ ...all, ${services}name: '${basename(folder)}-' + all.name });`;
   rmSync(folder, { recursive: true, force: true });

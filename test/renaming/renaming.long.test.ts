@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 
 import { IS_FULL_RUN, selectPart } from '../support/full-run.ts';
-import { copyRenamed, type Sources } from './rename.ts';
+import { copyRenamed, type Sources, type SuccessRule } from './rename.ts';
 import { EXPERIMENTS, fuzz, ROOT, THREE_SEEDS, type Verdicts } from './verdicts.ts';
 import { VOCABULARIES } from './vocabularies.ts';
 import { sampleTests } from '../support/sample-tests.ts';
@@ -95,12 +95,22 @@ const SUITES: Readonly<Record<string, Suite>> = {
 };
 
 /** Runs a copy, which stays in `.cache/renaming` so that a failure can be examined. */
-function fuzzCopy(suite: Suite, name: string, words: string): Promise<Verdicts> {
-  const copy = `${name}-in-${words}`;
+function fuzzCopy(
+  suite: Suite,
+  name: string,
+  words: string,
+  rule?: SuccessRule,
+): Promise<Verdicts> {
+  const copy = `${name}-in-${words}${rule ? `-by-${rule}` : ''}`;
   const folder = `.cache/renaming/${copy}`;
   // One vocabulary also has the envelope, which therefore needs no runs of its own.
   const isWrapped = suite.isWrappable && words === Object.keys(VOCABULARIES)[0];
-  copyRenamed(suite.locate(name), VOCABULARIES[words] ?? null, join(ROOT, folder), isWrapped);
+  copyRenamed(
+    suite.locate(name),
+    VOCABULARIES[words] ?? null,
+    join(ROOT, folder),
+    isWrapped ? 'envelope' : rule,
+  );
   // A whole plan can take a minute, and only a bug needs it.
   const isCut = !IS_FULL_RUN && suite.search === EXPERIMENTS && suite.correct.includes(name);
   const search = isCut ? [...EXPERIMENTS, ...THREE_SEEDS] : suite.search;
@@ -109,6 +119,12 @@ function fuzzCopy(suite: Suite, name: string, words: string): Promise<Verdicts> 
 
 /** At full size, two whole plans of `order-saga` take over seven minutes beside other tests. */
 const TIMEOUT_MS = 1_800_000;
+
+/**
+ * A success of these copies looks like a refusal, as in `201 {"error_code":485}`, and the verdict
+ * depends on it. They are inconclusive until the simulation defines `succeeded`.
+ */
+const AMBIGUOUS = ['local-mutex in failures'];
 
 const SERVICES = Object.entries(SUITES).flatMap(([title, suite]) =>
   [...suite.buggy, ...suite.correct].map((name) => [title, name, suite] as const),
@@ -120,6 +136,9 @@ describe.for(selectPart(SERVICES))('%s: %s', ([, name, suite]) => {
   test.for(Object.keys(VOCABULARIES))('in %s', { timeout: TIMEOUT_MS }, async (words) => {
     original ??= await fuzzCopy(suite, name, 'original');
     expect(original.violated.length > 0, 'the original fails').toBe(suite.buggy.includes(name));
-    expect(await fuzzCopy(suite, name, words)).toEqual(original);
+    const isAmbiguous = AMBIGUOUS.includes(`${name} in ${words}`);
+    const expected = isAmbiguous ? { exitCode: 2, violated: [] } : original;
+    expect(await fuzzCopy(suite, name, words)).toEqual(expected);
+    if (isAmbiguous) expect(await fuzzCopy(suite, name, words, 'status')).toEqual(original);
   });
 });
