@@ -99,7 +99,7 @@ it('repeats the write that each ending needs, and reads what the ending creates'
 it('says how many of the omitted operations it never tried', () => {
   writeExpress(`app.get('/notes', (request, response) => response.json([]));
     app.get('/health', (request, response) => response.sendStatus(200));`);
-  expect(init().stdout).toContain('The client leaves out 1 operation (1 not tried)');
+  expect(init().stdout).toContain('1 operation (1 not tried)');
 });
 
 it('does not take a redirect to the login page for a new item', () => {

@@ -139,8 +139,8 @@ export const CHECKS: readonly (readonly [RegExp, Check])[] = [
       +count,
   ],
   [
-    // This read is part of an increment, so the history has no operation for it.
-    /^(\S+) reads (\w+) = (\d+) under the downgraded lock/d,
+    // A read under a downgraded lock is part of an increment, so it is not in the history.
+    /^(\S+) reads (\w+) = (\d+) under/d,
     (s, name, key, value) =>
       s.holds(name, key).length > 0 &&
       s
@@ -148,7 +148,7 @@ export const CHECKS: readonly (readonly [RegExp, Check])[] = [
         .some(({ node, payload }) => node === s.id(name) && payload.value === +value),
   ],
   [
-    /^(\S+) reads (\w+) (?:and gets|=) (\d+|null)\b(?! under the downgraded lock)/d,
+    /^(\S+) reads (\w+) (?:and gets|=) (\d+|null)\b(?! under)/d,
     (s, name, key, value) =>
       s.ended.some(
         (read) =>

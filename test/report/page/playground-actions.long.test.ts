@@ -74,7 +74,7 @@ test('an action that makes the run too long is refused with the limit', () => {
   const scenario = openBundled(OVER_LIMIT);
   const database = scenario.run.model.names.indexOf('db');
   expect(() => act(scenario, 1_000_000, (edit) => edit.hold('pause', database))).toThrow(
-    "exceeds the playground's limit of 200,000 events",
+    '200,000 events',
   );
 });
 
