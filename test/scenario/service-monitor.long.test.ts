@@ -12,15 +12,15 @@ import { http, type HttpOptions } from '../../src/api/services.ts';
 import { onNextMacrotask } from '../../src/sim/engine/promise-jobs.ts';
 import { matchMessage } from '../message.ts';
 
-interface Shop extends Pick<SimulationDefinition, 'faults'> {
+interface Shop extends Pick<SimulationDefinition, 'faults' | 'checks'> {
   readonly program: string;
   readonly env?: Readonly<Record<string, string>>;
   readonly payments?: HttpOptions;
   readonly status?: number;
 }
 
-/** Runs a shop that gets one client request, and returns the violations. */
-async function listViolations({ program, env = {}, payments = {}, status, faults }: Shop) {
+/** Runs a shop that gets one client request. */
+async function runShop({ program, env = {}, payments = {}, status, faults, checks }: Shop) {
   const { protocol, scenario } = simulation({
     name: 'shop',
     services: {
@@ -36,10 +36,15 @@ async function listViolations({ program, env = {}, payments = {}, status, faults
     },
     duration: '1s',
     ...(faults === undefined ? {} : { faults }),
+    ...(checks === undefined ? {} : { checks }),
   });
   await waitForServices();
   const compiled = compileScenario(stringify(scenario), 'shop.yaml', { shop: protocol });
-  const { properties } = await onNextMacrotask(() => runScenario(compiled, { seed: '1' }));
+  return onNextMacrotask(() => runScenario(compiled, { seed: '1' }));
+}
+
+async function listViolations(shop: Shop) {
+  const { properties } = await runShop(shop);
   return properties.flatMap(({ name, verdict, sentence }) =>
     verdict === 'violated' ? [`${name}: ${sentence}`] : [],
   );
@@ -73,6 +78,24 @@ it('reports a duplicated side effect, unless the retry has the same idempotency 
   expect(await listViolations({ program: 'asks-again.mjs', payments })).toEqual([
     matchMessage('done-once:', 'payments', 'POST /charges "/"', 'client1'),
   ]);
+});
+
+it('names a retry with a changed body, unless something else decides it', async () => {
+  const listNotes = async (change: Partial<Shop>) => {
+    const { notes } = await runShop({
+      program: 'asks-again.mjs',
+      payments: { lostResponseRate: 0.8 },
+      env: { TIMESTAMP: '1' },
+      ...change,
+    });
+    return notes.flatMap(({ kind, message }) => (kind === 'changed-repeat' ? message : []));
+  };
+  expect(await listNotes({})).toEqual([
+    matchMessage('payments', 'POST /charges', 'requests-atomic'),
+  ]);
+  expect(await listNotes({ env: {} })).toEqual([]);
+  expect(await listNotes({ env: { TIMESTAMP: '1', KEY: 'one' } })).toEqual([]);
+  expect(await listNotes({ checks: { 'requests-atomic': true } })).toEqual([]);
 });
 
 it('accepts a retry only on the routes that are safe to repeat', async () => {

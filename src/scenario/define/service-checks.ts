@@ -1,11 +1,13 @@
 // Assembles the checks of services, which `scenario/services` implements, for the subject of a run.
 
+import type { RunNote } from '../../sim/index.ts';
 import type { CheckResult } from '../checks/check-result.ts';
 import type { ServiceChecks } from '../checks/service-checks.ts';
+import { REQUESTS_ATOMIC } from '../model/experiment.ts';
 import type { Scenario } from '../model/scenario.ts';
 import type { FollowUps } from '../run/follow-up.ts';
 import type { RunOptions } from '../run/run-options.ts';
-import type { RunResult } from '../run/run-result.ts';
+import type { PropertyResult, RunResult } from '../run/run-result.ts';
 import type { World } from '../run/world.ts';
 import { nameService } from '../services/activity/service-activity.ts';
 import { listServiceNotes } from '../services/activity/service-notes.ts';
@@ -25,6 +27,7 @@ import { FaultFreeCheck } from '../services/resilience/fault-free-check.ts';
 import { observeForChecks } from '../services/resilience/observations.ts';
 import { listAwaitedChecks, ResilienceChecks } from '../services/resilience/verdicts.ts';
 import { findPlannedRun } from '../services/systematic/find-run.ts';
+import { RuleMonitor } from './rule-monitor.ts';
 
 export const SERVICE_CHECKS: ServiceChecks = {
   startExperiment,
@@ -38,7 +41,7 @@ export const SERVICE_CHECKS: ServiceChecks = {
   checkInvariants: checkUserInvariants,
   nameService,
   checkCoverage,
-  listNotes: listServiceNotes,
+  listNotes,
   followUp: followUpServices,
 };
 
@@ -69,6 +72,14 @@ function checkCoverage(world: World): CheckResult | null {
       ? { verdict: 'holds' }
       : { verdict: 'vacuous', sentence: gap.reason, because: gap.advice })
   );
+}
+
+function listNotes(world: World, reports: readonly PropertyResult[]): RunNote[] {
+  const { monitor, scenario } = world;
+  const notes = listServiceNotes(world, reports);
+  if (!(monitor instanceof RuleMonitor) || scenario.experimentChecks?.includes(REQUESTS_ATOMIC))
+    return notes;
+  return [...notes, ...(monitor.services?.listChangedRepeats() ?? [])];
 }
 
 /**

@@ -27,6 +27,8 @@ export interface SideEffect {
   readonly text: string;
   /** The same for a request and its retries. */
   readonly identity: string;
+  /** The same even for a retry with another body. */
+  readonly target: string;
   /** Actions with the same key take effect once. */
   readonly idempotencyKey: string | null;
   /** The data by which two runs are compared. */

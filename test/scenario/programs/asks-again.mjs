@@ -1,4 +1,5 @@
-// Retries a payment until it gets a response. It sends an idempotency key if KEY is set.
+// Retries a payment until it gets a response. It sends an idempotency key if KEY is set,
+// and the time if TIMESTAMP is set.
 import { createServer } from 'node:http';
 
 createServer(async (request, response) => {
@@ -8,7 +9,7 @@ createServer(async (request, response) => {
       const signal = AbortSignal.timeout(300);
       await fetch('http://payments/charges', {
         method: 'POST',
-        body: request.url,
+        body: process.env.TIMESTAMP === undefined ? request.url : `${request.url} ${Date.now()}`,
         headers,
         signal,
       });

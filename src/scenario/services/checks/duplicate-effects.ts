@@ -1,7 +1,7 @@
 import type { SideEffect } from '../../../services/servers/index.ts';
 import type { NodeId, Trace, TraceRow } from '../../../sim/index.ts';
 
-/** Two executions of the same request, and the single client action that caused both. */
+/** Two executions of a request, and the single client action that caused both. */
 export interface DuplicateEffect {
   readonly first: SideEffect;
   readonly second: SideEffect;
@@ -12,22 +12,24 @@ export interface DuplicateEffect {
  * Finds each request that was executed twice because it was retried after its response was lost. Both
  * executions must stem from one client action. A repeat is not reported if the first response
  * arrived (it is then deliberate), or if both requests have the same idempotency key.
+ * @param field The field in which a retry must equal the first request.
  */
 export function* findDuplicateEffects(
   effects: readonly SideEffect[],
+  field: 'identity' | 'target',
   trace: Trace,
   isClient: (node: NodeId) => boolean,
 ): Generator<DuplicateEffect> {
   const lost = new Map<string, SideEffect>();
   for (const effect of effects) {
-    const first = lost.get(effect.identity);
+    const first = lost.get(effect[field]);
     const { idempotencyKey: key } = effect;
     if (first !== undefined && (key === null || key !== first.idempotencyKey)) {
       const cause = findClientCause(first, trace, isClient);
       if (cause >= 0 && cause === findClientCause(effect, trace, isClient))
         yield { first, second: effect, cause: trace.row(cause) };
     }
-    if (effect.isResponseLost) lost.set(effect.identity, effect);
+    if (effect.isResponseLost) lost.set(effect[field], effect);
   }
 }
 

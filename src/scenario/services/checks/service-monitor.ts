@@ -14,6 +14,7 @@ import {
   matchesNodeName,
   type NodeEnv,
   type NodeId,
+  type RunNote,
   type Simulation,
   type TcpMachine,
 } from '../../../sim/index.ts';
@@ -21,7 +22,7 @@ import { because, fact, type Fact } from '../../../checker/index.ts';
 import type { SideEffect } from '../../../services/servers/index.ts';
 import { maskIdentifiers } from '../../../services/wire/index.ts';
 import { stripQuery } from '../activity/request-kinds.ts';
-import { findDuplicateEffects } from './duplicate-effects.ts';
+import { findDuplicateEffects, type DuplicateEffect } from './duplicate-effects.ts';
 import { describeFailedRestarts } from './failed-restarts.ts';
 import { listClosedPorts, rememberPorts } from './former-ports.ts';
 import { findEndOfFaults, HungRequests } from './hung-requests.ts';
@@ -30,6 +31,7 @@ import { findFinalExit, nameService, ServiceActivity } from '../activity/service
 import { quoteLogLine } from '../activity/service-notes.ts';
 import { formatDuration } from '../../spec/units.ts';
 import { PROPERTY_ALIASES } from '../../../util/index.ts';
+import { REQUESTS_ATOMIC } from '../../model/experiment.ts';
 import { NO_HUNG_REQUESTS, NO_DUPLICATE_SIDE_EFFECTS } from '../../model/property-names.ts';
 import type { Kernel } from '../lifecycle/service-runtime.ts';
 import type { Evidence } from '../../run/evidence.ts';
@@ -152,14 +154,7 @@ export class ServiceMonitor {
 
   /** Checks for duplicated side effects. Call this when the run has ended. */
   checkEnd(): (InvariantViolation & { readonly evidence: Evidence })[] {
-    const { trace } = this.#simulation ?? {};
-    if (trace === undefined) return [];
-    const isClient = (node: NodeId): boolean =>
-      !this.#nodes.programs.has(this.#nameOf(node)) && !this.#nodes.done.has(this.#nameOf(node));
-    const duplicates = [...this.#nodes.done].flatMap(([name, done]) =>
-      [...findDuplicateEffects(done(), trace, isClient)].map((one) => ({ name, ...one })),
-    );
-    return duplicates.map(({ name, first, second, cause: asked }) => {
+    return this.#listDuplicates('identity').map(({ name, first, second, cause: asked }) => {
       const message = fact`${name} executed ${first.text} twice for one request from ${this.#nameOf(asked.node)}`;
       const reasons = [
         because(
@@ -182,17 +177,37 @@ export class ServiceMonitor {
       const violation = this.#createViolation(NO_DUPLICATE_SIDE_EFFECTS, message, reasons, [
         asked.node,
       ]);
-      const { request } = first.content as { readonly request?: string };
-      const place = {
-        ...(request !== undefined && { route: maskIdentifiers(stripQuery(request)) }),
-        service: name,
-      };
+      const route = findRoute(first);
+      const place = { ...(route !== undefined && { route }), service: name };
       return {
         ...violation,
         identity: { kind: NO_DUPLICATE_SIDE_EFFECTS, place },
         evidence: { executions: [first.event, second.event] },
       };
     });
+  }
+
+  /**
+   * Names the repeats that {@link checkEnd} cannot decide. One run does not show whether another body
+   * is a retry with a new timestamp, or the next item of a loop.
+   */
+  listChangedRepeats(): RunNote[] {
+    return this.#listDuplicates('target')
+      .filter(({ first, second }) => first.identity !== second.identity)
+      .map(({ name, first }) => ({
+        kind: 'changed-repeat',
+        message: `After a lost response, ${name} executed ${findRoute(first) ?? 'a delivery'} again with another body. That may be a duplicate, but no-duplicate-side-effects reports only equal bodies. To check it, add \`checks: { '${REQUESTS_ATOMIC}': true }\`.`,
+      }));
+  }
+
+  #listDuplicates(field: 'identity' | 'target'): (DuplicateEffect & { readonly name: string })[] {
+    const { trace } = this.#simulation ?? {};
+    if (trace === undefined) return [];
+    const isClient = (node: NodeId): boolean =>
+      !this.#nodes.programs.has(this.#nameOf(node)) && !this.#nodes.done.has(this.#nameOf(node));
+    return [...this.#nodes.done].flatMap(([name, done]) =>
+      [...findDuplicateEffects(done(), field, trace, isClient)].map((one) => ({ name, ...one })),
+    );
   }
 
   #reportOutage(node: NodeId, kind: string, message: Fact): InvariantViolation {
@@ -213,6 +228,12 @@ export class ServiceMonitor {
     const anomaly = { ...message, kind: name };
     return { invariant: name, sentence: '', because: [], nodes, anomaly, reasons };
   }
+}
+
+/** Returns undefined for a mail. */
+function findRoute({ content }: SideEffect): string | undefined {
+  const { request } = content as { readonly request?: string };
+  return request === undefined ? undefined : maskIdentifiers(stripQuery(request));
 }
 
 function describeExit({ id, name, simulation }: TcpMachine['host']): Fact {

@@ -55,6 +55,7 @@ export function listSideEffects(
     return {
       text: `${method} ${path} ${JSON.stringify(body)}`,
       identity: `${method} ${path} ${canonicalJson(body)}`,
+      target: `${method} ${path}`,
       idempotencyKey: findIdempotencyKey(request, key),
       content: { request: `${method} ${path}`, body },
       keyHeader: key ?? STANDARD_KEYS[0]!,

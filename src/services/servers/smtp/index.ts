@@ -72,6 +72,7 @@ function toSideEffect({ mail: { headers, ...content }, event, isReplyLost }: Del
   return {
     text: `the delivery of ${JSON.stringify(content.subject)} to ${content.to.join(', ')}`,
     identity: JSON.stringify(content),
+    target: JSON.stringify([content.to, content.subject]),
     idempotencyKey: headers['message-id'] ?? null,
     // The text often mixes data with links that differ in each run.
     content: { to: content.to, subject: content.subject },
