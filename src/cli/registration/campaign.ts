@@ -52,7 +52,7 @@ function addFuzz(program: Command, setExit: SetExit): void {
     )
     .option(
       '--seeds <seeds>',
-      'a count N (seeds 1..N), an inclusive range A..B, or @file (default: 100, or the whole plan with --strategy systematic or experiments; small runs are counted in batches)',
+      'a count N (seeds 1..N), an inclusive range A..B, or @file (default: 100, or the whole plan with --strategy systematic or experiments; planned runs, experiments and batches of small runs also take a number each)',
     )
     .option(
       '--time <duration>',

@@ -5,10 +5,16 @@ import { listCampaignNotes } from '../text/note-lines.ts';
 
 /** Returns the caveats that concern the campaign itself, as opposed to its runs. */
 export function listCampaignCaveats({
+  positions,
   replacedWorkers = 0,
   hasUnknownInputs = false,
 }: CampaignResult): string[] {
   return [
+    ...(positions === undefined
+      ? []
+      : [
+          `--seeds ${positions} selects by position among seeds, planned runs and experiments. To run the seeds with these numbers, add --strategy random.`,
+        ]),
     ...(replacedWorkers > 0 ? [describeReplacedWorkers(replacedWorkers)] : []),
     ...(hasUnknownInputs
       ? [

@@ -127,6 +127,8 @@ export interface CampaignResult {
   readonly omissions?: readonly Omission[];
   /** For a shard, the seeds of all shards together. @internal */
   readonly shardedSeeds?: string;
+  /** A range that does not start at 1, if its numbers are positions in the order of `auto`. @internal */
+  readonly positions?: string;
   /** True if the campaign ended because a service throws as soon as it starts. @internal */
   readonly failsAtStartup?: boolean;
 }
@@ -253,6 +255,8 @@ async function runOnPool(
       ...listOmittedSeeds(seeds.text, dispatcher.ended, seeds.count - stateStore.done.size),
     ],
     ...(shard !== null && { shardedSeeds: describeSeeds(options.seeds) }),
+    ...(plan.strategy === 'auto' &&
+      options.seeds.at(0) !== '1' && { positions: options.seeds.text }),
     failsAtStartup: dispatcher.failsAtStartup,
   };
 }

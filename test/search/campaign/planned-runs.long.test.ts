@@ -66,6 +66,14 @@ describe('a campaign with `faults: auto`', () => {
     ]);
   });
 
+  it('says so when a range selects other runs than the seeds with its numbers', async () => {
+    const format = async (seeds: string, options?: Partial<CampaignOptions>) =>
+      formatCampaign(await campaign(orders, seeds, options), PLAIN).join('\n');
+    expect(await format('3..3')).toContain('--seeds 3..3');
+    expect(await format('3..3', { plan: { strategy: 'random' } })).not.toContain('--seeds 3..3');
+    expect(await format('1..1')).not.toContain('--seeds 1..1');
+  });
+
   it('has the same result in shards, and after resuming', async () => {
     const stateFile = join(folder, 'state.jsonl');
     const whole = await campaign(orders, '4', { stateFile });
