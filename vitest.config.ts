@@ -15,11 +15,11 @@ const POSIX_ONLY = [
 const skipped = process.platform === 'win32' ? POSIX_ONLY : [];
 for (const pattern of skipped) console.warn(`skipped on Windows: ${pattern}`);
 
-/** `npm test`: the quick tests. Slow ones are named `*.long.test.ts`. */
+/** `npm test`: the quick tests. See "Tests" in CONTRIBUTING.md for the other names. */
 export default mergeConfig(shared, {
   test: {
     include: ['test/**/*.test.ts'],
-    exclude: [...configDefaults.exclude, '**/*.long.test.ts', ...skipped],
+    exclude: [...configDefaults.exclude, '**/*.{long,soak,release}.test.ts', ...skipped],
     testTimeout: 120_000,
     hookTimeout: 120_000,
   },

@@ -30,7 +30,7 @@ export default mergeConfig(shared, {
         test: {
           name: 'quick',
           include: ['test/**/*.test.ts'],
-          exclude: [...configDefaults.exclude, '**/*.long.test.ts'],
+          exclude: [...configDefaults.exclude, '**/*.{long,soak,release}.test.ts'],
         },
       },
       { extends: true, test: { name: 'mocking', include: MOCKING, isolate: true } },

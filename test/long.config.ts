@@ -24,14 +24,22 @@ export const MOCKING = [
   'test/util/secrets/mask-secrets.long.test.ts',
 ];
 
+export const MOCKING_PROJECT = {
+  extends: true,
+  test: {
+    name: 'mocking',
+    include: MOCKING,
+    isolate: true,
+    server: { deps: { inline: [/\/src\/.*\.ts$/] } },
+  },
+};
+
 /** `npm run test:long`: searches, sweeps over many seeds, oracles, processes and real servers. */
 export default mergeConfig(shared, {
   test: {
     // One more than CI has processors, because many of these tests wait for a server or a timer.
     maxWorkers: 3,
     exclude: [...configDefaults.exclude, ...listFilesLeftOut()],
-    // The copies of the checker that test/checker/mutation writes are compiled already.
-    server: { deps: { external: [/\/mutants-\w{6}\//] } },
     projects: [
       {
         extends: true,
@@ -41,15 +49,7 @@ export default mergeConfig(shared, {
           exclude: [...ISOLATED, ...MOCKING],
         },
       },
-      {
-        extends: true,
-        test: {
-          name: 'mocking',
-          include: MOCKING,
-          isolate: true,
-          server: { deps: { inline: [/\/src\/.*\.ts$/] } },
-        },
-      },
+      MOCKING_PROJECT,
       { extends: true, test: { name: 'isolated', include: ISOLATED, isolate: true } },
     ],
   },

@@ -1,4 +1,4 @@
-import { mergeConfig } from 'vitest/config';
+import { configDefaults, mergeConfig } from 'vitest/config';
 
 import shared from '../support/shared-config.ts';
 
@@ -9,6 +9,7 @@ import shared from '../support/shared-config.ts';
 export default mergeConfig(shared, {
   test: {
     include: ['test/browser/**/*.browser.ts'],
+    exclude: [...configDefaults.exclude, '**/*.soak.browser.ts'],
     // The command line remembers the services that it loaded, whose folder each test file deletes.
     isolate: true,
     testTimeout: 120_000,

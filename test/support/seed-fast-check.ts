@@ -1,0 +1,6 @@
+// Vitest runs this before each test file. Without a seed, fast-check would take one from the clock.
+import fc from 'fast-check';
+
+import { FIRST_SEED } from './seeds.ts';
+
+fc.configureGlobal({ seed: FIRST_SEED });
