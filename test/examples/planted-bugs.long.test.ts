@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest';
 
+import { listSeeds } from '../support/seeds.ts';
 import { shippedSimulations, violations } from './simulations.ts';
 
 const shipped = await shippedSimulations();
@@ -7,7 +8,8 @@ const seeds = (count: number): number[] => Array.from({ length: count }, (_, ind
 
 describe.each(shipped)('%s', (_file, simulation) => {
   it('is correct', () => {
-    expect(seeds(20).flatMap((seed) => violations(simulation, seed))).toEqual([]);
+    for (const seed of listSeeds({ gate: 20, soak: 1_000 }))
+      expect(violations(simulation, seed)).toEqual([]);
   });
 
   it.each(simulation.protocol.bugs.map(({ id }) => id))(

@@ -2,10 +2,12 @@ import { expect, it } from 'vitest';
 
 import { LOAD_CHECKS } from '../../../src/cli/selfcheck/load-checks.ts';
 import { checkTheory } from '../../../src/cli/selfcheck/theory-check.ts';
-import { sample } from '../../support/sample.ts';
+import { countCases } from '../../support/seeds.ts';
 
-it.each(sample(LOAD_CHECKS).map((check) => [check.what, check] as const))('%s', (_, check) => {
-  const { holds, measured, standardError, theory } = checkTheory(check, 12);
+const SAMPLES = countCases({ gate: 4, soak: 12 });
+
+it.each(LOAD_CHECKS.map((check) => [check.what, check] as const))('%s', (_, check) => {
+  const { holds, measured, standardError, theory } = checkTheory(check, SAMPLES);
   expect(holds, `${measured} instead of ${theory}`).toBe(true);
   expect(standardError).toBeLessThan(theory / 10);
 });

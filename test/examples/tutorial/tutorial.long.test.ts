@@ -11,8 +11,14 @@ import {
   run,
   type Setup,
 } from '../../../examples/replicated-register.ts';
+import { listSeeds } from '../../support/seeds.ts';
 
-const SEEDS = 300;
+/** The seeds that show the bugs of the tutorial's steps. */
+const STALE_READ = 1;
+const READ_GOES_BACK = 26;
+const STAMP_REUSED = 93;
+const WRITE_ERASED = 244;
+const SEEDS = listSeeds({ gate: 20, soak: 300 });
 
 /** Client c0 is repeatedly disconnected and reconnected. */
 const flapping: Setup['faults'] = [
@@ -35,8 +41,8 @@ const outages: Setup['faults'] = [
 ];
 
 /** Returns the checker's explanation for the first failing seed, or null if all seeds pass. */
-function firstViolation(setup: Setup): string | null {
-  for (let seed = 1; seed <= SEEDS; seed += 1) {
+function firstViolation(setup: Setup, seeds: readonly number[]): string | null {
+  for (const seed of seeds) {
     const verdict = check(run(setup, seed).history, { model: 'register', initial: null });
     if (verdict.verdict === 'violated') return `seed ${seed}\n\n${verdict.explanation}\n`;
   }
@@ -45,50 +51,59 @@ function firstViolation(setup: Setup): string | null {
 
 describe('the replicated register tutorial', () => {
   it('1: a read from one replica can be stale', async () => {
-    const explanation = firstViolation({ replica: Replica, client: Client });
+    const explanation = firstViolation({ replica: Replica, client: Client }, [STALE_READ]);
     expect(explanation).not.toBeNull();
     await expect(explanation).toMatchFileSnapshot('1-read-one.txt');
   });
 
   it('2: majority reads can go back in time during a write', async () => {
-    const explanation = firstViolation({ replica: Replica, client: MajorityReader });
+    const explanation = firstViolation({ replica: Replica, client: MajorityReader }, [
+      READ_GOES_BACK,
+    ]);
     expect(explanation).not.toBeNull();
     await expect(explanation).toMatchFileSnapshot('2-read-majority.txt');
   });
 
   it('3: reads with write-back are linearizable without faults', () => {
-    expect(firstViolation({ replica: Replica, client: WriteBackReader })).toBeNull();
+    const setup = { replica: Replica, client: WriteBackReader };
+    expect(firstViolation(setup, [STALE_READ, READ_GOES_BACK, ...SEEDS])).toBeNull();
   });
 
   it('4: a disconnected writer reuses a timestamp', async () => {
-    const explanation = firstViolation({
-      replica: Replica,
-      client: WriteBackReader,
-      faults: flapping,
-    });
+    const explanation = firstViolation(
+      {
+        replica: Replica,
+        client: WriteBackReader,
+        faults: flapping,
+      },
+      [STAMP_REUSED],
+    );
     expect(explanation).not.toBeNull();
     await expect(explanation).toMatchFileSnapshot('4-cut-off.txt');
   });
 
   it('5: unique timestamps survive partitions', () => {
     const setup = { replica: Replica, client: UniqueStampClient, faults: flapping };
-    expect(firstViolation(setup)).toBeNull();
+    expect(firstViolation(setup, [STAMP_REUSED, ...SEEDS])).toBeNull();
     for (const { effect } of run(setup, 1).faults) expect(effect).toBeGreaterThan(0);
   });
 
   it('6: a power loss erases an acknowledged write', async () => {
-    const explanation = firstViolation({
-      replica: Replica,
-      client: UniqueStampClient,
-      faults: outages,
-    });
+    const explanation = firstViolation(
+      {
+        replica: Replica,
+        client: UniqueStampClient,
+        faults: outages,
+      },
+      [WRITE_ERASED],
+    );
     expect(explanation).not.toBeNull();
     await expect(explanation).toMatchFileSnapshot('6-power-loss.txt');
   });
 
   it('7: syncing before the reply survives power losses', () => {
     const setup = { replica: DurableReplica, client: UniqueStampClient, faults: outages };
-    expect(firstViolation(setup)).toBeNull();
+    expect(firstViolation(setup, [WRITE_ERASED, ...SEEDS])).toBeNull();
     for (const { effect } of run(setup, 1).faults) expect(effect).toBeGreaterThan(0);
   });
 });

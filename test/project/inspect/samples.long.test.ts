@@ -6,6 +6,7 @@ import fc from 'fast-check';
 import { expect, test } from 'vitest';
 
 import { replaceUniqueText, sampleJsonSchema } from '../../../src/project/index.ts';
+import { countCases } from '../../support/seeds.ts';
 import { skipUnless } from '../../support/skip.ts';
 
 const PACKAGES = new URL('../../packages/', import.meta.url);
@@ -210,6 +211,6 @@ test(
         expect(validate.errors, JSON.stringify({ generated, name, value })).toBeNull();
       }
     });
-    fc.assert(property, { seed: 55, numRuns: 2_000 });
+    fc.assert(property, { numRuns: countCases({ gate: 200, soak: 2_000 }) });
   },
 );
