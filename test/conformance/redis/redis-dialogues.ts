@@ -134,6 +134,9 @@ export const DIALOGUES: Readonly<Record<string, readonly string[]>> = {
   ],
 };
 
+/** Has one row for each dialogue, in the order of `DIALOGUES`. */
+export const RECORDING = 'redis-7.0.15-dialogues';
+
 const END = '$3\r\nend\r\n';
 
 /** Runs dialogues on three connections. A fourth tells when a client has blocked. */

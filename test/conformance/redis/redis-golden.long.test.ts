@@ -1,20 +1,17 @@
-import { readFileSync } from 'node:fs';
+// The recordings are those of Redis 7.0.15 (Debian 12's package), from redis-real.soak.test.ts.
 import { expect, it } from 'vitest';
 
-import { unpack } from '../packed.ts';
+import { RedisStore } from '../../../src/redis/store.ts';
+import { readRecording } from '../recordings.ts';
+import { getSimulatedBytes, INLINE_RECORDING, TIME_PATTERNS } from './redis-inline.ts';
 import { EDGE_SEQUENCES, edgeSequence } from './redis-edge-sequences.ts';
 import { SEQUENCES, sequence, simulated } from './redis-sequences.ts';
-
-/** The responses of Redis 7.0.15 (Debian 12's package), recorded by redis-real.long.test.ts. */
-function recorded(file: string): readonly (readonly string[])[] {
-  return unpack(readFileSync(new URL(`../../golden/${file}.json`, import.meta.url), 'utf8'));
-}
 
 it.each([
   { file: 'redis-7.0.15', count: SEQUENCES, drawn: sequence },
   { file: 'redis-7.0.15-edges', count: EDGE_SEQUENCES, drawn: edgeSequence },
 ])('the simulated Redis matches the real one on all sequences of $file', (set) => {
-  const golden = recorded(set.file);
+  const golden = readRecording(set.file);
   expect(golden).toHaveLength(set.count);
   const different = golden.flatMap((expected, index) => {
     const commands = set.drawn(index).flat();
@@ -25,4 +22,13 @@ it.each([
     );
   });
   expect(different).toEqual([]);
+});
+
+it('the simulated Redis sends the recorded bytes, including the difference between status and bulk replies', () => {
+  expect([[getSimulatedBytes()]]).toEqual(readRecording(INLINE_RECORDING));
+});
+
+it('the simulated Redis returns TIME as seconds and microseconds', () => {
+  const shape = TIME_PATTERNS.map((pattern): unknown => expect.stringMatching(pattern));
+  expect(new RedisStore().execute(['TIME'], 1_234)).toEqual(shape);
 });

@@ -125,3 +125,18 @@ export function evictedBySimulated(policy: EvictionPolicy): readonly string[] {
   const last = store.execute(['SET', 'e', 'x'], nowMs);
   return [...gone, last === OUT_OF_MEMORY ? 'refused' : 'stored'];
 }
+
+export const RECORDING = 'redis-7.0.15-limits';
+export const SEQUENCES = Array.from({ length: LIMITED_SEQUENCES }, (_, index) => index);
+/** The Redis defaults that the simulated server assumes. */
+const PRESETS = ['appendonly no', 'save 3600 1 300 100 60 10000', 'maxmemory-policy noeviction'];
+
+/** Returns the rows of the recording, as the simulated server produces them. */
+export const getSimulatedRows = (): string[][] => [
+  ...REASONS.flatMap((reason) =>
+    SEQUENCES.map((index) => [...getSimulatedRejections(reason, index)]),
+  ),
+  ...SEQUENCES.map((index) => [...changesAfter(index)]),
+  ...CHOOSING_POLICIES.map((policy) => [...evictedBySimulated(policy)]),
+  PRESETS,
+];

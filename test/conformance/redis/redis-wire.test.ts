@@ -1,17 +1,26 @@
-import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 
-import { unpack } from '../packed.ts';
+import { readRecording } from '../recordings.ts';
+import { EXPIRY_DIALOGUES, EXPIRY_RECORDING, listExpiryCommands } from './redis-expiry.ts';
 import { sequenceOf, getSimulatedReplies, transcript } from './redis-wire.ts';
 
-/** The replies of Redis 7.0.12, recorded by redis-wire.long.test.ts. */
+/** The replies of Redis 7.0.12, recorded by redis-wire.soak.test.ts. */
 test.each(['2', '3'])(
   'the simulated Redis server for services sends the recorded bytes in RESP %s',
   async (protocol) => {
-    const golden = new URL(`../../golden/redis-wire-resp${protocol}.json`, import.meta.url);
-    for (const [seed, recorded] of unpack(readFileSync(golden, 'utf8')).entries()) {
+    for (const [seed, recorded] of readRecording(`redis-wire-resp${protocol}`).entries()) {
       const commands = sequenceOf(seed, protocol);
       expect(transcript(commands, await getSimulatedReplies(commands))).toEqual(recorded);
     }
+  },
+);
+
+test.each(EXPIRY_DIALOGUES)(
+  '%s leaves the same expiry as on the recorded server',
+  async (dialogue) => {
+    const commands = listExpiryCommands(dialogue);
+    expect(transcript(commands, await getSimulatedReplies(commands))).toEqual(
+      readRecording(EXPIRY_RECORDING)[EXPIRY_DIALOGUES.indexOf(dialogue)],
+    );
   },
 );

@@ -16,10 +16,6 @@ type Commands = readonly (readonly string[])[];
 /** Set `REDIS_SERVER` if the binary is not on the PATH. */
 const BINARY = process.env['REDIS_SERVER'] ?? 'redis-server';
 
-export function hasServer(): boolean {
-  return spawnSync(BINARY, ['--version']).status === 0;
-}
-
 /** Encodes a command in RESP, with one character per byte. */
 export function encoded(args: readonly string[]): string {
   const parts = args.map((word) => `$${word.length}\r\n${word}\r\n`);
@@ -36,6 +32,10 @@ export class RealServer {
   #process: ChildProcess | null = null;
 
   async start(): Promise<void> {
+    if (spawnSync(BINARY, ['--version']).status !== 0)
+      throw new Error(
+        `${BINARY} does not run. Install it (Debian: apt-get install redis-server), or name it in REDIS_SERVER.`,
+      );
     const socket = join(this.#folder, 'socket');
     // A high `hz` makes the server time out blocked clients promptly.
     const options = [

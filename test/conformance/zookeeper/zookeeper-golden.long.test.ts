@@ -5,9 +5,7 @@ import { unpack } from '../packed.ts';
 import { SEQUENCES, sequence } from './zookeeper-sequences.ts';
 import { simulated } from './zookeeper-simulated.ts';
 
-/**
- * The responses of ZooKeeper 3.8.0 (Debian 12's package), recorded by zookeeper-real.long.test.ts.
- */
+/** The responses of ZooKeeper 3.8.0 (Debian 12's package): see zookeeper-timing.release.test.ts. */
 const golden = unpack(
   readFileSync(new URL('../../golden/zookeeper-3.8.0.json', import.meta.url), 'utf8'),
 );

@@ -39,8 +39,6 @@ testOnRealServers(MARIADB_CASES, {
 
 testOnRealServers(MONGO_CASES, {
   areInstalled: hasMongoDb,
-  // Debian has no MongoDB. `.ci/run` sets the variable whenever it installs one.
-  isRequired: process.env['MONGOD'] !== undefined,
   missing:
     'mongod does not run: install MongoDB (conda-forge: mongodb), or name the program in MONGOD',
   createCluster: (story) => new RealMongoCluster(story),

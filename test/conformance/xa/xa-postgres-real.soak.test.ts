@@ -6,11 +6,11 @@ import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { Postgres } from '../postgres.ts';
 import { getSimulatedResults, packed, POSTGRES } from './xa-golden.ts';
 import { BALANCE, type XaCall } from './xa-sequences.ts';
-import { IS_RECORDING, REAL_SERVER } from '../mode.ts';
+import { IS_RECORDING } from '../mode.ts';
 
 const PORT = 19_432;
 
-describe('two real PostgreSQL clusters', REAL_SERVER, () => {
+describe('two real PostgreSQL clusters', () => {
   const folder = mkdtempSync(join(tmpdir(), 'splitbrain-postgres-'));
   const [here, there] = ['here', 'there'].map(
     (name, index) => new Postgres(join(folder, name), PORT + index),

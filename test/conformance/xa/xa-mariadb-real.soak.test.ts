@@ -5,11 +5,11 @@ import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 
 import { MariaDb } from '../mariadb.ts';
 import { getSimulatedResults, MARIADB, packed } from './xa-golden.ts';
-import { IS_RECORDING, REAL_SERVER } from '../mode.ts';
+import { IS_RECORDING } from '../mode.ts';
 
 const PORT = 19_306;
 
-describe('a real MariaDB server', REAL_SERVER, () => {
+describe('a real MariaDB server', () => {
   const folder = mkdtempSync(join(tmpdir(), 'splitbrain-mariadb-'));
   const server = new MariaDb(folder, PORT);
 

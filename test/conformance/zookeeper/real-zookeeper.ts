@@ -4,10 +4,8 @@ import { existsSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { setTimeout as pause } from 'node:timers/promises';
-import { afterEach, beforeEach, describe, expect, it } from 'vitest';
+import { afterEach, beforeEach } from 'vitest';
 
-import { IS_RECORDING, REAL_SERVER_WITH_EXPIRY, REAL_TIMING } from '../mode.ts';
-import { pack } from '../packed.ts';
 import { SEQUENCES, TICK_MS, TIMEOUT_MS, sequence, type Step } from './zookeeper-sequences.ts';
 import { simulated } from './zookeeper-simulated.ts';
 import { transcript, type Observed } from './zookeeper-transcript.ts';
@@ -16,9 +14,7 @@ import { WireClient, type WireReply } from './zookeeper-wire.ts';
 /** The location of the jar files. */
 const CLASSPATH = process.env['ZOOKEEPER_CLASSPATH'] ?? '/usr/share/java/*';
 const PORT = 19_021;
-const GOLDEN = new URL('../../golden/zookeeper-3.8.0.json', import.meta.url);
-/** The number of concurrent sequences. With many more, the clients' heartbeats are late. */
-const WAVE = 100;
+export const ALL_INDICES = Array.from({ length: SEQUENCES }, (_, index) => index);
 /**
  * Tolerance for the time between the server's last message from a client and the other client's
  * first event.
@@ -91,7 +87,7 @@ function multiResults({ status, results }: WireReply): Observed['results'] & obj
 }
 
 /** Plays the sequences with these numbers, `wave` at a time, and returns their transcripts. */
-async function playSequences(indices: readonly number[], wave: number) {
+export async function playSequences(indices: readonly number[], wave: number) {
   const real: (readonly string[])[] = [];
   for (let from = 0; from < indices.length; from += wave) {
     const played = indices.slice(from, from + wave).map(async (index) => {
@@ -106,7 +102,7 @@ async function playSequences(indices: readonly number[], wave: number) {
   return real;
 }
 
-function findDifferences(indices: readonly number[], real: readonly (readonly string[])[]) {
+export function findDifferences(indices: readonly number[], real: readonly (readonly string[])[]) {
   return indices.flatMap((index, position) => {
     const steps = sequence(index);
     const ours = simulated(index, steps);
@@ -120,8 +116,8 @@ function findDifferences(indices: readonly number[], real: readonly (readonly st
   });
 }
 
-describe('a real ZooKeeper server', () => {
-  const all = Array.from({ length: SEQUENCES }, (_, index) => index);
+/** Starts a server before each test of the file, and stops it afterwards. */
+export function useRealZooKeeper(): void {
   let folder: string;
   let server: ChildProcess | undefined;
 
@@ -159,19 +155,4 @@ describe('a real ZooKeeper server', () => {
     if (server?.kill('SIGKILL')) await once(server, 'exit');
     rmSync(folder, { recursive: true, force: true });
   });
-
-  it(
-    'matches the simulated one on sequences without session expiry',
-    REAL_SERVER_WITH_EXPIRY,
-    async () => {
-      const indices = all.filter((index) => sequence(index).every(({ does }) => does !== 'expire'));
-      expect(findDifferences(indices, await playSequences(indices, 10))).toEqual([]);
-    },
-  );
-
-  it('expires sessions at the same time as the simulated one', REAL_TIMING, async () => {
-    const real = await playSequences(all, WAVE);
-    if (IS_RECORDING) writeFileSync(GOLDEN, pack(real));
-    expect(findDifferences(all, real)).toEqual([]);
-  });
-});
+}

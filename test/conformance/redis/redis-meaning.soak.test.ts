@@ -1,9 +1,8 @@
 import { expect, it } from 'vitest';
 
-import { findRedisMeaning } from '../../../src/services/wire/calls/redis-meaning.ts';
-import { isWriteAccess } from '../../../src/sim/calls/call-meaning.ts';
-import { REAL_SERVER } from '../mode.ts';
 import { RealRedis } from './real-redis.ts';
+import { updateRecording } from '../recordings.ts';
+import { classify, formatRow, RECORDING } from './redis-meaning.ts';
 
 type Entry = [name: string, arity: number, flags: string[], ...rest: unknown[]];
 
@@ -22,7 +21,7 @@ const MAY_WRITE = /^(?:EVAL|EVALSHA|FCALL|EXEC|S?PUBLISH)$/;
 /** These change the server's code or serve its own debugging, or name channels in place of keys. */
 const NOT_DATA = /^(?:FUNCTION|PFDEBUG|PFSELFTEST|MONITOR|SYNC|S(?:UN)?SUBSCRIBE)$/;
 
-it('classifies each command as COMMAND does', REAL_SERVER, async () => {
+it('classifies each command as COMMAND does', async () => {
   const redis = new RealRedis(19_090);
   await redis.start();
   try {
@@ -31,7 +30,7 @@ it('classifies each command as COMMAND does', REAL_SERVER, async () => {
       return subcommands.length > 0 ? subcommands : [entry];
     });
     expect(entries.length).toBeGreaterThan(300);
-    const [ours, theirs] = [new Map<string, unknown>(), new Map<string, unknown>()];
+    const rows: string[][] = [];
     for (const [fullName, arity, flags] of entries) {
       const [name = '', ...words] = fullName.toUpperCase().split('|');
       if (NOT_DATA.test(name)) continue;
@@ -45,20 +44,18 @@ it('classifies each command as COMMAND does', REAL_SERVER, async () => {
       // Redis 7.0 marks the streams of XREADGROUP as read-only, although their groups change.
       const isWritten = (modes: string[]): boolean =>
         name === 'XREADGROUP' || !modes.includes('RO');
-      theirs.set(fullName, {
-        writes,
-        reads: flags.includes('readonly') && keys.length > 0,
-        keys: keys.map(([key, modes]) => [key, writes && isWritten(modes)]),
-      });
-      const { effect, data = [] } = findRedisMeaning(name, args);
-      const accesses = data.filter(({ key }) => key !== null);
-      ours.set(fullName, {
-        writes: effect === 'write',
-        reads: effect === 'read' && accesses[0]?.mode === 'read',
-        keys: accesses.map((access) => [access.key, isWriteAccess(access)]),
-      });
+      rows.push(
+        formatRow([name, ...args].join(' '), {
+          writes,
+          reads: flags.includes('readonly') && keys.length > 0,
+          keys: keys.map(([key, modes]) => [key, writes && isWritten(modes)]),
+        }),
+      );
     }
-    expect(ours).toEqual(theirs);
+    // The server lists its commands in the order of a hash table.
+    rows.sort(([a], [b]) => (a! < b! ? -1 : 1));
+    updateRecording(RECORDING, rows);
+    expect(rows.map(([command]) => classify(command!))).toEqual(rows);
   } finally {
     await redis.stop();
   }

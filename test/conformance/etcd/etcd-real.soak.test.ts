@@ -10,7 +10,7 @@ import type {
 import { SEQUENCES, sequence, simulated, formatOutcome, withLeases } from './etcd-sequences.ts';
 import { pack } from '../packed.ts';
 import { decoded, encoded, RealEtcd, revisionOf, type Json } from './real-etcd.ts';
-import { IS_RECORDING, REAL_SERVER } from '../mode.ts';
+import { IS_RECORDING } from '../mode.ts';
 
 const GOLDEN = new URL('../../golden/etcd-3.4.23.json', import.meta.url);
 
@@ -87,7 +87,7 @@ async function perform(server: RealEtcd, change: Change, lease: number): Promise
   }
 }
 
-describe('a real etcd server', REAL_SERVER, () => {
+describe('a real etcd server', () => {
   const server = new RealEtcd(19_041);
 
   beforeAll(() => server.start());
