@@ -5,9 +5,6 @@ import { join } from 'node:path';
 
 import { afterAll, describe, expect, test } from 'vitest';
 import { matchMessage } from '../message.ts';
-import { sampleTests } from '../support/sample-tests.ts';
-
-sampleTests();
 
 const CLI = join(import.meta.dirname, '../../bin/splitbrain.js');
 const FUTURE_NODE = join(import.meta.dirname, 'programs/future-node.cjs');

@@ -6,9 +6,11 @@ import { PROTOCOLS } from '../../src/scenario/model/registry.ts';
 import { runScenario } from '../../src/scenario/runner/run.ts';
 import type { Scenario } from '../../src/scenario/model/scenario.ts';
 import { property } from './run-toy.ts';
-import { scaled } from '../support/full-run.ts';
+import { listSeeds } from '../support/seeds.ts';
 
 const FOLDER = new URL('../../scenarios/raft/', import.meta.url);
+/** With leader-local reads, this seed has a stale read. */
+const STALE_READ = 5;
 
 function scenario(name: string, change: (text: string) => string = (text) => text): Scenario {
   const text = readFileSync(new URL(`${name}.yaml`, FOLDER), 'utf8');
@@ -32,7 +34,7 @@ describe('stopAtViolation', () => {
   it('gives the same verdicts as a check after the run, and does not change passing runs', () => {
     const faulty = scenario('default-faults', (text) => text.replace('readIndex', 'leaderLocal'));
     let violated = 0;
-    for (let seed = 1; seed <= SEEDS; seed += 1) {
+    for (const seed of [STALE_READ, ...listSeeds({ gate: 4, soak: 120 })]) {
       const whole = runScenario(faulty, { seed: String(seed) });
       const stopped = runScenario(faulty, { seed: String(seed), stopAtViolation: true });
       const { verdict, event } = property(stopped, 'linearizable');
@@ -46,6 +48,3 @@ describe('stopAtViolation', () => {
     expect(violated).toBeGreaterThan(0);
   });
 });
-
-/** Enough seeds for some runs to have a stale read. */
-const SEEDS = scaled(120);

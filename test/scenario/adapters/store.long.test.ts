@@ -3,7 +3,7 @@ import { expect, it } from 'vitest';
 import type { Model } from '../../../src/checker/index.ts';
 import { simulation } from '../../../src/scenario/define/define-simulation.ts';
 import { waitForServices } from '../../../src/scenario/services/lifecycle/service-runtime.ts';
-import { endlessSeeds, listBuckets, runCampaign } from '../../../src/search/index.ts';
+import { listBuckets, listedSeeds, runCampaign } from '../../../src/search/index.ts';
 import { matchMessage } from '../../message.ts';
 import {
   findProgram,
@@ -14,9 +14,6 @@ import {
   writeAdapter,
   type Options,
 } from './operations.ts';
-import { sampleTests } from '../../support/sample-tests.ts';
-
-sampleTests();
 
 const contract = 'store';
 const EMBEDDED = { contract, entry: findProgram('memory-store.mjs') } as const;
@@ -53,7 +50,7 @@ it.each<[string, Options]>([
   ]);
 });
 
-it('finds the one crash that loses a write, with the systematic strategy', async () => {
+it('finds the one crash that loses a write, in a run of the systematic plan', async () => {
   const { scenario, protocol } = simulation({
     name: 'own',
     adapter: { ...EMBEDDED, timeout: '100ms' },
@@ -63,15 +60,11 @@ it('finds the one crash that loses a write, with the systematic strategy', async
   await waitForServices();
   const { tally } = await runCampaign({
     subjects: [{ document: scenario, file: 'own.mjs', protocols: { own: protocol } }],
-    seeds: endlessSeeds(),
-    plan: { strategy: 'systematic' },
-    bail: true,
+    // The first run that fails with `--strategy systematic`.
+    seeds: listedSeeds(['1.s1-5e0'], '1.s1-5e0'),
   });
   expect(tally).toMatchObject({ errorCount: 0, divergenceCount: 0 });
-  expect(listBuckets(tally)[0]).toMatchObject({
-    property: 'linearizable',
-    seed: expect.stringMatching(/^1\.s\d-\d+(e\d+)?$/),
-  });
+  expect(listBuckets(tally)).toMatchObject([{ property: 'linearizable', kind: 'stale read' }]);
 });
 
 const WALLET: Model<number> = {

@@ -15,6 +15,7 @@ import { PROTOCOLS } from '../../../src/scenario/model/registry.ts';
 import { runScenario } from '../../../src/scenario/runner/run.ts';
 import type { RunResult } from '../../../src/scenario/run/run-result.ts';
 import { matchMessage } from '../../message.ts';
+import { listSeeds } from '../../support/seeds.ts';
 
 const FILE = 'quorum-core.yaml';
 const subject = readSubject(
@@ -24,6 +25,9 @@ const subject = readSubject(
 const { document } = subject;
 const buggy = withDocument(subject, { ...document, bug: 'commit-needs-everyone' });
 const seeds = Array.from({ length: 30 }, (_, index) => `core-${index}`);
+/** Together, these leave servers isolated, down and paused. Each of them exposes the bug. */
+const PINNED_SEEDS = ['core-0', 'core-1', 'core-2'];
+const RUN_SEEDS = [...PINNED_SEEDS, ...listSeeds({ gate: 2, soak: 30 }).map(String)];
 
 const violated = ({ properties }: RunResult): string[] =>
   properties.filter(({ verdict }) => verdict === 'violated').map(({ name }) => name);
@@ -31,15 +35,18 @@ const livenessOf = ({ properties }: RunResult): string =>
   properties.find(({ name }) => name === 'liveness')!.sentence;
 
 describe('a run that heals a quorum core', () => {
-  const runs = seeds.map((seed) => runScenario(compileDocument(subject), { seed }));
+  const runs = RUN_SEEDS.map((seed) => runScenario(compileDocument(subject), { seed }));
 
   it('picks a majority but not all servers, and varies it by seed', () => {
-    for (const { core } of runs) {
-      expect(core!.core.length).toBeGreaterThanOrEqual(3);
-      expect(core!.core.length).toBeLessThan(5);
-      for (const name of Object.keys(core!.left)) expect(core!.core).not.toContain(name);
+    const scenario = compileDocument(subject);
+    const cores = seeds.map((seed) => selectQuorumCore(scenario, seed)!);
+    for (const { core, left } of cores) {
+      expect(core.length).toBeGreaterThanOrEqual(3);
+      expect(core.length).toBeLessThan(5);
+      for (const name of Object.keys(left)) expect(core).not.toContain(name);
     }
-    expect(new Set(runs.map(({ core }) => core!.core.join())).size).toBeGreaterThan(5);
+    expect(new Set(cores.map(({ core }) => core.join())).size).toBeGreaterThan(5);
+    for (const { core, seed } of runs) expect(core).toEqual(selectQuorumCore(scenario, seed));
     const states = new Set(runs.flatMap(({ core }) => Object.values(core!.left)));
     expect(states).toEqual(new Set(['cut', 'down', 'paused']));
   });
@@ -79,7 +86,7 @@ describe('a run that heals a quorum core', () => {
   });
 
   it('has the same hash when the scenario lists the core that the seed picked', () => {
-    for (const run of runs.slice(0, 5)) {
+    for (const run of runs) {
       const explicit = withDocument(subject, withExplicitCore(document, run));
       expect(writeScenario(explicit.document)).toContain('heal: [ n');
       expect(runScenario(compileDocument(explicit), { seed: run.seed }).hash).toBe(run.hash);
@@ -89,21 +96,18 @@ describe('a run that heals a quorum core', () => {
 
 describe('a leader that waits for all servers', () => {
   it('violates liveness with a quorum core, but not when all servers are healed', () => {
-    const caught = (heal: 'all' | 'quorum-core'): number =>
-      seeds.filter((seed) => {
+    const listCaught = (heal: 'all' | 'quorum-core', tried: readonly string[]): string[] =>
+      tried.filter((seed) => {
         const liveness = { within: '10s', heal };
         const run = withDocument(buggy, { ...buggy.document, liveness });
         return violated(runScenario(compileDocument(run), { seed })).includes('liveness');
-      }).length;
-    expect(caught('quorum-core')).toBeGreaterThan(5);
-    expect(caught('all')).toBe(0);
+      });
+    expect(listCaught('quorum-core', PINNED_SEEDS)).toEqual(PINNED_SEEDS);
+    expect(listCaught('all', RUN_SEEDS)).toEqual([]);
   });
 
   it('shrinks to a scenario that lists the core and fails in the same way', () => {
-    const seed = seeds.find((one) =>
-      violated(runScenario(compileDocument(buggy), { seed: one })).includes('liveness'),
-    )!;
-    const shrunk = shrink({ subject: buggy, seed });
+    const shrunk = shrink({ subject: buggy, seed: 'core-0' });
     expect(shrunk.failure.property).toBe('liveness');
     expect(shrunk.minimal).toBe(true);
     expect(shrunk.after.faults).toBeLessThanOrEqual(1);

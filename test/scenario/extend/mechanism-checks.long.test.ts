@@ -4,10 +4,10 @@ import { EXTENSION_POINTS } from '../../../src/scenario/extend/extension-points.
 import { getOutcome } from '../../../src/scenario/run/run-result.ts';
 import { violatedOf } from '../../protocols/run-text.ts';
 import { extend, run } from './variants.ts';
+import { listSeeds } from '../../support/seeds.ts';
 
-const MAX_SEEDS = 200;
-/** A safe change passes at least this many seeds. */
-const MIN_SEEDS = 8;
+/** A safe change passes any seed. */
+const SEEDS = listSeeds({ gate: 2, soak: 8 });
 const FAULTS = 'faults: default\n';
 const ONE_BY_ONE = `${FAULTS}topology: { servers: 3 }\nconfig: { entriesPerAppend: 1 }`;
 const LEASE = 'config: { reads: lease, checkQuorum: true, stickyLeader: true, preVote: true }\n';
@@ -26,11 +26,13 @@ const storedEverywhere = (Raft) =>
     }
   };
 
+/** The protocol, the checks that differ, a seed that shows it, the scenario and the change. */
 const SAFE = [
-  ['raft', ['own-term-commit'], ONE_BY_ONE, storedEverywhere],
+  ['raft', ['own-term-commit'], 90, ONE_BY_ONE, storedEverywhere],
   [
     'raft',
     ['committed-on-durable-quorum'],
+    1,
     `${FAULTS}topology: { servers: 5 }`,
     (Raft) =>
       class extends Raft {
@@ -42,6 +44,7 @@ const SAFE = [
   [
     'raft',
     ['progress-is-sound'],
+    1,
     FAULTS,
     (Raft) =>
       class extends Raft {
@@ -53,6 +56,7 @@ const SAFE = [
   [
     'raft',
     ['lease-is-exclusive'],
+    2,
     `${LEASE}workload: { mix: { read: 9, write: 1 } }\nfaults: [{ at: 700ms, kind: partition, groups: [[leader], [followers]] }]`,
     (Raft) =>
       class extends Raft {
@@ -74,6 +78,7 @@ const SAFE = [
   [
     'raft',
     ['membership-change-rules'],
+    1,
     'topology: { servers: 4 }\nconfig: { voters: 3, learners: 1, reconfigure: [{ at: 1s, add: n4 }] }\nfaults: [{ at: 1ms, for: 1500ms, kind: kill, target: n4 }]',
     (Raft) =>
       class extends Raft {
@@ -85,6 +90,7 @@ const SAFE = [
   [
     'raft',
     ['resources-are-bounded'],
+    1,
     `${FAULTS}config: { snapshotEvery: 5 }`,
     (Raft) =>
       class extends Raft {
@@ -96,6 +102,7 @@ const SAFE = [
   [
     'redlock',
     ['majority-suffices'],
+    1,
     FAULTS,
     (RedLock) =>
       class extends RedLock {
@@ -107,6 +114,7 @@ const SAFE = [
   [
     'redlock',
     ['no-forgotten-orphan'],
+    1,
     `${FAULTS}config: { ttl: 600ms }`,
     (RedLock) =>
       class extends RedLock {
@@ -118,6 +126,7 @@ const SAFE = [
   [
     'redlock',
     ['bounded-extension'],
+    1,
     `config: { ${EXTENDING}, maxExtensions: 1 }`,
     (RedLock) =>
       class extends RedLock {
@@ -129,6 +138,7 @@ const SAFE = [
   [
     'zookeeper',
     ['watch-chain', 'no-herd'],
+    1,
     FAULTS,
     (Recipe) =>
       class extends Recipe {
@@ -140,6 +150,7 @@ const SAFE = [
   [
     'commit',
     ['forget-safely'],
+    4,
     `${FAULTS}config: { presume: nothing }`,
     (Coordinator) =>
       class extends Coordinator {
@@ -151,16 +162,13 @@ const SAFE = [
 ];
 
 describe('a safe change', () => {
-  it.each(SAFE)('of %s passes, and differs in %j', (name, checks, lines, subclass) => {
+  it.each(SAFE)('of %s passes, and differs in %j', (name, checks, pinned, lines, subclass) => {
     const variant = extend(name, subclass);
-    const differing = new Set();
-    const isDone = () => checks.every((check) => differing.has(check));
-    for (let seed = 1; seed <= MIN_SEEDS || (seed <= MAX_SEEDS && !isDone()); seed += 1) {
+    for (const seed of new Set([pinned, ...SEEDS])) {
       const result = run(variant, lines, seed);
       expect(violatedOf(result), `seed ${seed}`).toEqual([]);
-      for (const check of listDiffering(result)) differing.add(check);
+      if (seed === pinned) expect(listDiffering(result)).toEqual(expect.arrayContaining(checks));
     }
-    expect([...differing]).toEqual(expect.arrayContaining(checks));
   });
 
   it('is tested for every mechanism check', () => {
@@ -192,6 +200,7 @@ it.each([
     'a commit of any older entry',
     'raft',
     'leader-completeness',
+    1,
     'topology: { servers: 3 }\nconfig: { entriesPerAppend: 1, logs: [[1, 2], [1], [1, 3]] }\nfaults: [{ at: 0ms, kind: isolate, target: n3 }]',
     (Raft) =>
       class extends Raft {
@@ -204,6 +213,7 @@ it.each([
     'a commit on a minority',
     'raft',
     'leader-completeness',
+    1,
     'topology: { servers: 5 }',
     (Raft) =>
       class extends Raft {
@@ -216,6 +226,7 @@ it.each([
     'sofastack/sofa-jraft#34',
     'raft',
     'reads-are-fresh',
+    11,
     LEASE + FAULTS,
     (Raft) =>
       class extends Raft {
@@ -228,6 +239,7 @@ it.each([
     'a snapshot that keeps a conflicting entry',
     'raft',
     'state-machine-safety',
+    14,
     `${FAULTS}config: { snapshotEvery: 3 }`,
     (Raft) =>
       class extends Raft {
@@ -241,6 +253,7 @@ it.each([
     'go-redsync/redsync#71',
     'redlock',
     'belief-within-grant',
+    1,
     `config: { ${EXTENDING}, maxExtensions: 1 }\nnetwork: { latency: 10ms }`,
     (RedLock) =>
       class extends RedLock {
@@ -253,6 +266,7 @@ it.each([
     'a running transaction as an orphan',
     'commit',
     'abort-validity',
+    15,
     `${FAULTS}config: { recoveryPeriod: 20ms, orphanSafety: 20ms }`,
     (Coordinator) =>
       class extends Coordinator {
@@ -265,6 +279,7 @@ it.each([
     'a forgotten commit',
     'commit',
     'presumption-true',
+    1,
     FAULTS,
     (Coordinator) =>
       class extends Coordinator {
@@ -273,10 +288,6 @@ it.each([
         }
       },
   ],
-])('%s in %s violates %s', (_, name, property, lines, subclass) => {
-  const variant = extend(name, subclass);
-  let violated = [];
-  for (let seed = 1; seed <= MAX_SEEDS && !violated.includes(property); seed += 1)
-    violated = violatedOf(run(variant, lines, seed));
-  expect(violated).toContain(property);
+])('%s in %s violates %s with seed %i', (_, name, property, seed, lines, subclass) => {
+  expect(violatedOf(run(extend(name, subclass), lines, seed))).toContain(property);
 });

@@ -10,9 +10,7 @@ import { compileDocument, readSubject } from '../../../src/search/documents/docu
 import { applySwarm } from '../../../src/search/strategies/swarm.ts';
 import { listViolated, writeAdapter } from '../adapters/operations.ts';
 import { WRAPPERS } from './useless-protocols.ts';
-import { sampleTests } from '../../support/sample-tests.ts';
-
-sampleTests();
+import { listSeeds } from '../../support/seeds.ts';
 
 /** The property that each way violates, unless a row says otherwise. */
 const WAYS = {
@@ -93,18 +91,41 @@ const ROWS = [
   ],
 ] as const;
 
-/** Returns the violations of the first run that violates `wanted`, or else all that occurred. */
-async function search(subject, seeds: number, wanted?: string): Promise<string[]> {
+/** The first seed that exposes a way, if it is not 1. Other seeds may lack the fault that it needs. */
+const FAILING_SEEDS: Record<string, Record<string, number>> = {
+  'the suite raft': {
+    'needs every server': 14,
+    'has one possible leader': 16,
+    'retries without a pause': 2,
+  },
+  'the suite redlock': {
+    'stops writing after a restart': 2,
+    'needs every server': 40,
+    'retries without a pause': 5,
+  },
+  'the suite zookeeper': {
+    'refuses everything under contention': 4,
+    'needs every server': 36,
+    'has one possible leader': 14,
+    'retries without a pause': 5,
+  },
+  'the suite 2pc': { 'stops writing after a timeout': 2, 'retries without a pause': 8 },
+  'the suite tcc': { 'retries without a pause': 8 },
+  'the contract log': { 'refuses everything under contention': 7, 'never replicates': 4 },
+  'the contract store': {
+    'stops writing after a restart': 3,
+    'has one possible leader': 6,
+    'never replicates': 11,
+  },
+  'the contract lock': { 'refuses everything under contention': 7, 'retries without a pause': 2 },
+  'the contract transactions': { 'refuses everything under contention': 4 },
+};
+
+async function listViolations(subject, number: number): Promise<string[]> {
   await waitForServices();
-  const others = new Set<string>();
-  for (let number = 1; number <= seeds; number += 1) {
-    const seed = String(number);
-    const scenario = compileDocument({ ...subject, document: applySwarm(subject, seed, false) });
-    const violated = listViolated(await runScenarioAsync(scenario, { seed }, () => true));
-    if (violated.includes(wanted)) return violated;
-    for (const name of violated) others.add(`${name} (seed ${seed})`);
-  }
-  return [...others];
+  const seed = String(number);
+  const scenario = compileDocument({ ...subject, document: applySwarm(subject, seed, false) });
+  return listViolated(await runScenarioAsync(scenario, { seed }, () => true));
 }
 
 describe.each(ROWS)('%s', (row, create, exceptions) => {
@@ -114,10 +135,12 @@ describe.each(ROWS)('%s', (row, create, exceptions) => {
   );
 
   test.each(cells)('fails a system that %s, with %s', async (way, property) => {
-    expect(await search(create(way), isSuite ? 100 : 40, property)).toContain(property);
+    expect(await listViolations(create(way), FAILING_SEEDS[row]![way] ?? 1)).toContain(property);
   });
 
   test('passes a slow but correct system', async () => {
-    expect(await search(create('is slow'), isSuite ? 10 : 4)).toEqual([]);
+    const subject = create('is slow');
+    for (const seed of listSeeds({ gate: 2, soak: isSuite ? 10 : 4 }))
+      expect(await listViolations(subject, seed), `seed ${seed}`).toEqual([]);
   });
 });

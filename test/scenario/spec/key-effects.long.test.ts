@@ -12,9 +12,6 @@ import type { NodeEnv } from '../../../src/sim/engine/env.ts';
 import { isMapping, ScenarioError } from '../../../src/util/index.ts';
 import { createService } from '../service-runs.ts';
 import { toy } from '../toy-protocol.ts';
-import { sampleTests } from '../../support/sample-tests.ts';
-
-sampleTests();
 
 /** Sends the time and what it found on its disk to all nodes, and keeps appending to its file. */
 function createGossiper(env: NodeEnv) {
@@ -206,6 +203,15 @@ async function observe(document: unknown, seed: string) {
   }
 }
 
+const controls = new Map<string, string>();
+
+/** Many keys are compared with the same run without them. */
+async function observeControl(document: unknown, seed: string): Promise<string> {
+  const key = JSON.stringify([document, seed]);
+  if (!controls.has(key)) controls.set(key, (await observe(document, seed)).seen);
+  return controls.get(key)!;
+}
+
 test('the table has every key of the schema', () => {
   const keys = listKeysAt([]).flatMap((key) =>
     SECTIONS.includes(key) ? listKeysAt([key]).map((inner) => `${key}.${inner}`) : [key],
@@ -232,7 +238,7 @@ describe.each(Object.entries(SUBJECTS))('%s', (_name, subject) => {
       isNoticed =
         errors.length > 0
           ? errors.some((error) => error.startsWith(path[0]!))
-          : seen !== (await observe(without, String(seed))).seen;
+          : seen !== (await observeControl(without, String(seed)));
     }
     expect(isNoticed).toBe(true);
   });

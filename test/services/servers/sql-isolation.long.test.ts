@@ -9,9 +9,6 @@ import { postgres } from '../../../src/services/servers/postgres/index.ts';
 import type { Server } from '../../../src/services/servers/server.ts';
 import { SimulatorLimits } from '../../../src/sim/engine/limits.ts';
 import { serviceWorld } from '../runtime/service-world.ts';
-import { sampleTests } from '../../support/sample-tests.ts';
-
-sampleTests();
 
 type Statement = string | readonly [sql: string, values: readonly string[]];
 

@@ -9,9 +9,6 @@ import { packagePath } from '../../../../src/util/package-paths.ts';
 import { matchMessage } from '../../../message.ts';
 import { graphWith, write } from './compare.ts';
 import { createProject, linkTo, loadResult, WITH_TYPESCRIPT } from './temporary-project.ts';
-import { sampleTests } from '../../../support/sample-tests.ts';
-
-sampleTests();
 
 const METADATA = {
   'tsconfig.json': {
