@@ -32,7 +32,7 @@ export interface CliOptions {
 }
 
 /** Removes the color settings of the developer's terminal from the environment. */
-function environment({ env = {} }: CliOptions): NodeJS.ProcessEnv {
+export function environment({ env = {} }: CliOptions): NodeJS.ProcessEnv {
   const inherited = { ...process.env };
   delete inherited['NO_COLOR'];
   delete inherited['FORCE_COLOR'];
