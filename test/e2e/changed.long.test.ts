@@ -6,21 +6,21 @@ import { matchMessage } from '../message.ts';
 import { PROJECT } from '../search/campaign/changed-project.ts';
 import { commit, git, NEEDS_GIT, writeFiles } from '../support/git.ts';
 import { Workshop } from './cli.ts';
-import { sampleTests } from '../support/sample-tests.ts';
+import { useCliProcess } from './cli-process.ts';
 
-sampleTests(3);
+const cli = useCliProcess();
 
 describe('fuzz --changed', NEEDS_GIT, () => {
   const shop = new Workshop();
   const app = shop.path('my app');
   const env = { CI: '', GITHUB_ACTIONS: '', GITHUB_BASE_REF: 'main' };
-  const cli = (line: string, more = {}) =>
-    shop.shell(`cd 'my app' && $SPLITBRAIN ${line}`, { env: { ...env, ...more } });
-  const fuzz = (line: string, more = {}) => cli(`fuzz --changed --no-shrink ${line}`, more);
+  const run = (line: string, more = {}) =>
+    cli.run({ folder: app }, line, { env: { ...env, ...more } });
+  const fuzz = (line: string, more = {}) => run(`fuzz --changed --no-shrink -j 0 ${line}`, more);
   const edit = (file: keyof typeof PROJECT) => {
     writeFiles(app, { [file]: `${PROJECT[file]}\n` });
+    return cli.restart();
   };
-  const readJson = (file: string) => JSON.parse(readFileSync(join(app, file), 'utf8'));
 
   beforeAll(() => {
     git(shop.folder, 'init');
@@ -37,15 +37,16 @@ describe('fuzz --changed', NEEDS_GIT, () => {
     shop.remove();
   });
 
-  it('finds a bug in changed code with any workers and shards, and names the run', () => {
-    edit('enqueue.mjs');
-    expect(fuzz('--seeds 6 --workers 2 --json > whole.json').code).toBe(1);
-    for (const index of [1, 2])
-      fuzz(`--seeds 6 --workers 0 --shard ${index}/2 --json > shard-${index}.json`);
-    const [whole, merged] = [
-      readJson('whole.json'),
-      JSON.parse(cli('merge shard-1.json shard-2.json --json').stdout),
-    ];
+  it('finds a bug in changed code with any workers and shards, and names the run', async () => {
+    await edit('enqueue.mjs');
+    const { code, stdout } = await fuzz('--seeds 6 --workers 2 --json');
+    expect(code).toBe(1);
+    for (const index of [1, 2]) {
+      const shard = await fuzz(`--seeds 6 --shard ${index}/2 --json`);
+      writeFiles(app, { [`shard-${index}.json`]: shard.stdout });
+    }
+    const whole = JSON.parse(stdout);
+    const merged = JSON.parse((await run('merge shard-1.json shard-2.json --json')).stdout);
     const [{ runs, faultPoints, attributed }] = whole.changed.plans;
     expect(attributed).toEqual(['my app/enqueue.mjs']);
     expect(runs.length).toBeLessThan(faultPoints);
@@ -53,34 +54,35 @@ describe('fuzz --changed', NEEDS_GIT, () => {
     expect(merged.coverage.systematic).toEqual(whole.coverage.systematic);
     expect(merged.buckets).toEqual(whole.buckets);
     const [{ seed, hash }] = whole.buckets;
-    const [replayed] = JSON.parse(cli(`run --seed ${seed} --json`).stdout).runs;
+    const [replayed] = JSON.parse((await run(`run --seed ${seed} --json`)).stdout).runs;
     expect(replayed.hash).toBe(hash);
   });
 
-  it('says what it selected, and how to run the rest', () => {
-    edit('source/stock.ts');
-    const { code, stdout } = fuzz('--seeds 2');
+  it('says what it selected, and how to run the rest', async () => {
+    await edit('source/stock.ts');
+    const { code, stdout } = await fuzz('--seeds 2');
     expect(code).toBe(0);
     expect(stdout).toEqual(matchMessage('origin/main', 'my app/source/stock.ts'));
     expect(stdout).toMatch(/ --changed [0-9a-f]{40} --seeds 3\.\.\d+/);
   });
 
-  it('selects the whole plan for the simulation file, and says why', () => {
-    edit('splitbrain.sim.mjs');
-    const stdout = fuzz('--seeds 1').stdout.replaceAll(/\n {4}(?=\S)/g, ' ');
+  it('selects the whole plan for the simulation file, and says why', async () => {
+    await edit('splitbrain.sim.mjs');
+    const stdout = (await fuzz('--seeds 1')).stdout.replaceAll(/\n {4}(?=\S)/g, ' ');
     expect(stdout).toMatch(/ (\d+) of \1 fault points selected/);
     expect(stdout).toContain('my app/splitbrain.sim.mjs');
   });
 
-  it('passes without a run if only documentation changed, also in shards', () => {
-    edit('README.md');
+  it('passes without a run if only documentation changed, also in shards', async () => {
+    await edit('README.md');
     const summary = { GITHUB_ACTIONS: 'true', GITHUB_STEP_SUMMARY: join(app, 'summary.txt') };
     for (const index of [1, 2]) {
-      const line = `--shard ${index}/2 --junit junit.xml --json > shard-${index}.json`;
-      expect(fuzz(line, summary).code).toBe(0);
+      const shard = await fuzz(`--shard ${index}/2 --junit junit.xml --json`, summary);
+      expect(shard.code).toBe(0);
+      writeFiles(app, { [`shard-${index}.json`]: shard.stdout });
     }
     expect(readFileSync(summary.GITHUB_STEP_SUMMARY, 'utf8')).toContain('README');
-    const { code, stdout } = cli('merge shard-1.json shard-2.json');
+    const { code, stdout } = await run('merge shard-1.json shard-2.json');
     expect(code).toBe(0);
     expect(stdout).toEqual(matchMessage('nothing', 'my app/README.md'));
   });
@@ -93,8 +95,8 @@ describe('fuzz --changed', NEEDS_GIT, () => {
     ['--changed --swarm', '--swarm'],
     ['--changed --seeds @seeds.txt', '@seeds.txt'],
     ['raft/default-faults --changed', 'default-faults'],
-  ])('rejects %s', (line, detail) => {
-    const { code, stderr } = cli(`fuzz ${line}`);
+  ])('rejects %s', async (line, detail) => {
+    const { code, stderr } = await run(`fuzz ${line}`);
     expect(code).toBe(64);
     expect(stderr).toEqual(matchMessage('--changed', detail));
   });

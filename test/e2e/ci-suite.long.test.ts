@@ -1,58 +1,54 @@
-import { spawnSync } from 'node:child_process';
-import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { mkdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { afterAll, beforeAll, expect, it } from 'vitest';
+import { afterAll, expect, it } from 'vitest';
 
-import { requireBuild } from './cli.ts';
+import { countCases } from '../support/seeds.ts';
+import { Workshop, type CliResult } from './cli.ts';
 
-const ROOT = join(import.meta.dirname, '../..');
-const page = readFileSync(join(ROOT, 'docs/guides/ci.md'), 'utf8');
+const SUITES = ['2pc', 'causal', 'raft', 'redlock', 'sequential', 'tcc', 'zookeeper'];
+
+const page = readFileSync(join(import.meta.dirname, '../../docs/guides/ci.md'), 'utf8');
 const [pullRequest, nightly, failure] = [...page.matchAll(/```shell\n([^]*?)```/g)].map(
-  ([, block]) => block!.trim().split('\n'),
+  ([, block]) => block!.trim().replaceAll(/ +#.*/g, '').split('\n'),
 );
 
-let folder = '';
-beforeAll(() => {
-  requireBuild();
-  folder = mkdtempSync(join(tmpdir(), 'splitbrain-suite-'));
-});
+const workshop = new Workshop();
 afterAll(() => {
-  rmSync(folder, { recursive: true, force: true });
+  workshop.remove();
 });
 
-/** Runs a command of the guide, by default with a single seed in place of a long range. */
-function follow(
-  line: string,
-  isShort = true,
-): { readonly status: number | null; readonly stdout: string } {
-  const command = line
-    .replace(/\s+#.*/, '')
-    .replace(/--seeds 1\.\.\d\d+/, isShort ? '--seeds 1..1 --workers 1' : '$&');
-  const args = command.split(' ').slice(2);
-  return spawnSync(process.execPath, [join(ROOT, 'bin/splitbrain.js'), ...args], {
-    cwd: folder,
-    env: { ...process.env, NO_COLOR: '1', GITHUB_ACTIONS: 'false' },
-    encoding: 'utf8',
-  });
+/** Runs a command of the guide. A campaign runs only its first seeds, in this thread. */
+function follow(line: string, seeds = 1): Promise<CliResult> {
+  const command = line.replace(/--seeds 1\.\.\d+/, `--seeds 1..${seeds} -j 0`);
+  return workshop.cli(command.split(' ').slice(2), { env: { GITHUB_ACTIONS: 'false' } });
 }
 
-it('the pull request job passes, and writes one JUnit suite for each scenario', () => {
-  expect(pullRequest!.map((line) => follow(line, false).status)).toEqual([0]);
-  const report = readFileSync(join(folder, 'junit.xml'), 'utf8');
-  for (const name of ['raft', 'redlock', 'zookeeper', '2pc', 'tcc', 'sequential', 'causal'])
-    expect(report).toContain(`<testsuite name="${name}"`);
+it('the pull request job passes the seven suites, also beside a source folder named core', async () => {
+  mkdirSync(workshop.path('core'));
+  expect(pullRequest).toHaveLength(1);
+  const seeds = countCases({ gate: 10, soak: 50 });
+  const { code, stdout } = await follow(`${pullRequest![0]!} --json`, seeds);
+  const { tally } = JSON.parse(stdout);
+  expect(code).toBe(0);
+  expect(Object.keys(tally.goals).sort()).toEqual(SUITES);
+  for (const suite of ['2pc', 'raft', 'redlock', 'zookeeper'])
+    for (const level of ['linearizable', 'sequential'])
+      expect(tally.verdicts[`${suite}/${level}`].holds).toBeGreaterThan(0);
+  for (const suite of ['sequential', 'causal'])
+    expect(Object.values(tally.goals[suite])[0]).toBeGreaterThan(0);
+  const report = readFileSync(workshop.path('junit.xml'), 'utf8');
+  for (const name of SUITES) expect(report).toContain(`<testsuite name="${name}"`);
 });
 
-it('the nightly job finds no violation, although one seed may not cover every fault', () => {
-  expect([0, 2]).toContain(follow(nightly![0]!).status);
+it('the nightly job finds no violation, although one seed may not cover every fault', async () => {
+  expect([0, 2]).toContain((await follow(nightly![0]!)).code);
 });
 
-it('a failure is reproduced from the name, the seed and the overrides', () => {
-  const [search, replay] = failure!.map((line) => follow(line));
-  expect([search!.status, replay!.status]).toEqual([1, 1]);
-  const command = failure![1]!.replace(/\s+#.*/, '');
-  const [, hash] = /--expect (\w+)/.exec(search!.stdout)!;
-  expect(search!.stdout).toContain(`${command} --expect ${hash!}`);
-  expect(replay!.stdout).toContain(`trace ${hash!}`);
+it('a failure is reproduced from the name, the seed and the overrides', async () => {
+  const search = await follow(failure![0]!);
+  const replay = workshop.spawned(failure![1]!.split(' ').slice(2));
+  expect([search.code, replay.code]).toEqual([1, 1]);
+  const [, hash] = /--expect (\w+)/.exec(search.stdout)!;
+  expect(search.stdout).toContain(`${failure![1]!} --expect ${hash!}`);
+  expect(replay.stdout).toContain(`trace ${hash!}`);
 });

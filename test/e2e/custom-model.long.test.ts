@@ -5,6 +5,9 @@ import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 
 import { matchMessage } from '../message.ts';
 import { Workshop } from './cli.ts';
+import { useCliProcess } from './cli-process.ts';
+
+const cli = useCliProcess();
 
 const HISTORY = [
   [0, 'deposit', 100, null],
@@ -27,8 +30,8 @@ afterAll(() => {
 });
 
 describe('a user-defined model on the command line', () => {
-  it('checks a history with a TypeScript model, without a build', () => {
-    const { code, stdout, stderr } = shop.spawned([
+  it('checks a history with a TypeScript model, without a build', async () => {
+    const { code, stdout, stderr } = await cli.run(shop, [
       'check',
       'history.jsonl',
       '--model',
@@ -39,16 +42,16 @@ describe('a user-defined model on the command line', () => {
     expect(stdout).toEqual(matchMessage('c2', 'withdraw 50 -> true', 'a balance of 30'));
   });
 
-  it('can be one of several exports of a CommonJS file', () => {
+  it('can be one of several exports of a CommonJS file', async () => {
     shop.write(
       'types.cjs',
       `const step = (state) => state;
        const type = (name) => ({ name, functions: ['deposit', 'withdraw'], init: () => 0, step });
        module.exports = { lax: type('lax'), other: type('other') };`,
     );
-    const named = shop.spawned(['check', 'history.jsonl', '--model', 'types.cjs:lax']);
+    const named = await cli.run(shop, ['check', 'history.jsonl', '--model', 'types.cjs:lax']);
     expect([named.code, named.stdout]).toEqual([0, expect.stringContaining('lax: passed')]);
-    const unnamed = shop.spawned(['check', 'history.jsonl', '--model', 'types.cjs']);
+    const unnamed = await cli.run(shop, ['check', 'history.jsonl', '--model', 'types.cjs']);
     expect([unnamed.code, unnamed.stderr]).toEqual([
       64,
       matchMessage('lax, other', 'types.cjs:lax'),
@@ -62,13 +65,13 @@ describe('a user-defined model on the command line', () => {
       "export default { name: 'a', functions: [], init: () => 0 };",
       matchMessage('step'),
     ],
-  ])('rejects %s with an explanation', (file, text, message) => {
+  ])('rejects %s with an explanation', async (file, text, message) => {
     shop.write(file, text);
-    const { code, stderr } = shop.spawned(['check', 'history.jsonl', '--model', file]);
+    const { code, stderr } = await cli.run(shop, ['check', 'history.jsonl', '--model', file]);
     expect([code, stderr]).toEqual([64, message]);
   });
 
-  it('checks simulated nodes in run, show and report', () => {
+  it('checks simulated nodes in run, show and report', async () => {
     shop.write(
       'bank.ts',
       `import { simulation, type Message, type NodeEnv, type Recorder, type Task } from 'splitbrain';
@@ -101,18 +104,20 @@ export default simulation({
 });`,
     );
     const violation = matchMessage('c1', 'withdraw 10 -> true', 'a balance of 0');
-    const run = shop.spawned(['run', 'bank.ts', '-v']);
+    const run = await cli.run(shop, ['run', 'bank.ts', '-v']);
     expect([run.code, run.stderr]).toEqual([1, '']);
     expect(run.stdout).toEqual(violation);
-    const shown = shop.spawned(['show', 'last-failed']);
+    await cli.restart();
+    const shown = await cli.run(shop, ['show', 'last-failed']);
     expect([shown.code, shown.stderr, shown.stdout]).toEqual([
       0,
       '',
       expect.stringContaining('c1 invokes: withdraw 10'),
     ]);
-    const report = shop.spawned(['report', 'last-failed', '-o', 'bank.html']);
+    await cli.restart();
+    const report = await cli.run(shop, ['report', 'last-failed', '-o', 'bank.html']);
     expect([report.code, report.stderr]).toEqual([0, '']);
-    const stopped = shop.spawned(['run', 'bank.ts', '--stop-at-violation']);
+    const stopped = await cli.run(shop, ['run', 'bank.ts', '--stop-at-violation']);
     expect([stopped.code, stopped.stdout]).toEqual([1, violation]);
   });
 });

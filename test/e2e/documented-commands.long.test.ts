@@ -4,10 +4,8 @@ import { join } from 'node:path';
 import { afterAll, beforeAll, expect, it } from 'vitest';
 
 import { pagesOf } from '../../tools/docs/pages.mjs';
+import { splitWords } from './cli-process.ts';
 import { Workshop } from './cli.ts';
-import { sampleTests } from '../support/sample-tests.ts';
-
-sampleTests();
 
 const ROOT = join(import.meta.dirname, '../..');
 const PAGES = pagesOf(ROOT);
@@ -56,13 +54,13 @@ it.each([...commands])('the documented command works: splitbrain %s', async (com
     .replace(/^(fuzz .*)--time \S+/, '$1--seeds 2')
     .replace(/^fuzz (?!.*--seeds).*/, '$& --seeds 2')
     .replace(/--seeds \S+/, '--seeds 2')
+    .replace(/^fuzz (?!.*(?:--workers|-j) ).*/, '$& -j 0')
+    .replace(/^fuzz (?!.*shrink).*/, '$& --shrink-runs 5')
+    .replace(/^shrink .*/, '$& --runs 5')
     .replace(/^explore .*/, '$& --states 500')
     .replace(/^likelihood (\S+).*/, 'likelihood $1 --cuts 3 --runs 2');
   // Records a run for `last-failed` and `last` to refer to.
   if (/\blast\b/.test(command)) expect((await workshop.cli(['run', 'late.yaml'])).code).toBe(1);
-  // Lets the shell split the arguments.
-  const split = workshop.shell(`printf '%s\\0' ${few}`);
-  expect([split.code, split.stderr]).toEqual([0, '']);
-  const { code, stderr } = await workshop.cli(split.stdout.split('\0').slice(0, -1));
+  const { code, stderr } = await workshop.cli(splitWords(few, workshop.folder));
   expect(acceptedCodes(command), stderr).toContain(code);
 });

@@ -2,9 +2,9 @@ import { readFileSync } from 'node:fs';
 import { afterAll, beforeEach, expect, it } from 'vitest';
 
 import { Workshop } from './cli.ts';
-import { sampleTests } from '../support/sample-tests.ts';
+import { useCliProcess } from './cli-process.ts';
 
-sampleTests();
+const cli = useCliProcess();
 
 const workshop = new Workshop();
 afterAll(() => {
@@ -29,34 +29,38 @@ checks: { requests-linearizable: true, requests-atomic: true, graceful-shutdown:
   );
 });
 
-const run = (line: string) => workshop.spawned(line.split(' '));
-const fuzz = (flags: string): string => run(`fuzz lobby.yaml --json ${flags}`).stdout;
+const run = (line: string) => cli.run(workshop, line);
+const fuzz = async (flags: string): Promise<string> =>
+  (await run(`fuzz lobby.yaml --json ${flags}`)).stdout;
 
-it('has the same result with workers and in shards', () => {
+it('has the same result with workers and in shards', async () => {
   const flags = '--seeds 6 --no-shrink --no-files';
-  const whole = JSON.parse(fuzz(`${flags} -j 0`));
+  const whole = JSON.parse(await fuzz(`${flags} -j 0`));
   expect(whole.coverage.experiments).toMatchObject([{ covered: 2, notCarriedOut: [] }]);
   expect(whole.buckets).toMatchObject([{ property: 'requests-linearizable', seed: '1.e1' }]);
   for (const index of [1, 2])
-    workshop.write(`${index}.json`, fuzz(`${flags} -j 2 --shard ${index}/2`));
-  const merged = JSON.parse(run('merge 2.json 1.json --json').stdout);
+    workshop.write(
+      `${index}.json`,
+      await fuzz(`${flags} -j ${index === 1 ? 2 : 0} --shard ${index}/2`),
+    );
+  const merged = JSON.parse((await run('merge 2.json 1.json --json')).stdout);
   expect(merged.tally).toEqual(whole.tally);
   expect(merged.coverage.experiments).toEqual(whole.coverage.experiments);
 });
 
-it('replays a failure, and keeps its meaning in the corpus', () => {
-  const { buckets, shrunk } = JSON.parse(fuzz('--strategy experiments --seeds 1'));
+it('replays a failure, and keeps its meaning in the corpus', async () => {
+  const { buckets, shrunk } = JSON.parse(await fuzz('--strategy experiments --seeds 1 -j 0'));
   const { hash } = buckets[0];
   expect(shrunk).toMatchObject([{ hash, runs: 1, experiment: { check: 'requests-linearizable' } }]);
   for (const target of ['lobby.yaml --seed 1.e1', 'last-failed', shrunk[0].file])
-    expect(run(`replay ${target} --expect ${hash}`).code, target).toBe(1);
+    expect((await run(`replay ${target} --expect ${hash}`)).code, target).toBe(1);
 
-  expect(JSON.parse(run('corpus add last-failed --json').stdout)).toMatchObject({
+  expect(JSON.parse((await run('corpus add last-failed --json')).stdout)).toMatchObject({
     hash,
     seed: '1',
   });
   const verify = () => {
-    const { code, stdout } = run('corpus verify --json');
+    const { code, stdout } = workshop.spawned(['corpus', 'verify', '--json']);
     return [JSON.parse(stdout).entries[0].status, code];
   };
   expect(verify()).toEqual(['still failing', 1]);
@@ -66,37 +70,39 @@ it('replays a failure, and keeps its meaning in the corpus', () => {
   expect(verify()).toEqual(['stale', 2]);
 });
 
-it('announces a failure once while the campaign continues', () => {
-  const { stderr } = run(
+it('announces a failure once while the campaign continues', async () => {
+  const { stderr } = await run(
     'fuzz lobby.yaml --strategy experiments --seeds 3 -j 0 --no-shrink --progress line',
   );
   expect(stderr.match(/^found: lobby seed 1\.e1: /gm)).toHaveLength(1);
   expect(stderr).toContain('replay lobby.yaml --seed 1.e1');
 });
 
-it.each([1, 3])('runs %i clients of a simulation with --set', (count) => {
+it.each([1, 3])('runs %i clients of a simulation with --set', async (count) => {
   workshop.write(
-    'counted.sim.mjs',
+    `counted-${count}.sim.mjs`,
     `import assert from 'node:assert';
     import { simulation } from 'splitbrain';
     export default simulation({
-      name: 'counted',
+      name: 'counted-${count}',
       services: { api: { entry: './server.mjs' } },
       clients: 2,
       learned: [{ setup() {}, client: ({ http }) => http.get('api', '/members') }],
       invariants: { sent: ({ responses }) => assert.equal(responses('GET /members').length, ${count}) },
     });`,
   );
-  expect(run(`run counted.sim.mjs --set clients=${count}`)).toMatchObject({ code: 0 });
+  expect(await run(`run counted-${count}.sim.mjs --set clients=${count}`)).toMatchObject({
+    code: 0,
+  });
 });
 
-it('names the module when --set would change its services', () => {
+it('names the module when --set would change its services', async () => {
   workshop.write(
     'hello.sim.mjs',
     `import { simulation } from 'splitbrain';
     export default simulation({ name: 'hello', services: { api: { entry: './server.mjs' } }, client() {} });`,
   );
-  const { code, stderr } = run('run hello.sim.mjs --set services.api.replicas=2');
+  const { code, stderr } = await run('run hello.sim.mjs --set services.api.replicas=2');
   expect(code).toBe(64);
   expect(stderr).toContain('hello.sim.mjs');
   expect(stderr).not.toContain('.splitbrain');

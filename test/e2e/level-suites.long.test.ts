@@ -1,6 +1,9 @@
 import { afterAll, expect, it } from 'vitest';
 
 import { Workshop } from './cli.ts';
+import { useCliProcess } from './cli-process.ts';
+
+const cli = useCliProcess();
 
 const shop = new Workshop();
 afterAll(() => {
@@ -8,15 +11,15 @@ afterAll(() => {
 });
 
 const QUIET = '--no-shrink --no-state --no-files --bail -j 0 --verify-determinism 0';
-const fuzz = (line: string) => shop.spawned(`fuzz ${line} ${QUIET}`.split(' '));
+const fuzz = (line: string) => cli.run(shop, `fuzz ${line} ${QUIET}`);
 
 /** Writes a protocol whose clients keep the data in `map`. The monitor is one that they share. */
-function writeStore(map: string, checks = "model: 'kv'"): void {
+function writeStore(name: string, map: string, checks = "model: 'kv'"): void {
   shop.write(
-    'mine.mjs',
+    `${name}.mjs`,
     `import { defineProtocol } from 'splitbrain';
 export const mine = defineProtocol({
-  name: 'mine',
+  name: '${name}',
   monitor: { create: () => new Map() },
   nodes: {
     createServer: () => ({ onStart() {}, onMessage() {}, onTimer() {} }),
@@ -36,10 +39,10 @@ export const mine = defineProtocol({
   );
 }
 
-it('a stronger store passes, and the summary names the difference that it did not show', () => {
-  writeStore('monitor');
-  const { code, stdout } = fuzz(
-    'sequential --protocol mine.mjs --seeds 85 --set workload.operations=5',
+it('a stronger store passes, and the summary names the difference that it did not show', async () => {
+  writeStore('strong', 'monitor');
+  const { code, stdout } = await fuzz(
+    'sequential --protocol strong.mjs --seeds 85 --set workload.operations=5',
   );
   expect([code, stdout]).toEqual([0, expect.stringMatching(/not shown.*linearizable/)]);
 });
@@ -47,18 +50,20 @@ it('a stronger store passes, and the summary names the difference that it did no
 it.each([
   ["model: 'kv'", 'quiescent-convergence'],
   ["model: 'kv', consistency: () => ['linearizable']", 'linearizable'],
-])('a store that never replicates, with %s, violates %s', (checks, property) => {
-  writeStore('new Map()', checks);
-  const { buckets } = JSON.parse(fuzz('causal --protocol mine.mjs --seeds 3 --json').stdout);
+])('a store that never replicates, with %s, violates %s', async (checks, property) => {
+  writeStore(property, 'new Map()', checks);
+  const { buckets } = JSON.parse(
+    (await fuzz(`causal --protocol ${property}.mjs --seeds 3 --json`)).stdout,
+  );
   expect(buckets[0].property).toBe(property);
 });
 
-it('a store without a model does not pass', () => {
-  writeStore('monitor', 'model: null');
-  expect(fuzz('causal --protocol mine.mjs --seeds 1').code).toBe(2);
+it('a store without a model does not pass', async () => {
+  writeStore('unchecked', 'monitor', 'model: null');
+  expect((await fuzz('causal --protocol unchecked.mjs --seeds 1')).code).toBe(2);
 });
 
-it("a changed rule keeps the suite's settings", () => {
+it("a changed rule keeps the suite's settings", async () => {
   shop.write(
     'eager.mjs',
     `import { extendProtocol } from 'splitbrain';
@@ -67,9 +72,9 @@ export const eager = extendProtocol('replication', {
   subclass: (Server) => class extends Server { hasSession() { return true; } },
 });`,
   );
-  expect(JSON.parse(fuzz('causal --protocol eager.mjs --json').stdout).buckets[0].property).toMatch(
-    /causal/,
-  );
+  expect(
+    JSON.parse((await fuzz('causal --protocol eager.mjs --json')).stdout).buckets[0].property,
+  ).toMatch(/causal/);
 });
 
 it("no setting turns the suite's level off", async () => {
@@ -77,7 +82,7 @@ it("no setting turns the suite's level off", async () => {
   expect(code).toBe(1);
 });
 
-it('an adapter takes its level from the suite, also in the printed command', () => {
+it('an adapter takes its level from the suite, also in the printed command', async () => {
   shop.write(
     'adapter.mjs',
     `export function server({ name, servers, send }) {
@@ -107,8 +112,8 @@ export default simulation({
   adapter: { contract: 'store', entry: new URL('./adapter.mjs', import.meta.url), timeout: '300ms' },
 });`,
   );
-  expect(fuzz('causal --protocol gossip.mjs --seeds 3')).toMatchObject({ code: 0 });
-  const { stdout } = fuzz('sequential --protocol gossip.mjs');
+  expect(await fuzz('causal --protocol gossip.mjs --seeds 3')).toMatchObject({ code: 0 });
+  const { stdout } = await fuzz('sequential --protocol gossip.mjs');
   const again = shop.spawned(/Reproduce +npx splitbrain (.*)/.exec(stdout)![1]!.split(' '));
   expect([again.code, again.stdout]).toEqual([1, expect.stringContaining('sequential')]);
 });

@@ -4,6 +4,9 @@ import { afterAll, beforeAll, expect, test } from 'vitest';
 
 import { matchMessage } from '../message.ts';
 import { requireBuild, Workshop } from './cli.ts';
+import { useCliProcess } from './cli-process.ts';
+
+const cli = useCliProcess();
 
 const workshop = new Workshop();
 const scenario = (entry: string): string =>
@@ -28,16 +31,16 @@ afterAll(() => {
   workshop.remove();
 });
 
-test('a package that tests for a feature and falls back passes with a note, from a .YAML file', () => {
-  const { code, stdout } = workshop.spawned(['run', 'probe.YAML']);
+test('a package that tests for a feature and falls back passes with a note, from a .YAML file', async () => {
+  const { code, stdout } = await cli.run(workshop, ['run', 'probe.YAML']);
   expect(stdout.replaceAll(/\s+/g, ' ')).toEqual(
     matchMessage('api', 'dgram.createSocket', 'probe.cjs:1', 'metrics'),
   );
   expect(code).toBe(0);
 });
 
-test('a campaign in which some seeds reach a limit exits with 2, and every output names it', () => {
-  const fuzz = workshop.spawned([
+test('a campaign in which some seeds reach a limit exits with 2, and every output names it', async () => {
+  const fuzz = await cli.run(workshop, [
     'fuzz',
     'sometimes.yaml',
     '--seeds',
@@ -64,10 +67,12 @@ test('a campaign in which some seeds reach a limit exits with 2, and every outpu
   }
 });
 
-test('a pinned failure is not reported as fixed when its run stops at a limit', () => {
+test('a pinned failure is not reported as fixed when its run stops at a limit', async () => {
   workshop.write('pinned.yaml', scenario('pinned'));
   workshop.write('pinned.cjs', "setTimeout(() => { throw new Error('bug'); }, 100);");
-  expect(workshop.spawned(['corpus', 'add', 'pinned.yaml', '--expect', 'holds']).code).toBe(0);
+  expect(
+    (await cli.run(workshop, ['corpus', 'add', 'pinned.yaml', '--expect', 'holds'])).code,
+  ).toBe(0);
   workshop.write('pinned.cjs', "require('vm').measureMemory();");
   const { code, stdout } = workshop.spawned(['corpus', 'verify']);
   expect(stdout).toEqual(matchMessage('api', 'vm.measureMemory'));

@@ -1,6 +1,9 @@
 import { afterAll, beforeAll, expect, it } from 'vitest';
 
 import { Workshop } from './cli.ts';
+import { useCliProcess } from './cli-process.ts';
+
+const cli = useCliProcess();
 
 const IMPORT = "import { defineProtocol } from 'splitbrain';";
 const define = (name: string): string => `
@@ -15,7 +18,6 @@ export const ${name} = defineProtocol({
 });`;
 
 const shop = new Workshop();
-const cli = (line: string) => shop.spawned(line.split(' '));
 
 beforeAll(async () => {
   shop.write('mine.mjs', IMPORT + define('mine'));
@@ -26,16 +28,20 @@ afterAll(() => {
   shop.remove();
 });
 
-it("a suite runs the file's only protocol, and prints a command that does so too", () => {
-  const { code, stdout, stderr } = cli('fuzz raft --protocol mine.mjs --seeds 1 -j 1 --no-shrink');
+it("a suite runs the file's only protocol, and prints a command that does so too", async () => {
+  const { code, stdout, stderr } = await cli.run(
+    shop,
+    'fuzz raft --protocol mine.mjs --seeds 1 -j 1 --no-shrink',
+  );
   expect([code, stderr]).toEqual([1, expect.stringContaining('mine.mjs')]);
-  const again = cli(/Reproduce +npx splitbrain (.*)/.exec(stdout)![1]!);
+  await cli.restart();
+  const again = await cli.run(shop, /Reproduce +npx splitbrain (.*)/.exec(stdout)![1]!);
   expect([again.code, again.stdout]).toEqual([1, expect.stringContaining('unwritten')]);
-  expect(cli('replay last-failed --protocol two.mjs').code).toBe(64);
+  expect((await cli.run(shop, 'replay last-failed --protocol two.mjs')).code).toBe(64);
 });
 
-it.each(['run raft', 'explore raft'])('`%s` runs it too', (line) => {
-  const { code, stdout } = cli(`${line} --protocol mine.mjs`);
+it.each(['run raft', 'explore raft'])('`%s` runs it too', async (line) => {
+  const { code, stdout } = await cli.run(shop, `${line} --protocol mine.mjs`);
   expect([code, stdout]).toEqual([1, expect.stringContaining('unwritten')]);
 });
 
@@ -48,6 +54,9 @@ it.each([
   ['mutants raft --protocol mine.mjs', 'mine.mjs'],
   ['mutants mine.mjs', '`bugs`'],
   ['doctor --protocol mine.mjs', '--protocol'],
-])('`%s` is rejected', (line, named) => {
-  expect(cli(line)).toMatchObject({ code: 64, stderr: expect.stringContaining(named) });
+])('`%s` is rejected', async (line, named) => {
+  expect(await cli.run(shop, line)).toMatchObject({
+    code: 64,
+    stderr: expect.stringContaining(named),
+  });
 });

@@ -3,6 +3,9 @@ import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { parse, stringify } from 'yaml';
 
 import { Workshop } from './cli.ts';
+import { useCliProcess } from './cli-process.ts';
+
+const cli = useCliProcess();
 
 /** Scenarios with a planted bug, caught by invariants, history checkers and liveness checks. */
 const FIXTURES = [
@@ -82,8 +85,9 @@ describe('the reproduce command, run in a copy of the project', () => {
     const line = stdout.split('\n').find((one) => one.startsWith('  Reproduce   '))!;
     shop.write(`elsewhere/${name}.yaml`, text);
     expect(line).not.toContain(shop.folder);
-    const again = shop.shell(
-      `cd elsewhere && ${line.replace('  Reproduce   npx splitbrain', () => '$SPLITBRAIN')}`,
+    const again = await cli.run(
+      { folder: shop.path('elsewhere') },
+      line.replace('  Reproduce   ', ''),
     );
     expect(again.code).toBe(code);
     const [headline] = stdout.split('\n');

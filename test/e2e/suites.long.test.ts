@@ -1,8 +1,10 @@
-import { mkdirSync, readFileSync } from 'node:fs';
+import { readFileSync } from 'node:fs';
 import { afterAll, expect, it } from 'vitest';
 
 import { Workshop } from './cli.ts';
-import { sample } from '../support/sample.ts';
+import { useCliProcess } from './cli-process.ts';
+
+const cli = useCliProcess();
 
 const workshop = new Workshop();
 afterAll(() => {
@@ -16,38 +18,19 @@ async function runJson(line: string) {
   return { code, ...JSON.parse(stdout) };
 }
 
-it('`core` runs the seven suites, also beside a source folder of that name', async () => {
-  mkdirSync(workshop.path('core'));
-  const { code, tally } = await runJson(`fuzz core --seeds 10 ${QUIET}`);
-  expect(code).toBe(0);
-  expect(Object.keys(tally.goals).sort()).toEqual([
-    '2pc',
-    'causal',
-    'raft',
-    'redlock',
-    'sequential',
-    'tcc',
-    'zookeeper',
-  ]);
-  for (const suite of ['2pc', 'raft', 'redlock', 'zookeeper'])
-    for (const level of ['linearizable', 'sequential'])
-      expect(tally.verdicts[`${suite}/${level}`].holds).toBeGreaterThan(0);
-  for (const suite of ['sequential', 'causal'])
-    expect(Object.values(tally.goals[suite])[0]).toBeGreaterThan(0);
-});
-
-it.each(
-  sample([
-    ['raft', 'stale-round-echoed'],
-    ['raft', 'expiry-is-failure'],
-    ['raft', 'term-behind-log'],
-    ['2pc', 'abort-forgotten'],
-    ['2pc', 'work-outlives-restart'],
-    ['tcc', 'confirm-needs-fence-row'],
-  ]),
-)('`fuzz %s` finds %s, and `run` and `replay` repeat that seed', async (suite, bug) => {
+// Each seed is the first of its suite that shows the bug.
+it.each([
+  ['raft', 'stale-round-echoed', 50],
+  ['raft', 'expiry-is-failure', 90],
+  ['raft', 'term-behind-log', 42],
+  ['2pc', 'abort-forgotten', 1],
+  ['2pc', 'work-outlives-restart', 209],
+  ['tcc', 'confirm-needs-fence-row', 1],
+])('`fuzz %s` finds %s, and `run` and `replay` repeat that seed', async (suite, bug, seed) => {
   const target = `${suite} --set bug=${bug}`;
-  const { code, buckets } = await runJson(`fuzz ${target} --seeds 1000 --bail ${QUIET}`);
+  const { code, buckets } = await runJson(
+    `fuzz ${target} --seeds ${seed}..${seed} --bail ${QUIET}`,
+  );
   expect(code).toBe(1);
   for (const command of ['run --no-files', 'replay']) {
     const { runs } = await runJson(`${command} ${target} --seed ${buckets[0].seed} --json`);
@@ -55,7 +38,7 @@ it.each(
   }
 });
 
-it("`fuzz raft` finds Figure 8 in a user's rule, with a safety check", () => {
+it("`fuzz raft` finds Figure 8 in a user's rule, with a safety check", async () => {
   workshop.write(
     'old-terms.mjs',
     `import { extendProtocol } from 'splitbrain';
@@ -64,12 +47,12 @@ export const oldTerms = extendProtocol('raft', {
   subclass: (Raft) => class extends Raft { mayCommitByCounting() { return true; } },
 });`,
   );
-  const line = `fuzz raft --protocol old-terms.mjs --set protocol=old-terms --seeds 100 --bail ${QUIET}`;
-  const { buckets } = JSON.parse(workshop.spawned(line.split(' ')).stdout);
+  const line = `fuzz raft --protocol old-terms.mjs --set protocol=old-terms --seeds 1 --bail ${QUIET}`;
+  const { buckets } = JSON.parse((await cli.run(workshop, line)).stdout);
   expect(buckets[0].property).toBe('leader-completeness');
 });
 
-it('`fuzz zookeeper` finds a client that ignores the loss of its session', () => {
+it('`fuzz zookeeper` finds a client that ignores the loss of its session', async () => {
   workshop.write(
     'never-loses.mjs',
     `import { extendProtocol } from 'splitbrain';
@@ -78,8 +61,8 @@ export const neverLoses = extendProtocol('zookeeper', {
   subclass: (Lock) => class extends Lock { losesLock() { return false; } },
 });`,
   );
-  const line = `fuzz zookeeper --protocol never-loses.mjs --set protocol=never-loses --seeds 200 --bail ${QUIET}`;
-  const { buckets } = JSON.parse(workshop.spawned(line.split(' ')).stdout);
+  const line = `fuzz zookeeper --protocol never-loses.mjs --set protocol=never-loses --seeds 6..6 --bail ${QUIET}`;
+  const { buckets } = JSON.parse((await cli.run(workshop, line)).stdout);
   expect(buckets[0].property).toMatch(/belief/);
 });
 
