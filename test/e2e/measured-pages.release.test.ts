@@ -1,9 +1,6 @@
 import { execFileSync } from 'node:child_process';
 import { fileURLToPath } from 'node:url';
 import { expect, it } from 'vitest';
-import { sampleTests } from '../support/sample-tests.ts';
-
-sampleTests(1);
 
 it.each(['locks', 'consensus'])('the measured tables in the docs are current: %s', (page) => {
   const script = fileURLToPath(new URL(`../../tools/docs/${page}.mjs`, import.meta.url));
