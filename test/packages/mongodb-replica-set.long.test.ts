@@ -1,53 +1,16 @@
-import { spawn } from 'node:child_process';
-import { cpSync, mkdirSync, mkdtempSync, rmSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { cpSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
-import { createInterface } from 'node:readline';
 
 import { expect, onTestFinished, test } from 'vitest';
 
 import { mongodb as mongodbService } from '../../src/api/services.ts';
 import { mongodb } from '../../src/services/servers/mongodb/index.ts';
 import { Primaries } from '../../src/sim/primaries/primaries.ts';
-import { mongo } from '../conformance/clients.ts';
-import { REAL_SERVER } from '../conformance/mode.ts';
-import { findFreePorts } from '../conformance/free-ports.ts';
-import { until } from '../conformance/replication/until.ts';
 import { runServices } from '../scenario/run-services.ts';
 import { serviceWorld, type ServiceWorld } from '../services/runtime/service-world.ts';
+import { FAILOVER_LINES, FAILOVER_PROGRAM, MEMBERS } from './mongodb-failover.ts';
 
 const project = import.meta.dirname;
-const MEMBERS = ['db1', 'db2', 'db3'];
-const FAILOVER_PROGRAM = join(project, 'programs/mongodb-failover.cjs');
-const FAILOVER_LINES = [
-  'w 1: 1',
-  'w 2: 1',
-  'w 3: 1',
-  'w majority: 1',
-  'w 4: 100',
-  'w east: 79',
-  'w 51: 9',
-  'local: 7',
-  'available: 7',
-  'majority: 7',
-  'linearizable: 7',
-  'snapshot: 7',
-  'newest: 2',
-  'causal: 8',
-  'causal majority: 8',
-  'snapshot session: 0',
-  'write on a secondary: 10107',
-  'step-down of a secondary: 10107',
-  'retried write: 1',
-  'overtaken write: 225',
-  'retried commit: 1',
-  'interrupted transaction: 251 TransientTransactionError',
-  'documents: [1,"committed","retried"]',
-  'lost or repeated: 0',
-  'stream is complete: true',
-  'w 3 without a member: 64',
-  'done',
-];
 
 function createWorld(entry: string, env: Record<string, string>): ServiceWorld {
   const world = serviceWorld({
@@ -82,54 +45,6 @@ test('a client works through a step-down and a crash of the primary', async () =
   await simulation.runAsync({ untilUs: 60_000_000 });
   expect(linesOf(world).filter((line) => !line.startsWith('kill'))).toEqual(FAILOVER_LINES);
 });
-
-test(
-  'the client sees the same on a real replica set',
-  { ...REAL_SERVER, timeout: 180_000 },
-  async () => {
-    const folder = mkdtempSync(join(tmpdir(), 'mongodb-set-'));
-    const ports = await findFreePorts(MEMBERS.length);
-    const hosts = ports.map((port) => `127.0.0.1:${port}`);
-    const servers = ports.map((port) => {
-      const data = join(folder, String(port));
-      mkdirSync(data);
-      const options =
-        '--bind_ip=127.0.0.1 --nounixsocket --replSet=rs0 --oplogSize=50 --wiredTigerCacheSizeGB=0.25';
-      return spawn(
-        process.env['MONGOD'] ?? 'mongod',
-        [`--dbpath=${data}`, `--port=${port}`, ...options.split(' ')],
-        { stdio: 'ignore' },
-      );
-    });
-    onTestFinished(() => {
-      for (const server of servers) server.kill('SIGKILL');
-      rmSync(folder, { recursive: true, force: true, maxRetries: 5 });
-    });
-    const first = await mongo().MongoClient.connect(
-      `mongodb://${hosts[0]!}/?directConnection=true`,
-    );
-    const settings = { electionTimeoutMillis: 5_000, heartbeatIntervalMillis: 500 };
-    const members = hosts.map((host, _id) => ({ _id, host }));
-    await until('the set is initiated', () =>
-      first.db('admin').command({ replSetInitiate: { _id: 'rs0', settings, members } }),
-    );
-    await until('a primary is elected', () => first.db('admin').command({ replSetStepUp: 1 }));
-    await first.close();
-    const client = spawn(process.execPath, [FAILOVER_PROGRAM], {
-      env: { HOSTS: hosts.join() },
-      stdio: ['ignore', 'pipe', 'inherit'],
-    });
-    onTestFinished(() => {
-      client.kill('SIGKILL');
-    });
-    const lines: string[] = [];
-    for await (const line of createInterface(client.stdout))
-      if (line.startsWith('kill '))
-        servers[hosts.indexOf(line.slice('kill '.length))]!.kill('SIGKILL');
-      else lines.push(line);
-    expect(lines).toEqual(FAILOVER_LINES);
-  },
-);
 
 /** Keeps the secondaries down while the primary takes its last writes, and then replaces it. */
 async function replacePrimary(

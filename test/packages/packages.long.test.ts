@@ -10,7 +10,6 @@ import { waitForServices } from '../../src/scenario/services/lifecycle/service-r
 import { onNextMacrotask } from '../../src/sim/engine/promise-jobs.ts';
 import { expectUnchangedAfterTest } from '../services/runtime/project-files.ts';
 import { builtInRows, rows, type Row } from './rows.ts';
-import { sample } from '../support/sample.ts';
 
 const folder = import.meta.dirname;
 
@@ -52,7 +51,7 @@ async function requestAroundKill({
   return { answers: responses, hash, failures: failures.map(({ error }) => error.message) };
 }
 
-it.each([...sample(Object.entries(rows)), ...Object.entries(builtInRows)])(
+it.each(Object.entries({ ...rows, ...builtInRows }))(
   '%s responds before and after a kill, deterministically',
   async (_, row) => {
     const home = process.cwd();

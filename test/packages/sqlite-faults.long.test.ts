@@ -12,9 +12,6 @@ import type { Service } from '../../src/project/service.ts';
 import { waitForServices } from '../../src/scenario/services/lifecycle/service-runtime.ts';
 import { compileDocument } from '../../src/search/documents/document.ts';
 import { onNextMacrotask } from '../../src/sim/engine/promise-jobs.ts';
-import { sampleTests } from '../support/sample-tests.ts';
-
-sampleTests();
 
 type Faults = NonNullable<SimulationDefinition['faults']>;
 type Env = Record<string, string>;

@@ -2,9 +2,6 @@ import { describe, expect, test } from 'vitest';
 
 import { gateway, redis } from '../../src/api/services.ts';
 import { createService, runServices, sendAll, type Definition } from './service-runs.ts';
-import { sampleTests } from '../support/sample-tests.ts';
-
-sampleTests();
 
 const succeeded = (response) => response.body.code === 0;
 const LINE = '`succeeded: (response) => response.body.code === 0`';

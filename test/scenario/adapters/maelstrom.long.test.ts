@@ -11,7 +11,6 @@ import {
 } from '../../../src/scenario/define/define-simulation.ts';
 import type { AdapterOptions, MaelstromOptions } from '../../../src/scenario/index.ts';
 import { applySwarm } from '../../../src/search/strategies/swarm.ts';
-import { IS_COMPARING } from '../../conformance/mode.ts';
 import { skipUnless } from '../../support/skip.ts';
 import { listFailed, runAdapter } from './run-adapter.ts';
 
@@ -153,7 +152,7 @@ describe('an error names its cause', () => {
 });
 
 const GOPATH = process.env['SPLITBRAIN_TEST_GOPATH'] ?? '/usr/share/gocode';
-const hasLibrary = IS_COMPARING || existsSync(join(GOPATH, 'src/go.etcd.io/etcd/raft'));
+const hasLibrary = existsSync(join(GOPATH, 'src/go.etcd.io/etcd/raft'));
 
 test(
   'the example for etcd/raft passes, replays, and reports a panic',

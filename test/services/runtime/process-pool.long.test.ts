@@ -19,9 +19,7 @@ import { onNextMacrotask } from '../../../src/sim/engine/promise-jobs.ts';
 import { createSimTest } from '../../../src/testing/sim-test.ts';
 import { define } from '../../scenario/lifecycle/support.ts';
 import { sendAll } from '../../scenario/service-runs.ts';
-import { sampleTests } from '../../support/sample-tests.ts';
-
-sampleTests();
+import { listSeeds } from '../../support/seeds.ts';
 
 /** A package with the typical load-time side effects: globals, a listener and a random number. */
 const TIDY = `
@@ -127,7 +125,8 @@ async function scenarioWith(entry: string): Promise<Scenario> {
   });
 }
 
-const seeds = Array.from({ length: 12 }, (_, seed) => String(seed));
+/** Two comparisons with a fresh run can fail within six runs, which ends the reuse. */
+const seeds = listSeeds({ gate: 6, soak: 12 }).map(String);
 
 /** Runs a scenario the way that a fuzz run does. */
 function search(runs: SearchRuns, scenario: Scenario, options: RunOptions): Promise<RunResult> {

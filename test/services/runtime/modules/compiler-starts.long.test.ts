@@ -7,9 +7,6 @@ import { expect, it } from 'vitest';
 
 import { packagePath } from '../../../../src/util/package-paths.ts';
 import { createProject, linkTo, loadResult, type ProjectFiles } from './temporary-project.ts';
-import { sampleTests } from '../../../support/sample-tests.ts';
-
-sampleTests();
 
 const APPS = ['orders', 'stock', 'mail'];
 const LIBRARIES = ['a', 'b', 'c'];

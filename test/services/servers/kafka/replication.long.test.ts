@@ -5,12 +5,10 @@ import type { KafkaServerOptions } from '../../../../src/services/servers/kafka/
 import { RandomStream } from '../../../../src/sim/engine/random.ts';
 import { DirectClient } from './direct-client.ts';
 import { createKafkaWorld, SECOND_US, type KafkaWorld } from './kafka-world.ts';
-import { sampleTests } from '../../../support/sample-tests.ts';
+import { countCases, listSeeds } from '../../../support/seeds.ts';
 
-sampleTests();
-
-/** `KAFKA_SEEDS=500` runs more random sequences. */
-const SEEDS = Array.from({ length: Number(process.env['KAFKA_SEEDS'] ?? 2) }, (_, at) => `${at}`);
+const SEEDS = listSeeds({ gate: 1, soak: 10 }).map(String);
+const FAULTY_STEPS = countCases({ gate: 150, soak: 300 });
 const NODES = [0, 1, 2];
 
 function start(options: KafkaServerOptions = {}, configs?: Record<string, string>) {
@@ -221,7 +219,7 @@ test.each(SEEDS)('under random faults, the log keeps what clients have seen (see
     client.wait(1);
   };
   let sequence = 0;
-  for (let step = 0; step < 300; step += 1) {
+  for (let step = 0; step < FAULTY_STEPS; step += 1) {
     const node = random.below(3);
     if (random.below(25) === 0 && !world.hosts[node]!.isDown)
       faults[random.below(faults.length)]!(node);
