@@ -18,6 +18,7 @@ import { toModelVerdict, toVerdict } from './consistency/lattice/convert-verdict
 import { describeMissingInput } from './consistency/lattice/missing-input.ts';
 import type { ModelVerdict } from './consistency/lattice/model-verdict.ts';
 import { markIgnoredNilRead } from './recognition/ignored-nil-reads.ts';
+import { readForOwnModel } from './recognition/own-model.ts';
 import { validateOptionNames, warnOfUnusedOptions } from './validate-options.ts';
 import type { Verdict } from './verdict/verdict.ts';
 import { scaleBudgets } from './work-budgets.ts';
@@ -44,7 +45,7 @@ export function check(
   options: CheckOptions = {},
 ): Verdict {
   validateOptionNames('check', options, OPTION_NAMES);
-  const recorded = expectHistory(history, 'check');
+  const recorded = readForOwnModel(expectHistory(history, 'check'), options);
   const level =
     options.consistency === undefined
       ? undefined

@@ -126,7 +126,8 @@ export function warnOfUnusedOptions<T extends { readonly notes?: readonly string
   // A history of a cas-register that happens to contain no cas is recognized as a register.
   const hasCas = custom?.handlesRefusals ?? (functions.includes('cas') || name === 'register');
   const isUnused = {
-    '--nil-read': nilRead === 'unknown' && !functions.some((f) => READS.includes(f)),
+    '--nil-read':
+      nilRead === 'unknown' && !(custom?.hasPureCalls ?? functions.some((f) => READS.includes(f))),
     '--cas-fail':
       casFail !== undefined && toStoredCasFail(casFail) !== 'compare-if-said' && !hasCas,
     '--allow-negative': allowNegative === true && name !== 'bank',

@@ -4,7 +4,7 @@ import { findOverlappingProcesses } from './client-order.ts';
 import { inferTimesFromCompletions } from './formats/completions-only.ts';
 import { HistoryError } from './history-error.ts';
 import { FAIL, History, INFO, NEVER, NO_KEY, OK } from './history.ts';
-import type { Dialect, HistoryColumns, HistoryGap, Status } from './history.ts';
+import type { Dialect, HistoryColumns, HistoryGap, Status, UndividedValue } from './history.ts';
 import { KeyTable } from './key-table.ts';
 import { NameTable } from './name-table.ts';
 import { reorderColumns, orderByTimestamps, type EventTimes } from './formats/positions-by-time.ts';
@@ -65,6 +65,7 @@ export class HistoryBuilder {
   /** The open operations of the lanes other than 0, by process and lane. */
   readonly #lanes = new Map<string, number>();
   readonly #gaps: HistoryGap[] = [];
+  readonly #undivided: UndividedValue[] = [];
   #hasDetached = false;
   #capacity = INITIAL_CAPACITY;
   #count = 0;
@@ -253,8 +254,19 @@ export class HistoryBuilder {
   }
 
   /** Records that input is missing. Only the first cause of each kind is kept. @internal */
-  addGap(missing: HistoryGap['missing'], cause: string): void {
-    if (!this.#gaps.some((gap) => gap.missing === missing)) this.#gaps.push({ missing, cause });
+  addGap(missing: HistoryGap['missing'], cause: string, isByName = false): void {
+    if (!this.#gaps.some((gap) => gap.missing === missing))
+      this.#gaps.push({ missing, cause, ...(isByName && { isByName }) });
+  }
+
+  /** Keeps the values of the latest operation as they were recorded: see `UndividedValue`. */
+  keepUndivided(input: unknown, output: unknown, value: unknown, isNotFound = false): void {
+    this.#undivided[this.#count - 1] = {
+      input: this.values.intern(input),
+      output: this.values.intern(output),
+      value: this.values.intern(value),
+      ...(isNotFound && { isNotFound }),
+    };
   }
 
   /** Records that an operation of unknown outcome has turned out to have no effect. @internal */
@@ -445,6 +457,7 @@ export class HistoryBuilder {
           ? undefined
           : Float64Array.from({ length: n }, (_, index) => this.#reportedPositions[index] ?? NaN),
       gaps: this.#gaps.length === 0 ? undefined : [...this.#gaps],
+      undivided: this.#undivided.length === 0 ? undefined : [...this.#undivided],
       invokeLine: own(this.#invokeLine),
       completeLine: own(this.#completeLine),
       processes: [...this.#processes.names],

@@ -34,6 +34,20 @@ export interface HistoryGap {
   readonly missing: 'clients' | 'real-time' | 'operations';
   /** A clause for the user, such as "line 3 names no client". */
   readonly cause: string;
+  /** Set if only the name of an operation suggests it. A user's own model decides for itself. */
+  readonly isByName?: true;
+}
+
+/** An operation with a value that may be its argument or its result. All three are value codes. */
+export interface UndividedValue {
+  /** The argument and the result that the record states, or `ABSENT`. */
+  readonly input: number;
+  readonly output: number;
+  readonly value: number;
+  /** Set if the value is that of a completion, and the invocation had none. */
+  readonly isInvoked?: true;
+  /** Set for HTTP 404, which is either a failure or the result null. */
+  readonly isNotFound?: true;
 }
 
 /**
@@ -73,6 +87,8 @@ export interface HistoryColumns {
   readonly precedesFrom?: Int32Array | undefined;
   /** Input that the source lacked or the reader left out. A level that needs it must not pass. */
   readonly gaps?: readonly HistoryGap[] | undefined;
+  /** The operations that the reader interpreted by their name, as they were recorded. */
+  readonly undivided?: readonly (UndividedValue | undefined)[] | undefined;
   /** The invocation time in microseconds, or NaN if it is unknown. */
   readonly invokeTimeUs: Float64Array;
   readonly completeTimeUs: Float64Array;

@@ -58,6 +58,7 @@ export {
 } from './packed-transactions.ts';
 export { ABSENT, NULL_VALUE, ValueTable } from './value-table.ts';
 export { getPrecedesFrom, isClientOrderInRealTime, precedesInClient } from './client-order.ts';
-export type { HistoryGap } from './history.ts';
+export type { HistoryGap, UndividedValue } from './history.ts';
 export { classifySteps, isReadStep, normalizeTransaction } from './interpret/transaction-values.ts';
 export { assignLanes } from './lanes.ts';
+export { fromCompletion } from './interpret/missing-values.ts';

@@ -154,15 +154,36 @@ export class Specification implements Model {
     return this.#model.refuses !== undefined;
   }
 
+  get hasPureCalls(): boolean {
+    return this.#model.isPure !== undefined;
+  }
+
+  /** Whether it is a user's model, as opposed to one of splitbrain's that is explained like one. */
+  get isUserDefined(): boolean {
+    return this.#mode.isTrusted !== true;
+  }
+
   /** Whether the call is possible in the initial state and leaves it unchanged. */
   keepsInitialState(call: Call, initial: unknown): boolean {
     const state = this.init(initial);
+    return this.tryIdentity(this.tryStep(state, call)) === this.identity(state);
+  }
+
+  /** Like `step`, for a call that may never have been made in this state. The model may throw. */
+  tryStep(state: unknown, call: Call): unknown {
     try {
-      const after = this.#model.step(state, call);
-      return after !== undefined && this.identity(after) === this.identity(state);
+      return this.#model.step(state, call);
     } catch {
-      // A model may throw for a call that is invalid in the initial state.
-      return false;
+      return undefined;
+    }
+  }
+
+  /** Like `identity`, for a result of `tryStep`. */
+  tryIdentity(state: unknown): string | undefined {
+    try {
+      return state === undefined ? undefined : this.identity(state);
+    } catch {
+      return undefined;
     }
   }
 
@@ -271,6 +292,9 @@ export class Specification implements Model {
 
 /** See {@link Specification.trust}. */
 export const trustModel = <State>(model: Model<State>): Model => Specification.trust(model);
+
+export const isOwnModel = (model: unknown): model is Specification =>
+  model instanceof Specification && model.isUserDefined;
 
 const BUILT_IN_MODELS: readonly Model[] = [...MODELS, appendStore, setByElement];
 

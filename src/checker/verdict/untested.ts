@@ -1,16 +1,15 @@
 import {
-  ABSENT,
   canonicalJson,
   isNumeric,
-  OK,
   type Dialect,
   type History,
   type Operation,
 } from '../../history/index.ts';
 import type { Call, Model } from '../models/model.ts';
 import { isRegisterModel } from '../models/register.ts';
-import { Specification } from '../models/specification.ts';
+import { isOwnModel, Specification } from '../models/specification.ts';
 import { READS } from '../recognition/independent-keys.ts';
+import { isQuery, probeModel } from '../recognition/probe-model.ts';
 
 /**
  * The reason why a history did not exercise its model. `nothing-to-compare` means that nothing
@@ -52,16 +51,7 @@ interface Contribution {
 
 /** Finds what a history left untested. Call it only for a history that satisfies the model. */
 export function findUntested(history: History, model: Model | 'transactions'): Untested {
-  const query = model instanceof Specification ? findQueryWithoutResult(history, model) : undefined;
-  if (query !== undefined)
-    return vacuous(
-      'reads-failed',
-      `the ${query.f} on line ${query.line} has no result, because its value was read as an argument (use the fields "input" and "output")`,
-    );
-  const classify =
-    model === 'transactions' || (model.name === 'multi-register' && !isCustom(model))
-      ? (op: Operation) => classifyTransaction(op, history.dialect.initial)
-      : (op: Operation) => classifyCall(op, model, history.dialect);
+  const classify = createClassifier(history, model);
   const succeeded = new Set<string>();
   let [reads, writes, emptyReads] = [0, 0, 0];
   let [hasRead, hasObserved, hasWritten] = [false, false, false];
@@ -96,24 +86,16 @@ export function findUntested(history: History, model: Model | 'transactions'): U
   );
 }
 
-/**
- * Finds a row whose only value became the argument of a custom query: an operation that changes
- * nothing, and for which the model rejects a wrong result.
- */
-function findQueryWithoutResult(history: History, model: Specification): Operation | undefined {
-  const { writtenTimes, status, input, output } = history.columns;
-  if (writtenTimes === undefined) return undefined;
-  for (let index = 0; index < history.length; index++) {
-    if (status[index] !== OK || output[index] !== ABSENT || input[index] === ABSENT) continue;
-    const op = history.operation(index);
-    const accepts = (result: unknown): boolean =>
-      model.keepsInitialState(
-        { ...op, output: result, outcome: 'ok' },
-        history.dialect.initial ?? null,
-      );
-    if (accepts(undefined) && !accepts('a wrong result')) return op;
-  }
-  return undefined;
+function createClassifier(
+  history: History,
+  model: Model | 'transactions',
+): (op: Operation) => Contribution {
+  const { dialect } = history;
+  if (model === 'transactions' || (model.name === 'multi-register' && !isCustom(model)))
+    return (op) => classifyTransaction(op, dialect.initial);
+  const probed = isOwnModel(model) ? probeModel(model, history) : undefined;
+  const isRead = (f: string): boolean => (probed ? isQuery(probed.get(f)!) : READS.includes(f));
+  return (op) => classifyCall(op, model, dialect, isRead(op.f));
 }
 
 /**
@@ -142,7 +124,12 @@ const QUERIES: readonly string[] = [
   'pop',
 ];
 
-function classifyCall(op: Operation, model: Model, dialect: Dialect): Contribution {
+function classifyCall(
+  op: Operation,
+  model: Model,
+  dialect: Dialect,
+  isPlainRead: boolean,
+): Contribution {
   const { f, process, key, input, status } = op;
   const output = status === 'ok' ? op.output : undefined;
   const call: Call = { f, process, key, input, output, outcome: 'ok' };
@@ -151,10 +138,10 @@ function classifyCall(op: Operation, model: Model, dialect: Dialect): Contributi
       ? (model.refuses?.(call, op.error, dialect) ?? false)
       : f === 'cas' && output === false;
   if (model instanceof Specification)
-    return classifyCustomCall(op, call, model, dialect, isRejected);
+    return classifyCustomCall(op, call, model, dialect, { isRejected, isPlainRead });
   const isRead = QUERIES.includes(f);
   const isUnknown =
-    output === undefined || (output === null && READS.includes(f) && dialect.nilRead === 'unknown');
+    output === undefined || (output === null && isPlainRead && dialect.nilRead === 'unknown');
   const observed =
     isRejected ||
     (status === 'ok' && (isRead ? !isUnknown : (model.observes?.(call) ?? reportsState(call))));
@@ -187,18 +174,17 @@ function classifyCustomCall(
   call: Call,
   model: Specification,
   dialect: Dialect,
-  isRejected: boolean,
+  { isRejected, isPlainRead }: { readonly isRejected: boolean; readonly isPlainRead: boolean },
 ): Contribution {
-  const isQuery = READS.includes(call.f);
   if (status !== 'ok') {
-    const isRead = isQuery || model.isPure({ ...call, outcome: 'unknown' });
+    const isRead = isPlainRead || model.isPure({ ...call, outcome: 'unknown' });
     return { isRead, isWrite: !isRead, observed: isRejected, provesWrite: false };
   }
   const isUnknown =
-    isQuery &&
+    isPlainRead &&
     (call.output === undefined || (call.output === null && dialect.nilRead === 'unknown'));
   return {
-    isRead: isQuery || model.isPure(call),
+    isRead: isPlainRead || model.isPure(call),
     isWrite: false,
     observed: !isUnknown && model.observes(call),
     provesWrite: !isUnknown && !model.keepsInitialState(call, dialect.initial ?? null),

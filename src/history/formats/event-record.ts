@@ -3,7 +3,7 @@ import { HistoryError } from '../history-error.ts';
 import { canonicalJson } from '../canonical-json.ts';
 import { parseTimestamp, type Timestamp } from './timestamp.ts';
 import type { Status } from '../history.ts';
-import { inferArgument } from '../interpret/divide-value.ts';
+import { inferArgument, isTransaction } from '../interpret/divide-value.ts';
 import { normalizeTransaction } from '../interpret/transaction-values.ts';
 import { parseKeyedValue } from '../keyed-value.ts';
 
@@ -127,6 +127,7 @@ export function recordEvent(
       );
     const input = inferArgument(name.toLowerCase(), split.value, split.key === undefined);
     builder.completeAlone(process, name, split.key, normalizeTransaction(input), line);
+    if (!isTransaction(split.value)) builder.keepUndivided(undefined, split.value, split.value);
   }
   const open = builder.openFunction(process);
   if (f !== undefined && open !== undefined && f.toLowerCase() !== open.toLowerCase())

@@ -180,6 +180,7 @@ export class PorcupineJsonReader {
       input: request.input,
       output: request.output,
       value: request.value,
+      cells: request.cells,
       status: request.status,
       error: request.error,
       client: typeof client === 'string' && NO_CLIENT.test(client) ? undefined : client,

@@ -109,6 +109,7 @@ export function reorderColumns(columns: HistoryColumns, times: EventTimes): Hist
           }),
     final: columns.final === undefined ? undefined : take(columns.final),
     place: columns.place === undefined ? undefined : take(columns.place),
+    undivided: columns.undivided && order.map((from) => columns.undivided![from]),
     writtenTimes:
       times.written === undefined
         ? undefined

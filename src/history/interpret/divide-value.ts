@@ -2,7 +2,7 @@
 // the single value of a row or a lone completion into an argument and a result, and
 // transaction-values.ts recognizes transactions. whole-operations.ts and anonymous-processes.ts
 // assign clients. Missing input is never invented: it becomes a `HistoryGap`. Whatever depends on
-// the model is left to checker/recognition.
+// the model is left to checker/recognition, which also undoes these decisions for a user's model.
 
 import { isQuery } from '../formats/operation-text.ts';
 import { parseKeyedValue } from '../keyed-value.ts';
@@ -53,10 +53,13 @@ export function returnsValue(f: string): boolean {
 
 export const requiresArgument = (f: string): boolean => REQUIRES_ARGUMENT.includes(f);
 
+/** A transaction holds both its argument and its result, whatever its name. */
+export const isTransaction = (value: unknown): boolean => classifySteps(value) !== undefined;
+
 /** Whether the only value of a record holds the result of the operation. */
 export function holdsResult(f: string, value: unknown): boolean {
   if (returnsValue(f) || VALUE_IS_BOTH.includes(f)) return true;
-  return Array.isArray(value) && (f === 'send' || classifySteps(value) !== undefined);
+  return Array.isArray(value) && (f === 'send' || isTransaction(value));
 }
 
 /**

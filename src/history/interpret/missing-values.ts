@@ -1,5 +1,5 @@
 import { HistoryError } from '../history-error.ts';
-import { History, OK, type HistoryColumns } from '../history.ts';
+import { History, OK, type HistoryColumns, type UndividedValue } from '../history.ts';
 import { ABSENT } from '../value-table.ts';
 import { requiresArgument, returnsValue } from './divide-value.ts';
 
@@ -14,17 +14,28 @@ export function resolveMissingValues(history: History): History {
   const names = columns.functions.map((name) => name.toLowerCase());
   const needsResult = names.map((name) => returnsValue(name) || name === 'contains');
   const needsArgument = names.map(requiresArgument);
+  const undivided = [...(columns.undivided ?? [])];
   let valueless: number | undefined;
   for (let index = 0; index < output.length; index++) {
     const lacksArgument = input[index] === ABSENT && needsArgument[f[index]!]!;
-    if (lacksArgument) input[index] = output[index]!;
+    if (lacksArgument && output[index] !== ABSENT) {
+      undivided[index] ??= fromCompletion(output[index]!);
+      input[index] = output[index]!;
+    }
     if (status[index] !== OK) continue;
     if (output[index] !== ABSENT) requireAllSteps(columns, index);
     else if (lacksArgument || needsResult[f[index]!]!) valueless ??= index;
   }
-  if (valueless === undefined) return history;
+  const resolved = undivided.length === 0 ? columns : { ...columns, undivided };
+  if (valueless === undefined) return new History(resolved, dialect);
   const cause = `the ${names[f[valueless]!]!} on line ${completeLine[valueless]!} succeeded without a value (record null if there was none)`;
-  return new History({ ...columns, gaps: [...gaps, { missing: 'operations', cause }] }, dialect);
+  const gap = { missing: 'operations', cause, isByName: true } as const;
+  return new History({ ...resolved, gaps: [...gaps, gap] }, dialect);
+}
+
+/** Describes an operation whose only value is in its completion. */
+export function fromCompletion(value: number): UndividedValue {
+  return { input: ABSENT, output: value, value, isInvoked: true };
 }
 
 function requireAllSteps(

@@ -5,7 +5,13 @@ import type { EventTimes } from '../formats/positions-by-time.ts';
 import type { HistoryBuilder } from '../history-builder.ts';
 import { parseKeyedValue } from '../keyed-value.ts';
 import { compareNumerics, type Numeric } from '../numeric.ts';
-import { holdsResult, inferArgument, returnsValue, takesArgument } from './divide-value.ts';
+import {
+  holdsResult,
+  inferArgument,
+  isTransaction,
+  returnsValue,
+  takesArgument,
+} from './divide-value.ts';
 
 /** Without clients, these share one process, because only its holder can release a lock. */
 const LOCK_OPERATIONS: readonly string[] = ['acquire', 'release', 'lock', 'unlock'];
@@ -43,10 +49,16 @@ export function recordOperations(
     }
     if (client === undefined) builder.addGap('clients', `line ${line} names no client`);
     const process = client ?? (LOCK_OPERATIONS.includes(name) ? '?' : `?${index}`);
+    const { length } = builder;
     const record = (type: unknown, value: unknown, timeUs: number, error: unknown): void => {
       recordEvent(builder, { process, type, f, key, value, timeUs, error, line, column }, options);
     };
     record('invoke', input, operation.callUs, undefined);
+    const { cells } = operation;
+    if (cells !== undefined && builder.length > length && !isTransaction(cells.value)) {
+      const isNotFound = cells.isNotFound && status !== 'info';
+      builder.keepUndivided(operation.input, operation.output, cells.value, isNotFound);
+    }
     record(status, output, operation.returnUs, operation.error);
   });
   const unclear = findUnclearValue(operations);
@@ -54,6 +66,7 @@ export function recordOperations(
     builder.addGap(
       'operations',
       `no operation has a result, unless it is a value such as that of the ${unclear.f} on line ${unclear.line} (use the fields "input" and "output")`,
+      true,
     );
   return rankTimes(operations);
 }

@@ -15,11 +15,11 @@ const model: Model = {
 const checkRows = (...rows: string[]) =>
   check(parseHistory(['client,op,value,start,end', ...rows].join('\n')).history, { model });
 
-test('a history is untested if the result of a custom query was read as its argument', () => {
+test('the only value of a custom query is its result', () => {
   const rows = ['1,deposit,5,1,2', '1,deposit,0,3,4', '1,read,5,5,6'];
   expect(checkRows(...rows).verdict).toBe('holds');
   expect(checkRows(...rows).vacuousCause).toBeUndefined();
-  expect(checkRows(...rows, '1,balance,7,7,8').vacuousCause).toBe('reads-failed');
+  expect(checkRows(...rows, '1,balance,7,7,8').verdict).toBe('violated');
 });
 
 test('the library names parseHistory() for an array of whole operations', () => {

@@ -19,6 +19,7 @@ import { prepareModel } from '../../models/prepare-model.ts';
 import { Specification } from '../../models/specification.ts';
 import { isRegisterModel } from '../../models/register.ts';
 import { chooseModel } from '../../recognition/choose-model.ts';
+import { readForOwnModel } from '../../recognition/own-model.ts';
 import { readValues } from '../../recognition/read-values.ts';
 import { listAssumptions, markIgnoredNilRead } from '../../recognition/ignored-nil-reads.ts';
 import { requireTransactionSupport } from '../../recognition/suggest-model.ts';
@@ -146,7 +147,7 @@ export function checkAll(
 ): LatticeReport {
   const history = expectHistory(input, 'checkAll');
   validateOptionNames('checkAll', options, OPTION_NAMES);
-  return checkLattice(history, options);
+  return checkLattice(readForOwnModel(history, options), options);
 }
 
 /** Implements `checkAll()`. `known` is a verdict that the caller has already computed. */

@@ -6,6 +6,8 @@
 import { canonicalJson, FAIL, NEVER, type Dialect, type History } from '../../../history/index.ts';
 import { getOrCreate } from '../../../util/index.ts';
 import type { Call, Model } from '../../models/model.ts';
+import { isOwnModel } from '../../models/specification.ts';
+import { READS } from '../../recognition/independent-keys.ts';
 import { ModelMachine } from '../search/model-machine.ts';
 import { RegisterMachine } from '../search/register-machine.ts';
 import type { SearchTask } from '../search/search-task.ts';
@@ -77,7 +79,7 @@ export function compileModelTasks(history: History, model: Model, dialect: Diale
     const expected = model.complaint?.(call);
     if (expected !== undefined) throwInvalidValue(history, i, expected);
     const pure = model.isPure?.(call) ?? false;
-    if (pure && (crashed || (isRead(call) && isUnknownRead(call, dialect)))) continue;
+    if (pure && (crashed || isUnknownRead(model, call, dialect))) continue;
     const partition =
       model.partition === null ? undefined : (model.partition?.(call) ?? call.key ?? undefined);
     const id = partition === undefined ? '' : canonicalJson(partition);
@@ -129,12 +131,10 @@ function compileTask(
   return { machine, starts: [start], action, ...gatherPositions(history, ops) };
 }
 
-function isRead(call: Call): boolean {
-  return call.f === 'read' || call.f === 'get' || call.f === 'r';
-}
-
-function isUnknownRead(call: Call, dialect: Dialect): boolean {
-  return call.output === null && dialect.nilRead === 'unknown';
+/** Whether the null that a read-only call returned stands for an unknown result. */
+export function isUnknownRead(model: Model, call: Call, dialect: Dialect): boolean {
+  if (call.output !== null || dialect.nilRead !== 'unknown') return false;
+  return isOwnModel(model) || READS.includes(call.f);
 }
 
 /** Whether a cas completed with the result false, which means that its comparison failed. */

@@ -2,6 +2,7 @@ import { ValueTable, type Dialect, type Status } from '../../../history/index.ts
 import type { Call, Model } from '../../models/model.ts';
 import { isRegisterModel, isFailedComparison, type RegisterModel } from '../../models/register.ts';
 import { CAS, OTHER, READ, WRITE, type Machine } from '../search/machine.ts';
+import { isUnknownRead } from '../compile/search-tasks.ts';
 import { ModelMachine } from '../search/model-machine.ts';
 import { RegisterMachine } from '../search/register-machine.ts';
 
@@ -104,10 +105,8 @@ export class CallCompiler {
     if (call.status === 'fail' && !declined) return -1;
     const whole: Call = declined ? { ...base, outcome: 'refused' } : base;
     const pure = this.#model.isPure?.(whole) ?? false;
-    const unknown = base.output === null && this.#dialect.nilRead === 'unknown';
-    const isRead = call.f === 'read' || call.f === 'get' || call.f === 'r';
-    if (pure && (call.status === undefined || call.status === 'info' || (isRead && unknown)))
-      return -1;
+    const isUnknown = isUnknownRead(this.#model, base, this.#dialect);
+    if (pure && (call.status === undefined || call.status === 'info' || isUnknown)) return -1;
     return this.#others!.action(whole);
   }
 }

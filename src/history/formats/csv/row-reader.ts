@@ -153,6 +153,7 @@ export class RowReader {
       input: argument,
       output: isNotFound ? null : result,
       value: isNotFound && expectsResult ? undefined : value,
+      cells: { value: value ?? findValueCell(fields), isNotFound },
       status,
       error: isError(error) ? error : undefined,
     };
@@ -173,22 +174,20 @@ export class RowReader {
   }
 
   /**
-   * Returns the warnings about all rows. @throws HistoryError when operations need values and no
-   * column holds any.
+   * Returns the warnings about all rows. @throws HistoryError when operations need values, and only
+   * an unknown column can hold them.
    */
   finish(): string[] {
     const names = [...this.#ignored.values()].map((name) => JSON.stringify(name));
     const more =
       names.length > MAX_NAMED_COLUMNS ? `, and ${names.length - MAX_NAMED_COLUMNS} more` : '';
     const ignored = `${names.length === 1 ? 'column' : 'columns'} ${names.slice(0, MAX_NAMED_COLUMNS).join(', ')}${more}`;
-    if (this.#valueless !== undefined && !this.#hasValues)
+    if (this.#valueless !== undefined && !this.#hasValues && names.length > 0)
       throw new HistoryError(
         this.#valueless.place,
         `this ${this.#valueless.f} has no value, because there is no column "value"`,
         'a column "value", or the columns "input" and "output"',
-        names.length === 0
-          ? 'Add it.'
-          : `Rename the column that holds the values; the ${ignored} could not be used.`,
+        `Rename the column that holds the values; the ${ignored} could not be used.`,
       );
     return [
       ...(names.length === 0
@@ -216,6 +215,12 @@ export class RowReader {
     this.#hasHttpStatus ||= http !== undefined;
     return http ?? parseStatusWord(cell);
   }
+}
+
+/** An empty cell is null, and a missing one is undefined. */
+function findValueCell(fields: Fields): unknown {
+  const cells = COLUMNS.value.map((name) => fields[name]).filter((cell) => cell !== undefined);
+  return cells.find((cell) => cell !== null) ?? cells[0];
 }
 
 /** Parses a status word or a boolean. Returns undefined for anything else. */

@@ -16,9 +16,9 @@ export function recordJsonEvent(
   const event = 'process' in object || 'type' in object ? object : lowerCaseKeys(object);
   const timestamp = parseEventTime(event['time'], timeText, position, options);
   for (const gap of Array.isArray(event['gaps']) ? event['gaps'] : []) {
-    const { missing, cause } = Object(gap) as Fields;
+    const { missing, cause, isByName } = Object(gap) as Fields;
     if (missing === 'clients' || missing === 'real-time' || missing === 'operations')
-      builder.addGap(missing, String(cause));
+      builder.addGap(missing, String(cause), isByName === true);
   }
   return recordEvent(
     builder,
