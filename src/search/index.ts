@@ -88,6 +88,7 @@ export {
 export { parseExpectation, type Expectation, type Expected } from './corpus/entry.ts';
 export type { SettingChange } from './corpus/settings.ts';
 export type { CorpusVerdict, VerifyOptions } from './corpus/verify.ts';
+export { withCurrentNames } from './corpus/current-names.ts';
 export { withoutFixed } from './corpus/update.ts';
 export { recordExpectation } from './corpus/record.ts';
 export { toSnapshot, type Snapshot } from './documents/snapshot.ts';

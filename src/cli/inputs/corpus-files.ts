@@ -1,12 +1,16 @@
 import { existsSync, readdirSync, statSync } from 'node:fs';
 import { basename, join } from 'node:path';
 
+import { packageVersion } from '../../report/index.ts';
 import { PROTOCOLS, readCompletedDocument } from '../../scenario/index.ts';
 import {
   parseExpectation,
+  readSubject,
+  withCurrentNames,
   type Expectation,
   type KnownFailure,
   type ScenarioDocument,
+  type Subject,
 } from '../../search/index.ts';
 import { CommandError, EXIT } from '../io/exit-codes.ts';
 import { listServiceFiles, listYamlFiles } from '../runs/service-files.ts';
@@ -59,8 +63,11 @@ export function readKnownFailures(
   { mayBeEmpty = false } = {},
 ): readonly KnownFailure[] {
   return listCorpusFiles(dir, { mayBeEmpty }).flatMap((entry): KnownFailure[] => {
-    const { expected, signature, violations } = readExpectation(entry);
-    if (expected !== 'violated') return [];
+    const saved = readExpectation(entry);
+    if (saved.expected !== 'violated') return [];
+    const open = (): Subject => readSubject(readSource(entry.scenarioFile), entry.scenarioFile);
+    const { signature, violations } =
+      saved.splitbrain === packageVersion() ? saved : withCurrentNames(saved, open);
     const { protocol, bug = [] } = readCompletedDocument(
       readSource(entry.scenarioFile),
       entry.scenarioFile,

@@ -102,7 +102,7 @@ function run(subject: Subject, document: ScenarioDocument): RunResult {
   return runScenario(compileDocument(withDocument(subject, document)), { seed: document.seed! });
 }
 
-function tryRun(subject: Subject, document: ScenarioDocument): RunResult | undefined {
+export function tryRun(subject: Subject, document: ScenarioDocument): RunResult | undefined {
   try {
     return run(subject, document);
   } catch (error) {

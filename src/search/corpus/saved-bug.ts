@@ -1,3 +1,4 @@
+import { NO_EXCEPTIONS } from '../../scenario/index.ts';
 import { hasPlace, overlaps, type SavedViolation } from '../campaign/identity.ts';
 import { isAccepted } from '../campaign/known-failure.ts';
 import { coversSignature, withoutLine, type Failure } from '../campaign/signature.ts';
@@ -32,9 +33,10 @@ export class SavedBug {
       this.parts.length === 0 ? [property] : [...new Set(this.parts.map((one) => one.property))];
   }
 
-  isShownBy(failure: Failure, isBesideOtherBug: boolean): boolean {
+  isShownBy(failure: Failure, isBesideOtherBug: boolean, isSavedRun: boolean): boolean {
     const { violations } = this.#entry;
-    if (violations === undefined) return hasSignature(this.#entry, failure);
+    if (violations === undefined)
+      return hasSignature(this.#entry, failure) || this.#mayBeRenamed(failure, isSavedRun);
     // Two bugs can have the same consequence.
     const isExplained =
       isBesideOtherBug && failure.isSecondary === true && this.#followsOtherBug(failure);
@@ -74,6 +76,18 @@ export class SavedBug {
   /** Whether another entry has the same property, which is then violated in another way. */
   isVariantOfAccepted(failure: Failure): boolean {
     return this.#listAccepted().some((one) => one.isSecondary !== true && isVariant(one, failure));
+  }
+
+  /**
+   * An older entry has only a signature, whose anomaly a later release may name differently. The
+   * signature of an exception or an assertion comes from the user's code instead.
+   */
+  #mayBeRenamed(failure: Failure, isSavedRun: boolean): boolean {
+    const { property, assertionSite } = failure;
+    // In another run, a failure with a place may be another bug.
+    if (hasPlace(failure) && !isSavedRun) return false;
+    const isUsers = property === NO_EXCEPTIONS || assertionSite !== undefined;
+    return property === this.#entry.property && !isUsers && !this.isAccepted(failure);
   }
 
   #followsOtherBug(failure: Failure): boolean {
