@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { check } from '../../src/checker/check.ts';
 import { parseHistory } from '../../src/history/formats/read-history.ts';
-import { readRecorded, RELEASES } from './release.ts';
+import { readRecorded, RELEASES } from '../../tools/compat/records.mjs';
 
 interface Recorded {
   readonly model: string;

@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs';
 import { expect, it, onTestFinished } from 'vitest';
 
 import { Workshop } from '../e2e/cli.ts';
-import { listReleasesWith, readPacked, writeFiles } from './release.ts';
+import { listReleasesWith, readPacked, writeFiles } from '../../tools/compat/records.mjs';
 
 const FILE = 'splitbrain.sim.mjs';
 

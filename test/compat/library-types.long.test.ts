@@ -5,7 +5,7 @@ import ts from 'typescript';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { listExports } from '../../tools/compat/surface.mjs';
 import { TypeComparison } from './compare-types.ts';
-import { readPacked, readPrograms, RELEASES, writeFiles } from './release.ts';
+import { readPacked, readPrograms, RELEASES, writeFiles } from '../../tools/compat/records.mjs';
 
 const ROOT = fileURLToPath(new URL('../../', import.meta.url));
 

@@ -7,7 +7,7 @@ import { JOBS } from '../../src/report/page/playground/engine/jobs.ts';
 import { parseLink } from '../../src/report/page/playground/link.ts';
 import { Workbench } from '../../src/report/page/playground/workbench.ts';
 import { findClaim, listScenarioFiles } from '../../src/search/index.ts';
-import { listReleasesWith, readPacked, readRecorded } from './release.ts';
+import { listReleasesWith, readPacked, readRecorded } from '../../tools/compat/records.mjs';
 
 // The page runs its jobs in a web worker.
 vi.mock('../../src/report/page/playground/engine/engine.ts', async () => {

@@ -1,10 +1,18 @@
 import { spawnSync } from 'node:child_process';
-import { readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { existsSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, describe, expect, it } from 'vitest';
-import { fieldsOf, flagsOf } from '../../tools/compat/surface.mjs';
+import { fieldsOf, flagsOf, verdictsOf } from '../../tools/compat/surface.mjs';
+import { findCorrection, listDifferences } from './changed-results.ts';
 import { BIN, cliIn, requireBuild, type CliResult } from '../e2e/cli.ts';
-import { readPacked, readPrograms, readRecorded, RELEASES, createProject } from './release.ts';
+import {
+  listStoredRuns,
+  readPacked,
+  readPrograms,
+  readRecorded,
+  RELEASES,
+  createProject,
+} from '../../tools/compat/records.mjs';
 
 interface CommandLine {
   readonly flags: Readonly<Record<string, readonly string[]>>;
@@ -30,6 +38,7 @@ requireBuild();
 
 describe.each(RELEASES)('files stored by %s', (release) => {
   const folder = createProject(release);
+  const recorded = readRecorded(release, 'verdicts.json');
   afterAll(() => {
     rmSync(folder, { recursive: true });
   });
@@ -42,23 +51,25 @@ describe.each(RELEASES)('files stored by %s', (release) => {
     return { code, stdout, stderr };
   };
 
-  const runs = readdirSync(join(folder, '.splitbrain', 'runs'), { withFileTypes: true })
-    .filter((entry) => entry.isDirectory())
-    .flatMap(({ name }) =>
-      readdirSync(join(folder, '.splitbrain', 'runs', name)).map((id) =>
-        join('.splitbrain', 'runs', name, id),
-      ),
-    );
+  /** Runs a command, and compares its exit code and verdicts with those of the release. */
+  const expectSameResult = async (command: string) => {
+    const { code, stdout } = await cli([...command.split(' '), '--json']);
+    const output = JSON.parse(stdout);
+    const now = { exitCode: code, verdicts: verdictsOf(output) };
+    expect(listDifferences(recorded[command], now)).toEqual(findCorrection(release, command));
+    return output;
+  };
 
-  it.each(runs)('replays %s with its recorded seed and faults', async (run) => {
-    const { stdout } = await cli(['replay', run, '--json']);
-    const before = JSON.parse(readFileSync(join(folder, run, 'run.json'), 'utf8')) as {
-      seed: string;
-      run: { faults: { id: string }[] };
-    };
-    const [now] = (JSON.parse(stdout) as { runs: (typeof before.run & { seed: string })[] }).runs;
-    expect(now!.seed).toBe(before.seed);
-    expect(now!.faults.map(({ id }) => id)).toEqual(before.run.faults.map(({ id }) => id));
+  it.each(Object.keys(recorded).filter((command) => /^(?:check |run \.splitbrain)/.test(command)))(
+    'gives the same verdict for %s',
+    expectSameResult,
+  );
+
+  it.each(listStoredRuns(folder))('replays %s with its seed, faults and verdicts', async (run) => {
+    const [now] = (await expectSameResult(`replay ${run}`)).runs;
+    const before = JSON.parse(readFileSync(join(folder, run, 'run.json'), 'utf8'));
+    expect(now.seed).toBe(before.seed);
+    expect(now.faults.map(({ id }) => id)).toEqual(before.run.faults.map(({ id }) => id));
   });
 
   it('finds the last failed run', async () => {
@@ -66,8 +77,7 @@ describe.each(RELEASES)('files stored by %s', (release) => {
   });
 
   it('merges the shards of a campaign', async () => {
-    const { stdout } = await cli(['merge', 'shard-1.json', 'shard-2.json', '--json']);
-    expect((JSON.parse(stdout) as { tally: { runs: number } }).tally.runs).toBe(12);
+    expect((await expectSameResult('merge shard-1.json shard-2.json')).tally.runs).toBe(12);
   });
 
   it('resumes a campaign', async () => {
@@ -87,9 +97,7 @@ describe.each(RELEASES)('files stored by %s', (release) => {
   });
 
   it('reproduces the failures of a corpus', async () => {
-    const { entries } = JSON.parse((await cli(['corpus', 'verify', '--json'])).stdout) as {
-      entries: { name: string; status: string }[];
-    };
+    const { entries } = await expectSameResult('corpus verify');
     const names = readdirSync(join(folder, 'corpus')).filter((file) => file.endsWith('.yaml'));
     expect(names).toContain('votes-twice.yaml');
     expect(entries.map(({ name, status }) => `${name}.yaml: ${status}`)).toEqual(
@@ -98,9 +106,7 @@ describe.each(RELEASES)('files stored by %s', (release) => {
   });
 
   it.each(Object.entries(readPrograms(release).scenarios))('runs %s', async (file, names) => {
-    const { runs } = JSON.parse((await cli(['run', file, '--json', '--no-files'])).stdout) as {
-      runs: { scenario: string; properties: { judged: boolean }[] }[];
-    };
+    const { runs } = await expectSameResult(`run ${file} --no-files`);
     const checked = runs.filter(({ properties }) => properties.some(({ judged }) => judged));
     expect(checked.map(({ scenario }) => scenario)).toEqual(names);
   });
@@ -114,6 +120,15 @@ describe.each(RELEASES)('files stored by %s', (release) => {
     );
     expect(gone).toEqual([]);
   });
+
+  const hasAccepted = existsSync(join(folder, 'accepted.yaml'));
+  if (hasAccepted)
+    it('still accepts the failures that --accept saved', async () => {
+      const args = 'fuzz accepted.yaml --seeds 1..6 -j 0 --no-state --known corpus --json';
+      const { code, stdout } = await cli(args.split(' '));
+      expect(code).toBe(0);
+      expect(JSON.parse(stdout).known).not.toEqual([]);
+    });
 
   it.each(json)('prints every field that a program may read: $args', async ({ args, fields }) => {
     const key = [STORED.test(args[0]!) ? release : '', ...args].join(' ');

@@ -3,7 +3,7 @@
 //   node tools/compat/record.mjs <release> <built checkout of that release>
 //
 // The record goes to test/compat/<release>/, where the tests compare the current version with it.
-import { spawnSync } from 'node:child_process';
+import { execFileSync, spawnSync } from 'node:child_process';
 import { cpSync, existsSync, mkdirSync, mkdtempSync, readFileSync, readdirSync } from 'node:fs';
 import { rmSync, statSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -72,6 +72,7 @@ faults: { profile: default, aimed: 100% }
 const ADAPTERS = [
   ...['lock', 'store', 'transactions'].map((name) => `templates/adapters/${name}/simulation.mjs`),
   'examples/own-raft/raft.sim.mjs',
+  'templates/adapters/maelstrom/simulation.mjs',
 ];
 /** Scenarios with services, and modules that define simulations. */
 const PROGRAMS = [
@@ -101,6 +102,21 @@ for (const part of [1, 2])
   );
 run('shrink', 'last-failed', '-o', 'smallest.yaml');
 run('corpus', 'add', 'smallest.yaml', '--name', 'votes-twice');
+// Records an accepted failure, and a small run.
+writeFileSync(join(workshop, 'accepted.yaml'), FAILING.replace('votes-twice', 'accepted'));
+run(
+  'fuzz',
+  'accepted.yaml',
+  '--seeds',
+  '1..6',
+  '-j',
+  '0',
+  '--no-state',
+  '--known',
+  'corpus',
+  '--accept',
+);
+run('replay', '2pc', '--seed', '1.s1-17');
 
 // Records the JSON output of each command, run on the files above.
 const JSON_COMMANDS = [
@@ -194,6 +210,9 @@ writeFileSync(join(project, 'requests.http'), 'GET http://localhost:3000/greetin
 run('init', 'greeter', '--requests', 'greeter/requests.http');
 pack('init', textsOf(project, ''));
 rmSync(workshop, { recursive: true });
+
+const verdicts = fileURLToPath(new URL('record-verdicts.mjs', import.meta.url));
+execFileSync(process.execPath, [verdicts, release, checkout], { stdio: 'inherit' });
 
 function historyOf(scenario) {
   const folder = join(workshop, '.splitbrain', 'runs', scenario);

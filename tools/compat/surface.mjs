@@ -52,3 +52,21 @@ export function fieldsOf(value) {
   note('', value);
   return Object.fromEntries([...types].map(([path, kinds]) => [path, [...kinds].sort().join('|')]));
 }
+
+/**
+ * Maps each checked property, history or corpus entry in a command's JSON output to its verdict. A
+ * campaign has its counts of runs instead.
+ */
+export function verdictsOf({ runs, entries, tally, verdict }) {
+  if (tally !== undefined) return { runs: tally.runs, failed: tally.failed };
+  if (entries !== undefined)
+    return Object.fromEntries(entries.map(({ name, status }) => [name, status]));
+  if (runs === undefined) return { history: verdict };
+  return Object.fromEntries(
+    runs.flatMap(({ scenario, properties }) =>
+      properties
+        .filter(({ verdict }) => verdict === 'holds' || verdict === 'violated')
+        .map(({ name, verdict }) => [runs.length > 1 ? `${scenario} ${name}` : name, verdict]),
+    ),
+  );
+}

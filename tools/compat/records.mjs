@@ -1,3 +1,4 @@
+// Reads the records of releases in test/compat.
 import { cpSync, existsSync, mkdirSync, mkdtempSync, readFileSync, readdirSync } from 'node:fs';
 import { renameSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -5,44 +6,42 @@ import { dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { gunzipSync } from 'node:zlib';
 
-const HERE = fileURLToPath(new URL('.', import.meta.url));
+import { HISTORY_FILES } from './histories.mjs';
+
+const HERE = fileURLToPath(new URL('../../test/compat/', import.meta.url));
 
 /** The releases that `tools/compat/record.mjs` recorded, one folder each. */
 export const RELEASES = readdirSync(HERE, { withFileTypes: true })
   .filter((entry) => entry.isDirectory())
   .map(({ name }) => name);
 
+export const locateRecord = (release) => join(HERE, release);
+
 /** Lists the releases whose record has this file. Earlier ones lack the feature. */
-export function listReleasesWith(file: string): string[] {
+export function listReleasesWith(file) {
   return RELEASES.filter((release) => existsSync(join(HERE, release, file)));
 }
 
-export function readPacked<T>(release: string, name: string): T {
-  return JSON.parse(
-    gunzipSync(readFileSync(join(HERE, release, `${name}.json.gz`))).toString(),
-  ) as T;
+export function readPacked(release, name) {
+  return JSON.parse(gunzipSync(readFileSync(join(HERE, release, `${name}.json.gz`))).toString());
 }
 
-export function readRecorded<T>(release: string, file: string): T {
-  return JSON.parse(readFileSync(join(HERE, release, file), 'utf8')) as T;
+export function readRecorded(release, file) {
+  return JSON.parse(readFileSync(join(HERE, release, file), 'utf8'));
 }
 
-interface Programs {
-  /** The examples and templates of the release, by path. */
-  readonly files: Readonly<Record<string, string>>;
-  /** The names of the scenarios that `splitbrain run <path>` ran. */
-  readonly scenarios: Readonly<Record<string, readonly string[]>>;
-}
-
-/** Returns the user programs that were recorded for a release. The first release has none. */
-export function readPrograms(release: string): Programs {
+/**
+ * Returns the examples and templates of a release (`files`), and the names of the scenarios that
+ * `splitbrain run` ran for some of them (`scenarios`). The first release has none.
+ */
+export function readPrograms(release) {
   return existsSync(join(HERE, release, 'programs.json.gz'))
-    ? readPacked<Programs>(release, 'programs')
+    ? readPacked(release, 'programs')
     : { files: {}, scenarios: {} };
 }
 
 /** Writes texts under their relative paths and returns the full paths. */
-export function writeFiles(folder: string, files: Readonly<Record<string, string>>): string[] {
+export function writeFiles(folder, files) {
   return Object.entries(files).map(([file, text]) => {
     const path = join(folder, file);
     mkdirSync(dirname(path), { recursive: true });
@@ -53,12 +52,22 @@ export function writeFiles(folder: string, files: Readonly<Record<string, string
 
 /**
  * Creates a temporary project with the files that a release stored: scenarios, runs, campaigns,
- * shards and a corpus.
+ * shards and a corpus. It also has the histories of histories.mjs.
  */
-export function createProject(release: string): string {
+export function createProject(release) {
   const folder = mkdtempSync(join(tmpdir(), `splitbrain-${release}-`));
   cpSync(join(HERE, release, 'files'), folder, { recursive: true });
   renameSync(join(folder, 'dot-splitbrain'), join(folder, '.splitbrain'));
-  writeFiles(folder, readPrograms(release).files);
+  writeFiles(folder, { ...readPrograms(release).files, ...HISTORY_FILES });
   return folder;
+}
+
+/** Lists the run folders of a project, relative to it. */
+export function listStoredRuns(project) {
+  const runs = '.splitbrain/runs';
+  return readdirSync(join(project, runs), { withFileTypes: true })
+    .filter((entry) => entry.isDirectory())
+    .flatMap(({ name }) =>
+      readdirSync(join(project, runs, name)).map((id) => `${runs}/${name}/${id}`),
+    );
 }

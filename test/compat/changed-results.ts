@@ -1,0 +1,43 @@
+interface Result {
+  readonly exitCode: number | null;
+  readonly verdicts: Readonly<Record<string, string | number>>;
+}
+
+type Differences = Readonly<Record<string, unknown>>;
+
+const PASSES = { exitCode: 0, history: 'holds' };
+
+/** The wrong results of releases, with the reason. Nothing else may differ from a record. */
+const CORRECTIONS: readonly { command: string; releases: string[]; now: Differences }[] = [
+  // The name `consume` made the reader require a result, which this model does not have.
+  { command: 'check jobs.jsonl --model ./jobs.mjs', releases: ['c1f4d9f7'], now: PASSES },
+  // The name `take` made the reader pass the argument to this model as a result.
+  {
+    command: 'check stock.csv --model ./stock.mjs',
+    releases: ['b83f6145', 'ad21711c', '3cc5bcb3', '5b020928', 'c1f4d9f7'],
+    now: PASSES,
+  },
+];
+
+/** `replay` exits with this if the trace hash has changed, which the promise allows. */
+const TRACE_DIFFERS = 3;
+
+export function findCorrection(release: string, command: string): Differences {
+  const found = CORRECTIONS.find(
+    (one) => one.command === command && one.releases.includes(release),
+  );
+  return found?.now ?? {};
+}
+
+/** Returns the current value of each recorded one that differs. More properties may be checked now. */
+export function listDifferences(before: Result, now: Result): Differences {
+  if (Object.keys(before.verdicts).length === 0) throw new Error('the record has no verdict');
+  const hasFailed = before.exitCode === 1;
+  const verdicts = Object.entries(before.verdicts)
+    // A run that a violation ends early no longer claims that its other properties hold.
+    .filter(([name, verdict]) => !(hasFailed && verdict === 'holds' && !(name in now.verdicts)))
+    .filter(([name, verdict]) => now.verdicts[name] !== verdict)
+    .map(([name]) => [name, now.verdicts[name] ?? null]);
+  const isSameCode = now.exitCode === before.exitCode || now.exitCode === TRACE_DIFFERS;
+  return { ...(!isSameCode && { exitCode: now.exitCode }), ...Object.fromEntries(verdicts) };
+}
