@@ -11,10 +11,9 @@ import {
 } from '../../src/bench/stores/store-matrix.ts';
 import { hasReplicas, STORE_ROWS } from '../../src/bench/stores/store-rows.ts';
 import type { ScenarioDocument } from '../../src/search/documents/document.ts';
-import { sample } from '../support/sample.ts';
+import { listSeeds } from '../support/seeds.ts';
 
-/** These seeds find the documented violations, except the rare ones. */
-const SEEDS = Array.from({ length: 12 }, (_, index) => String(index + 1));
+const SEEDS = listSeeds({ gate: 1, soak: 12 }).map(String);
 
 const read = (path: string): string =>
   readFileSync(new URL(`../../${path}`, import.meta.url), 'utf8');
@@ -47,7 +46,7 @@ function pageMatrix(): ReadonlyMap<string, Readonly<Record<Column, string>>> {
 describe('the store consistency matrix', () => {
   const page = pageMatrix();
 
-  it.each(sample(STORE_ROWS).map((row) => [row.id, row] as const))(
+  it.each(STORE_ROWS.map((row) => [row.id, row] as const))(
     '%s provides the guarantees that the documentation lists',
     (id, row) => {
       const documented = page.get(id);

@@ -6,8 +6,6 @@ import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 
 import { callHook, Browser, waitForRedraw } from './browser.ts';
 import { Reports } from './reports.ts';
-import { IS_FULL_RUN } from '../support/full-run.ts';
-import { sample } from '../support/sample.ts';
 
 const AXE = readFileSync(createRequire(import.meta.url).resolve('axe-core/axe.min.js'), 'utf8');
 
@@ -129,17 +127,14 @@ async function findAxeViolations(page: Page): Promise<string[]> {
 }
 
 describe('accessibility', () => {
-  it.each([KINDS[0]!, ...sample(KINDS.slice(1))])(
-    'axe finds no violations in any tab of %s',
-    async (kind, args) => {
-      const report = await reports.write(kind.replaceAll(' ', '-'), await args());
-      // The kinds share their colours, so the first one covers most of the dark theme.
-      for (const dark of IS_FULL_RUN || kind === KINDS[0]![0] ? [false, true] : [false]) {
-        const { page } = await browser.open(report, { dark });
-        expect([dark, await findAxeViolations(page)]).toEqual([dark, []]);
-      }
-    },
-  );
+  it.each(KINDS)('axe finds no violations in any tab of %s', async (kind, args) => {
+    const report = await reports.write(kind.replaceAll(' ', '-'), await args());
+    // The kinds share their colours, so the first one covers most of the dark theme.
+    for (const dark of kind === KINDS[0]![0] ? [false, true] : [false]) {
+      const { page } = await browser.open(report, { dark });
+      expect([dark, await findAxeViolations(page)]).toEqual([dark, []]);
+    }
+  });
 
   it('the keyboard can navigate from the violation to its cause', async () => {
     const { page } = await browser.open(file, { hash: '#e=1' });

@@ -4,7 +4,6 @@ import { afterAll, describe, expect, it } from 'vitest';
 import { Browser, callHook, waitForRedraw } from './browser.ts';
 import { findLabelProblems } from './picture-labels.ts';
 import { getFixturePath, Reports } from './reports.ts';
-import { sample } from '../support/sample.ts';
 
 const browser = new Browser();
 const reports = new Reports();
@@ -121,7 +120,7 @@ async function openReport(name: string): Promise<Page> {
 }
 
 describe('the labels of the timeline', () => {
-  it.each(sample(SCENARIOS))('are whole and apart in %s', async (name) => {
+  it.each(SCENARIOS)('are whole and apart in %s', async (name) => {
     const page = await openReport(name);
     expect(await page.evaluate(inspectDiagram, { widths: WIDTHS, zooms: ZOOMS })).toEqual([]);
     await page.close();

@@ -18,12 +18,6 @@ export const BUNDLED: readonly string[] = readdirSync(FOLDER, { recursive: true 
   .map((file) => file.slice(0, -'.yaml'.length))
   .sort((a, b) => (a < b ? -1 : 1));
 
-/** Returns seeds 1 to N. `BUNDLED_SEEDS=2000 npm run test:long bundled` overrides N. */
-export const listSeeds = (defaultCount: number): string[] =>
-  Array.from({ length: Number(process.env['BUNDLED_SEEDS'] ?? defaultCount) }, (_, index) =>
-    String(index + 1),
-  );
-
 export const readScenarioText = (name: string): string =>
   readFileSync(new URL(`${name}.yaml`, FOLDER), 'utf8');
 

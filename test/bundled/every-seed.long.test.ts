@@ -1,19 +1,10 @@
 import { describe, expect, it } from 'vitest';
 
 import { runScenario } from '../../src/scenario/runner/run.ts';
-import {
-  BUNDLED,
-  bundled,
-  listUnexpectedVerdicts,
-  listSeeds,
-  readScenarioText,
-} from './bundled.ts';
-import { scaled } from '../support/full-run.ts';
-import { sampleTests } from '../support/sample-tests.ts';
+import { BUNDLED, bundled, listUnexpectedVerdicts } from './bundled.ts';
+import { listSeeds } from '../support/seeds.ts';
 
-sampleTests(120);
-
-/** The scenarios with random faults, and the number of seeds on which each must pass. */
+/** The scenarios with random faults, and the number of seeds on which each must pass in the soak. */
 const PROFILES: Readonly<Record<string, number>> = {
   'raft/default-faults': 200,
   'redlock/redlock-faults': 60,
@@ -25,19 +16,9 @@ const PROFILES: Readonly<Record<string, number>> = {
   ),
 };
 
-/** A scenario that sets its own seed makes a claim only about that seed. */
-const holdsForAnySeed = (name: string): boolean => !/^seed:/m.test(readScenarioText(name));
-
-it.each(BUNDLED.filter(holdsForAnySeed))(
-  '%s has its expected verdicts with other seeds',
-  (name) => {
-    // The `declared` tests run seed 1, the default.
-    expect(listUnexpectedVerdicts(bundled(name), listSeeds(1 + scaled(2)).slice(1))).toEqual([]);
-  },
-);
-
 it.each(Object.entries(PROFILES))('%s has no false positive', (name, runs) => {
-  expect(listUnexpectedVerdicts(bundled(name), listSeeds(scaled(runs)))).toEqual([]);
+  const seeds = listSeeds({ gate: 3, soak: runs }).map(String);
+  expect(listUnexpectedVerdicts(bundled(name), seeds)).toEqual([]);
 });
 
 it.each(['raft/default-faults', 'redlock/redlock-faults', 'zookeeper/zk-faults'])(

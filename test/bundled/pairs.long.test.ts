@@ -10,7 +10,6 @@ import {
 } from '../../src/search/documents/differences.ts';
 import { ScenarioError } from '../../src/util/yaml/scenario-error.ts';
 import { BUNDLED, bundled, listUnexpectedVerdicts, readScenarioText } from './bundled.ts';
-import { sample } from '../support/sample.ts';
 
 type Document = ReturnType<typeof parse>;
 
@@ -56,8 +55,6 @@ function failsWithSettingsOf(name: string, other: string): boolean {
   }
 }
 
-const SAMPLE = sample(PAIRS);
-
 describe.each(PAIRS)('%s', (name) => {
   const baseline = find(read(name)['baseline'])!;
 
@@ -69,8 +66,6 @@ describe.each(PAIRS)('%s', (name) => {
     const paths = (own.length > 0 ? own : all.slice(0, 1)).map((path) => path.join('.'));
     expect(paths, paths.join(', ')).toHaveLength(1);
   });
-
-  if (!SAMPLE.includes(name)) return;
 
   it('fails without that difference', () => {
     expect(failsWithSettingsOf(name, baseline)).toBe(true);

@@ -8,8 +8,7 @@ import { runScenario } from '../../src/scenario/runner/run.ts';
 import { compileDocument, readSubject, withDocument } from '../../src/search/documents/document.ts';
 import { swarmDocument } from '../../src/search/strategies/swarm.ts';
 import { shippedProtocols } from '../protocols/shipped.ts';
-import { scaled } from '../support/full-run.ts';
-import { sample } from '../support/sample.ts';
+import { listSeeds } from '../support/seeds.ts';
 
 const SCENARIOS = new URL('../../scenarios/', import.meta.url);
 const read = (file) => readSubject(readFileSync(new URL(file, SCENARIOS), 'utf8'), file);
@@ -18,7 +17,6 @@ const subjects = [
   'multi-paxos/multi-paxos-default-faults.yaml',
   'load/tiers-nemesis.yaml',
 ].map(read);
-const listSeeds = (count) => Array.from({ length: count }, (_, index) => String(index + 1));
 
 /** Configurations that change the servers' roles, and that no swarm variant has. */
 const OTHER_CONFIGS = {
@@ -45,7 +43,7 @@ function listSmallestSizes(protocol, config) {
 
 /** Faults can make every operation of a run fail. At most one run in twelve may be lost that way. */
 function expectToPass(scenario, label) {
-  const seeds = listSeeds(scaled(24));
+  const seeds = listSeeds({ gate: 1, soak: 24 }).map(String);
   const unexercised = [];
   for (const seed of seeds) {
     const result = runScenario(scenario, { seed });
@@ -78,7 +76,7 @@ describe.each(subjects)('$document.protocol', (subject) => {
     ...(OTHER_CONFIGS[protocol.name] ?? []),
   ];
 
-  it.each(sample(variants))('passes in its smallest topologies with %j', (variant) => {
+  it.each(variants)('passes in its smallest topologies with %j', (variant) => {
     const config = { ...document.config, ...variant };
     const { servers: written } = document.topology;
     const sizes = typeof written === 'number' ? listSmallestSizes(protocol, config) : [written];
@@ -95,7 +93,7 @@ describe.each(subjects)('$document.protocol', (subject) => {
   });
 
   it('accepts every topology that swarm testing draws', () => {
-    for (const seed of listSeeds(40))
+    for (const seed of listSeeds({ gate: 20, soak: 40 }).map(String))
       expect(() =>
         compileDocument(withDocument(subject, swarmDocument(subject, seed))),
       ).not.toThrow();

@@ -1,20 +1,18 @@
-import { env } from 'node:process';
 import { describe, expect, it } from 'vitest';
 import { check } from '../../src/checker/check.ts';
 import { writeJsonl } from '../../src/history/formats/write-jsonl.ts';
 import { bruteForce } from './oracle/brute-force.ts';
 import { ORACLE_TYPES } from './oracle/data-types.ts';
 import { drawFrom, randomHistory } from './oracle/random-histories.ts';
-import { scaled } from '../support/full-run.ts';
+import { listSeeds } from '../support/seeds.ts';
 
-/** The total number of histories. Set `SPLITBRAIN_ORACLE=200000` for a thorough run. */
-const total = Number(env['SPLITBRAIN_ORACLE'] ?? scaled(20_000));
-const each = Math.ceil(total / ORACLE_TYPES.length);
+const SEEDS = listSeeds({ gate: 300, soak: 2_000 });
+const each = SEEDS.length;
 
 describe(`the checker agrees with brute force on small random histories (${each} per data type)`, () => {
   it.each(ORACLE_TYPES.map((type) => [type.name, type] as const))('%s', (_, type) => {
     let holding = 0;
-    for (let seed = 1; seed <= each; seed++) {
+    for (const seed of SEEDS) {
       const draw = drawFrom(seed);
       const history = randomHistory(
         draw,

@@ -1,4 +1,3 @@
-import { env } from 'node:process';
 import { describe, expect, it } from 'vitest';
 import { check } from '../../src/checker/check.ts';
 import { checkAll } from '../../src/checker/consistency/lattice/check-all.ts';
@@ -6,16 +5,17 @@ import { writeJsonl } from '../../src/history/formats/write-jsonl.ts';
 import { bruteForce, inClientOrder } from './oracle/brute-force.ts';
 import { LIVE_OBJECTS, liveHistory, createRole, createStep } from './oracle/live-objects.ts';
 import { drawFrom } from './oracle/random-histories.ts';
+import { countCases, FIRST_SEED } from '../support/seeds.ts';
 
-/** The total number of histories. Set `SPLITBRAIN_ORACLE=200000` for a thorough run. */
-const total = Number(env['SPLITBRAIN_ORACLE'] ?? 6_000);
+/** The total number of histories. */
+const total = countCases({ gate: 3_000, soak: 20_000 });
 const each = Math.ceil(total / LIVE_OBJECTS.length);
 
 describe(`the checker agrees with brute force on slightly corrupted histories (${each} per data type)`, () => {
   it.each(LIVE_OBJECTS.map((object) => [object.name, object] as const))('%s', (_, object) => {
     const [step, role] = [createStep(object), createRole(object)];
     let holding = 0;
-    for (let seed = 1; seed <= each; seed++) {
+    for (let seed = FIRST_SEED; seed < FIRST_SEED + each; seed++) {
       const draw = drawFrom(seed * 7 + 1);
       const history = liveHistory(draw, object, {
         operations: 3 + draw(5),

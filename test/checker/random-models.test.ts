@@ -7,7 +7,7 @@ import type { Call, Model } from '../../src/checker/models/model.ts';
 import { DEFAULT_DIALECT, type History, type Operation } from '../../src/history/history.ts';
 import { bruteForce, inClientOrder, type Precedes } from './oracle/brute-force.ts';
 import { drawFrom, randomHistory, type Draw } from './oracle/random-histories.ts';
-import { IS_FULL_RUN } from '../support/full-run.ts';
+import { listSeeds } from '../support/seeds.ts';
 
 const STATES = 3;
 const FIELDS = ['key', 'process', 'input', 'outcome'] as const;
@@ -102,13 +102,13 @@ function follow(history: History, model: Model): IncrementalChecker {
 }
 
 describe('random user-defined models', () => {
-  const seeds = IS_FULL_RUN ? 3_000 : 70;
+  const seeds = listSeeds({ gate: 70, soak: 3_000 });
 
   it.each(Object.keys(PARTITIONS))(
     'get the verdicts of brute force, partitioned by %s',
     (partition) => {
       let violations = 0;
-      for (let seed = 1; seed <= seeds; seed++) {
+      for (const seed of seeds) {
         const draw = drawFrom(seed);
         const fields = FIELDS.filter(() => draw(2) === 0);
         const model = drawModel(draw, partition, fields);
@@ -135,7 +135,7 @@ describe('random user-defined models', () => {
           );
         if (!isLinearizable) violations++;
       }
-      expect(violations).toBeGreaterThan(seeds / 5);
+      expect(violations).toBeGreaterThan(seeds.length / 5);
       expect(violations).toBeLessThan((4 * seeds) / 5);
     },
     600_000,

@@ -71,7 +71,7 @@ it('a reported order never changes the verdict', () => {
         expect(verdict).toBe(checkSteps(steps, []).verdict);
       },
     ),
-    { seed: 1, numRuns: 1000 },
+    { numRuns: 1000 },
   );
   expect(proofs).toBeGreaterThan(20);
 });

@@ -37,18 +37,21 @@ export function getMetric({ figures }: RunResult, name: string): number {
 
 /**
  * Crashes `node` for `forMs` at every event of the fault-free run, once by a kill and once by a
- * power loss. Returns the violations and where they occurred.
+ * power loss. Returns the violations and where they occurred. `maxEvents` spreads fewer crashes
+ * evenly over the run.
  */
 export function crashSweep<Config, Monitor>(
   protocol: ProtocolDefinition<Config, Monitor>,
   textWith: (faults: string) => string,
   node: string,
   forMs: number,
+  maxEvents = Infinity,
 ): { readonly runs: number; readonly broken: readonly string[] } {
   const { events } = runWithMonitor(protocol, textWith('')).result;
   const broken: string[] = [];
   let runs = 0;
-  for (let event = 1; event <= events; event += 1)
+  const stride = Math.max(1, Math.floor(events / maxEvents));
+  for (let event = 1; event <= events; event += stride)
     for (const kind of ['kill', 'power-loss']) {
       const fault = `faults: [{ id: crash, when: { event: ${event} }, kind: ${kind}, target: ${node}, for: ${forMs}ms, mayMiss: true }]`;
       runs += 1;

@@ -6,23 +6,23 @@ import type { BugDefinition, BugSetup } from '../../src/protocols/kit/protocol.t
 import { compileScenario } from '../../src/scenario/compile/compile.ts';
 import { PROTOCOLS } from '../../src/scenario/model/registry.ts';
 import { runScenario } from '../../src/scenario/runner/run.ts';
-import { scaled } from '../support/full-run.ts';
-import { sample } from '../support/sample.ts';
+import { findBySeed } from '../support/find-seed.ts';
+import { listSeeds } from '../support/seeds.ts';
 
 /** The number of seeds within which a bug of each rarity must be caught. */
 const SEEDS = { easy: 100, medium: 400, hard: 1_000 };
-const SEEDS_OF_CORRECT_CODE = scaled(30);
 
 type Document = Readonly<Record<string, unknown>>;
 
 /**
  * Defines the mutation tests of a protocol. Each bug runs in `scenarios/FAMILY/NAME.yaml`, with its
- * `setup` applied.
+ * `setup` applied. `pinned` has the seeds that show the rarer bugs.
  */
 export function describeMutants(
   family: string,
   name: string,
   bugs: readonly BugDefinition[],
+  pinned: Readonly<Record<string, number>> = {},
 ): void {
   const file = new URL(`../../scenarios/${family}/${name}.yaml`, import.meta.url);
   const base = parse(readFileSync(file, 'utf8')) as Document;
@@ -32,24 +32,24 @@ export function describeMutants(
       '%s is caught by its invariant',
       (id, bug) => {
         const document = { ...withSetup(base, bug.setup), bug: id };
-        for (let seed = 1; seed <= SEEDS[bug.rarity]; seed += 1) {
-          const [caught] = listViolations(document, `zoo-${seed}`);
-          if (caught === undefined) continue;
-          expect(bug.caughtBy).toContain(getPropertyName(caught));
-          return;
-        }
-        expect.fail(`${id} was not found within ${SEEDS[bug.rarity]} seeds`);
+        const count = SEEDS[bug.rarity];
+        const caught = findBySeed(
+          { pinned: pinned[id], count },
+          (seed) => listViolations(document, `zoo-${seed}`)[0],
+        );
+        expect(caught, `${id} was not found within ${count} seeds`).toBeDefined();
+        expect(bug.caughtBy).toContain(getPropertyName(caught!));
       },
     );
 
     it('correct code violates no property', () => {
-      for (let seed = 1; seed <= SEEDS_OF_CORRECT_CODE; seed += 1)
+      for (const seed of listSeeds({ gate: 5, soak: 30 }))
         expect(listViolations(base, `zoo-${seed}`)).toEqual([]);
     });
 
     it("correct code violates none of a bug's expected properties under that bug's setup", () => {
-      for (const { setup, caughtBy } of sample(bugs.filter(({ setup }) => setup !== undefined)))
-        for (let seed = 1; seed <= SEEDS_OF_CORRECT_CODE; seed += 1) {
+      for (const { setup, caughtBy } of bugs.filter(({ setup }) => setup !== undefined))
+        for (const seed of listSeeds({ gate: 2, soak: 30 })) {
           const names = listViolations(withSetup(base, setup), `zoo-${seed}`).map(getPropertyName);
           expect(names.filter((name) => caughtBy.includes(name))).toEqual([]);
         }

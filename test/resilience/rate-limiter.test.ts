@@ -46,7 +46,7 @@ describe('a rate limiter', () => {
         );
         expect(maxInWindow(through, WINDOW_US)).toBeLessThanOrEqual(MAX_PER_WINDOW[policy]);
       }),
-      { seed: 7, numRuns: 300 },
+      { numRuns: 300 },
     );
   });
 

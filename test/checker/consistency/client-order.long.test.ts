@@ -4,8 +4,9 @@ import { check, checkAll, type Consistency } from '../../../src/checker/index.ts
 import { History, parseHistory } from '../../../src/history/index.ts';
 import { RandomStream } from '../../../src/sim/engine/random.ts';
 import { oracle, type OracleModel } from './causal/memory-oracle.ts';
+import { countCases, FIRST_SEED } from '../../support/seeds.ts';
 
-const HISTORIES = Number(process.env['SPLITBRAIN_ORACLE_HISTORIES'] ?? 500);
+const HISTORIES = countCases({ gate: 250, soak: 2_000 });
 /** Distinct values that a careless comparison would confuse. The first is the initial value. */
 const VALUES: readonly unknown[] = [null, 1, '1', true, [1], 0, '', { a: 1 }, 'null', 1.5];
 const LEVELS = new Map<Consistency, OracleModel>([
@@ -56,7 +57,7 @@ function withRandomOrder({ columns, dialect, length }: History, random: RandomSt
 }
 
 test('every level agrees with brute force on unknown outcomes and values of mixed types', () => {
-  const random = new RandomStream('oracle', 'client order');
+  const random = new RandomStream(`oracle ${FIRST_SEED}`, 'client order');
   let violations = 0;
   for (let round = 0; round < HISTORIES; round += 1) {
     const rows = generateRows(random, ['read', 'read', 'read', 'write', 'write', 'cas'], 0);
@@ -119,7 +120,7 @@ function hasOrder(left: readonly Row[], state: readonly unknown[], inRealTime: b
 }
 
 test('a store with appends to values of any type agrees with brute force, whatever order it reports', () => {
-  const random = new RandomStream('oracle', 'appends');
+  const random = new RandomStream(`oracle ${FIRST_SEED}`, 'appends');
   const seen = new Set<string>();
   for (let round = 0; round < HISTORIES; round += 1) {
     const rows = generateRows(random, ['read', 'read', 'write', 'append', 'add'], 1);

@@ -1,4 +1,3 @@
-import { env } from 'node:process';
 import { describe, expect, it } from 'vitest';
 import { check } from '../../../src/checker/check.ts';
 import { canonicalJson } from '../../../src/history/canonical-json.ts';
@@ -10,8 +9,9 @@ import { bruteForce } from '../oracle/brute-force.ts';
 import { LIVE_OBJECTS, liveHistory, createRole, createStep } from '../oracle/live-objects.ts';
 import type { LiveObject } from '../oracle/live-objects.ts';
 import { drawFrom } from '../oracle/random-histories.ts';
+import { countCases, FIRST_SEED } from '../../support/seeds.ts';
 
-const total = Number(env['SPLITBRAIN_ORACLE'] ?? 4_000);
+const total = countCases({ gate: 4_000, soak: 20_000 });
 const each = Math.ceil(total / LIVE_OBJECTS.length);
 
 /** Returns a history with only the given operations. */
@@ -157,7 +157,7 @@ function isTrue(reason: Fact, history: History, object: LiveObject): boolean | u
 describe(`every reason in an explanation is true (${each} histories per data type)`, () => {
   it.each(LIVE_OBJECTS.map((object) => [object.name, object] as const))('%s', (_, object) => {
     let violated = 0;
-    for (let seed = 1; seed <= each; seed++) {
+    for (let seed = FIRST_SEED; seed < FIRST_SEED + each; seed++) {
       const draw = drawFrom(seed * 13 + 5);
       const want = { operations: 4 + draw(5), clients: 2 + draw(3), wrongOneIn: 3, crashOneIn: 8 };
       const history = liveHistory(draw, object, { ...want, deniedOneIn: 8 });

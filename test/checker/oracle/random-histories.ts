@@ -5,7 +5,7 @@ import type { Dialect, History, Status } from '../../../src/history/history.ts';
 export type Draw = (n: number) => number;
 
 export function drawFrom(seed: number): Draw {
-  let state = (seed * 2654435761) >>> 0 || 1;
+  let state = Math.imul(seed, 2654435761) >>> 0 || 1;
   return (n) => {
     state ^= state << 13;
     state >>>= 0;

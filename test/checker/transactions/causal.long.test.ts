@@ -12,9 +12,6 @@ import {
   type Plain,
   type Step,
 } from './causal-oracle.ts';
-import { sampleTests } from '../../support/sample-tests.ts';
-
-sampleTests();
 
 interface Shape {
   readonly name: string;

@@ -10,17 +10,14 @@ import { RandomStream } from '../../../src/sim/engine/random.ts';
 import { keepCommitted } from '../../../src/checker/transactions/uncommitted.ts';
 import { isolationOracle } from './isolation-oracle.ts';
 import { describeTransactions, randomTransactions } from './random-transactions.ts';
+import { countCases, FIRST_SEED } from '../../support/seeds.ts';
 
-/**
- * For a thorough run: SPLITBRAIN_ORACLE_HISTORIES=100000 npx vitest run --testTimeout=0
- * test/checker/transactions
- */
-const HISTORIES = Number(process.env['SPLITBRAIN_ORACLE_HISTORIES'] ?? 1_200);
+const HISTORIES = countCases({ gate: 1_200, soak: 5_000 });
 
 test.each(['list-append', 'rw-register'] as const)(
   '%s: every isolation level agrees with brute force',
   (kind) => {
-    const random = new RandomStream('oracle', `transactions ${kind}`);
+    const random = new RandomStream(`oracle ${FIRST_SEED}`, `transactions ${kind}`);
     const verdicts = new Map<string, number>();
     for (let round = 0; round < HISTORIES; round += 1) {
       const history = randomTransactions(random, kind, {

@@ -9,9 +9,9 @@ import { RandomStream } from '../../../src/sim/engine/random.ts';
 import { WRITERS, type GeneratedEvent } from '../../history/formats/written-formats.ts';
 import { isolationOracle } from './isolation-oracle.ts';
 import { describeTransactions, randomTransactions } from './random-transactions.ts';
+import { countCases, FIRST_SEED } from '../../support/seeds.ts';
 
-/** For a thorough run, set SPLITBRAIN_ORACLE_HISTORIES=100000. */
-const HISTORIES = Number(process.env['SPLITBRAIN_ORACLE_HISTORIES'] ?? 800);
+const HISTORIES = countCases({ gate: 400, soak: 3_000 });
 
 function eventsOf(history: History): GeneratedEvent[] {
   return [...listEventsInOrder(history)].map((event, position) => {
@@ -30,7 +30,7 @@ function eventsOf(history: History): GeneratedEvent[] {
 test.each(['list-append', 'rw-register'] as const)(
   '%s: every level agrees with brute force after a round trip through each format',
   (kind) => {
-    const random = new RandomStream('written', `transactions ${kind}`);
+    const random = new RandomStream(`written ${FIRST_SEED}`, `transactions ${kind}`);
     let checked = 0;
     for (let round = 0; round < HISTORIES; round += 1) {
       const history = randomTransactions(random, kind, {

@@ -2,9 +2,9 @@ import { expect, it } from 'vitest';
 
 import { WORKLOADS } from '../../../src/checker/workloads/catalogue.ts';
 import { compareWithOracle, ORACLES } from './oracles/compare.ts';
+import { countCases } from '../../support/seeds.ts';
 
-/** Set ORACLE_HISTORIES for a longer run. */
-const HISTORIES = Number(process.env['ORACLE_HISTORIES'] ?? 1000);
+const HISTORIES = countCases({ gate: 500, soak: 5_000 });
 
 it('every workload has an oracle', () => {
   expect(new Set(ORACLES.map(({ model }) => model))).toEqual(

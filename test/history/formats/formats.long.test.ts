@@ -21,7 +21,7 @@ describe.each(WRITERS)('a random history written as %s', (_, write, hasTimes) =>
         const { history } = parseHistory(encode(write(generated)));
         expect(history.operations()).toMatchObject(expectedOperations(generated, hasTimes));
       }),
-      { seed: 18, numRuns: 150 },
+      { numRuns: 150 },
     );
   });
 
@@ -68,7 +68,7 @@ describe.each(WRITERS)('a random history written as %s', (_, write, hasTimes) =>
             }
         },
       ),
-      { seed: 18, numRuns: 400 },
+      { numRuns: 400 },
     );
   });
 });

@@ -38,7 +38,7 @@ describe('a timestamp', () => {
           expected,
         );
       }),
-      { seed: 1, numRuns: 2000 },
+      { numRuns: 2000 },
     );
   });
 

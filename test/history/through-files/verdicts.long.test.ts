@@ -3,7 +3,7 @@ import { expect, it } from 'vitest';
 import { checkAll } from '../../../src/checker/consistency/lattice/check-all.ts';
 import type { Consistency } from '../../../src/checker/consistency/lattice/consistency.ts';
 import { parseHistory, writeJsonl } from '../../../src/history/index.ts';
-import { IS_FULL_RUN } from '../../support/full-run.ts';
+import { listSeeds } from '../../support/seeds.ts';
 import {
   hasSnapshots,
   inClient,
@@ -15,7 +15,7 @@ import {
 import { generate, separateTimes, type Generated, type Kind } from './generate.ts';
 import { writeLayouts } from './layouts.ts';
 
-const SEEDS = IS_FULL_RUN ? 300 : 32;
+const SEEDS = listSeeds({ gate: 24, soak: 300 });
 const KINDS: readonly Kind[] = ['registers', 'register transactions', 'list transactions'];
 
 /** Omits a real-time level if it depends on whether a client's touching operations are ordered. */
@@ -53,7 +53,7 @@ it.each(KINDS)(
     const seen = new Map<string, Set<string>>();
     const wrong: string[] = [];
     let [total, undecided] = [0, 0];
-    for (let seed = 0; seed < SEEDS; seed++) {
+    for (const seed of SEEDS) {
       const operations = generate(kind, seed);
       const answers = [false, true].map((hasTies) => decide(operations, kind, hasTies));
       for (const { layout, text, options, hasTies, isPartial } of writeLayouts(

@@ -18,56 +18,26 @@ import {
 } from '../../../src/scenario/index.ts';
 import { listScenarioFiles } from '../../../src/search/index.ts';
 import { Kind, RandomStream } from '../../../src/sim/index.ts';
-import { IS_FULL_RUN } from '../../support/full-run.ts';
+import { expectSoundActions, OVER_LIMIT } from './sound-actions.ts';
 import { act, actRandomly, open, openBundled } from './playground/random-actions.ts';
 import { findCursorAt } from '../../../src/report/page/model/cursor.ts';
-import { sampleTests } from '../../support/sample-tests.ts';
-
-sampleTests();
 
 const FILES = listScenarioFiles();
-/** Its first random action pauses the database, and the run then has too many events. */
-const OVER_LIMIT = 'read-heavy-with-cache';
-const SAMPLE = FILES.filter(
-  ({ name }, index) => IS_FULL_RUN || (!name.includes('throughput') && index % 70 === 0),
-).filter(({ name }) => name !== OVER_LIMIT);
+/** One scenario of each family. The soak has all the others. */
+const EXAMPLES = [
+  ...['showcase', 'gap-left-open', 'kleppmann-gc-pause', 'zk-herd', 'etcd-late-release'],
+  ...[
+    '2pc-one-no',
+    'tcc-suspension',
+    'mq-async-flush-loses',
+    'failover-loses-writes',
+    'page-cache',
+  ],
+];
 
-/** The invariants, the consistency levels and the declarations of the compiled scenario. */
-function listChecks({ document, run }): string[] {
-  const { scenario } = compileSource(document, 'scenario', PROTOCOLS);
-  const wanted = [
-    ...scenario.subject.invariants.map(({ name }) => name),
-    ...CONSISTENCIES,
-    ...Object.keys(scenario.declared),
-  ];
-  return run.model.data.head.properties
-    .map(({ name }) => name)
-    .filter((name) => wanted.includes(name));
-}
-
-function listMessagesBefore({ run: { model } }, timeUs: number): string[] {
-  const { kind } = model.data.rows;
-  return [...kind.keys()]
-    .filter((row) => kind[row] === Kind.DELIVER && model.timeUs(row) < timeUs)
-    .map((row) => `${model.timeUs(row)} ${model.messageType(row)}`);
-}
-
-test.for(SAMPLE)(
+test.for(FILES.filter(({ name }) => EXAMPLES.includes(name)))(
   'random actions on $name keep the past and every check, and replay from the saved file',
-  ({ name, file }) => {
-    const random = new RandomStream(name, 'test/playground/actions');
-    let scenario = open({ name, text: readFileSync(file, 'utf8') });
-    for (let count = 0; count < 4; count += 1) {
-      const { next, pastUs } = actRandomly(scenario, random);
-      expect(listChecks(next)).toEqual(expect.arrayContaining(listChecks(scenario)));
-      expect(listMessagesBefore(next, pastUs)).toEqual(listMessagesBefore(scenario, pastUs));
-      scenario = next;
-    }
-    const saved = compileScenario(JOBS.format(scenario.document), 'saved.yaml', PROTOCOLS);
-    expect(runScenario(saved, { seed: saved.defaultSeed }).hash).toBe(
-      scenario.run.model.data.head.hash,
-    );
-  },
+  expectSoundActions,
 );
 
 test('an action that makes the run too long is refused with the limit', () => {

@@ -14,13 +14,9 @@ import {
   runScenario,
 } from '../../../src/scenario/index.ts';
 import { listScenarioFiles } from '../../../src/search/index.ts';
-import { IS_FULL_RUN } from '../../support/full-run.ts';
+import { expectKeptChecks, getHead, listVerdicts } from './sound-actions.ts';
 import { act, open, openBundled } from './playground/random-actions.ts';
 
-const SOURCES = listScenarioFiles().map(({ name, file }) => ({
-  name,
-  text: readFileSync(file, 'utf8'),
-}));
 /** These depend on their declarations, for a check or for the rest of the run. */
 const ALWAYS = [
   '3pc-partition',
@@ -30,30 +26,8 @@ const ALWAYS = [
   'kleppmann-gc-pause',
   'zk-herd',
 ];
-const VIOLATING = SOURCES.filter(({ text }) => /^[^#\n]*: violated\b/m.test(text)).filter(
-  ({ name }, index) => IS_FULL_RUN || index % 60 === 0 || ALWAYS.includes(name),
-);
 
-const getHead = ({ run }) => run.model.data.head;
-const listVerdicts = (scenario): string[] =>
-  getHead(scenario).properties.flatMap(({ name, verdict, notJudged }) =>
-    notJudged === undefined ? `${name} ${verdict}` : [],
-  );
-
-test.for(VIOLATING)('an action keeps the checks, the length and the claim of $name', (source) => {
-  const before = open(source);
-  const unchanged = act(before, 0, (edit) => edit);
-  const { title, claim } = getHead(before);
-  expect(getHead(unchanged)).toMatchObject({ title, claim, outcome: 'failed' });
-  expect(unchanged.run.model.endUs).toBeGreaterThanOrEqual(before.run.model.endUs);
-  const violations = listVerdicts(before).filter((one) => one.endsWith(' violated'));
-  expect(listVerdicts(unchanged)).toEqual(expect.arrayContaining(violations));
-  const listChecked = (scenario): string[] =>
-    listVerdicts(scenario).map((one) => one.split(' ')[0]!);
-  // An action lets the faults miss, because it may take their target away.
-  const checked = listChecked(before).filter((name) => name !== FAULTS_TOOK_EFFECT);
-  expect(listChecked(unchanged)).toEqual(expect.arrayContaining(checked));
-});
+test.for(ALWAYS)('an action keeps the checks, the length and the claim of %s', expectKeptChecks);
 
 test.for(ALWAYS)('%s still fails when it runs longer, and so does the saved file', (name) => {
   const before = openBundled(name);

@@ -5,9 +5,6 @@ import { z } from 'zod';
 
 import { BIN, Workshop } from '../../e2e/cli.ts';
 import { matchMessage } from '../../message.ts';
-import { sampleTests } from '../../support/sample-tests.ts';
-
-sampleTests();
 
 const FUZZ_JSON = z.looseObject({
   seeds: z.number(),

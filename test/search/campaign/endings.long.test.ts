@@ -22,9 +22,6 @@ import {
 } from '../../../src/search/index.ts';
 import { omit } from '../../../src/util/index.ts';
 import { Workshop } from '../../e2e/cli.ts';
-import { sampleTests } from '../../support/sample-tests.ts';
-
-sampleTests();
 
 const SOUND = `name: sound
 protocol: raft

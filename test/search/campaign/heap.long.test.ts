@@ -4,9 +4,6 @@ import { afterAll, describe, expect, it } from 'vitest';
 
 import { Workshop } from '../../e2e/cli.ts';
 import { skipUnless } from '../../support/skip.ts';
-import { sampleTests } from '../../support/sample-tests.ts';
-
-sampleTests(2);
 
 /**
  * Leaks `LEAK_MB` in each run. A few seeds violate an invariant, and with `GREEDY` those seeds

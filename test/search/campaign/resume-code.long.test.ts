@@ -5,9 +5,6 @@ import { afterAll, describe, expect, it } from 'vitest';
 
 import { Workshop } from '../../e2e/cli.ts';
 import { matchMessage } from '../../message.ts';
-import { sampleTests } from '../../support/sample-tests.ts';
-
-sampleTests();
 
 const FILES: Readonly<Record<string, string>> = {
   'package.json': '{ "type": "module" }',

@@ -1,9 +1,6 @@
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 
 import { Workshop } from '../../e2e/cli.ts';
-import { sampleTests } from '../../support/sample-tests.ts';
-
-sampleTests();
 
 /** The kill makes the bug show, but only in some seeds. */
 const RARE = `

@@ -21,9 +21,6 @@ import { PROTOCOLS } from '../../../src/scenario/model/registry.ts';
 import { runScenario } from '../../../src/scenario/runner/run.ts';
 import { matchMessage } from '../../message.ts';
 import { countGreeters, greeters } from './greeters.ts';
-import { sampleTests } from '../../support/sample-tests.ts';
-
-sampleTests();
 
 const ALL: ExploreOptions = {
   order: 'breadth-first',

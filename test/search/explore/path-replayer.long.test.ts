@@ -14,7 +14,7 @@ import { TransitionCache, type Reached } from '../../../src/search/explore/trans
 import { PathReplayer } from '../../../src/search/explore/path-replayer.ts';
 import { PROTOCOLS } from '../../../src/scenario/model/registry.ts';
 import { RandomStream } from '../../../src/sim/engine/random.ts';
-import { sample } from '../../support/sample.ts';
+import { countCases } from '../../support/seeds.ts';
 
 const RAFT = readSubject(
   [
@@ -81,28 +81,30 @@ describe('a restored cluster equals a fresh one', () => {
     'for Raft with %s',
     (more) => {
       const bounds = `requests=2,timeouts=6,clientTimeouts=2,messages=30,${more}`;
-      const [replayed, executed] = walkRandomly(createExploration(RAFT, bounds), more, 250);
+      const [replayed, executed] = walkRandomly(
+        createExploration(RAFT, bounds),
+        more,
+        countCases({ gate: 120, soak: 250 }),
+      );
       expect(replayed).toBeLessThan(executed / 4);
     },
   );
 
-  it.each(
-    sample([
-      'commit',
-      'etcd',
-      'messaging',
-      'notification',
-      'paxos-commit',
-      'percolator',
-      'redlock',
-      'replication',
-      'saga',
-      'tcc',
-      'three-phase',
-      'zookeeper',
-      'multi-paxos',
-    ]),
-  )('for %s', (protocol) => {
+  it.each([
+    'commit',
+    'etcd',
+    'messaging',
+    'notification',
+    'paxos-commit',
+    'percolator',
+    'redlock',
+    'replication',
+    'saga',
+    'tcc',
+    'three-phase',
+    'zookeeper',
+    'multi-paxos',
+  ])('for %s', (protocol) => {
     const name = protocol === 'multi-paxos' ? 'multi-paxos/multi-paxos-default-faults' : null;
     const file = `scenarios/${name ?? `defaults/${protocol}-defaults`}.yaml`;
     const subject = readSubject(readFileSync(file, 'utf8'), file);
@@ -137,7 +139,12 @@ it.each([
 ] as const)('%s exploration with %s gives the same result without snapshots', (order, bounds) => {
   const [restored, fresh] = [RAFT, WITHOUT_SNAPSHOTS].map((subject) => {
     let reached: ExploreProgress | null = null;
-    const options = { order, stopAtFirst: false, maxStates: 800, prune: true };
+    const options = {
+      order,
+      stopAtFirst: false,
+      maxStates: countCases({ gate: 300, soak: 800 }),
+      prune: true,
+    };
     for (const progress of explore(createExploration(subject, bounds), options)) reached = progress;
     return reached!;
   });

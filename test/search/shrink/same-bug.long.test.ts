@@ -15,33 +15,39 @@ import {
   writeScenario,
 } from '../../../src/search/index.ts';
 import { factText, omit } from '../../../src/util/index.ts';
-import { sample } from '../../support/sample.ts';
+import { findBySeed } from '../../support/find-seed.ts';
 import { formatInFull } from '../../../src/report/text/screen.ts';
 import { PLAIN } from '../../../src/report/text/format.ts';
+
+/** The seeds that show the bugs. */
+const PINNED: Readonly<Record<string, number>> = {
+  'commit-index-as-log-position': 7,
+  'cancels-deadlock': 6,
+  'expired-holder-goes-on': 21,
+};
 
 function shrinkFirstFailure(name: string, bug: string) {
   const file = new URL(`../../../scenarios/core/${name}.yaml`, import.meta.url);
   const suite = readSubject(`${readFileSync(file, 'utf8')}bug: ${bug}\n`, `${name}.yaml`);
-  for (let index = 1; index <= 100; index += 1) {
-    const seed = String(index);
+  const failing = findBySeed({ pinned: PINNED[bug], count: 100 }, (number) => {
+    const seed = String(number);
     const subject = withDocument(suite, generateDocument(suite, seed, DEFAULT_PLAN));
     const { properties } = runScenario(compileDocument(subject), { seed, judgeBug: false });
-    if (getOutcome(properties) === 'failed') return shrink({ subject, seed, explain: false });
-  }
-  throw new Error(`no seed finds ${bug}`);
+    return getOutcome(properties) === 'failed' ? { subject, seed } : undefined;
+  });
+  if (failing === undefined) throw new Error(`no seed finds ${bug}`);
+  return shrink({ ...failing, explain: false });
 }
 
 describe('a shrunk failure of a standard suite', () => {
-  it.each(
-    sample([
-      ['raft', 'commit-index-as-log-position', /votes for n\d in term \d+, although its own log/],
-      ['2pc', 'abort-forgotten', /invokes[^]*(?:a copy|late \(|Fault)[^]*commits its branch/],
-      ['tcc', 'fence-deleted-on-duplicate', /duplicate Try[^\n]*-fence/],
-      ['tcc', 'cancels-deadlock', /decides to cancel[^]*receives Cancel/],
-      ['redlock', 'plain-delete', /receives Del\(command=\[DEL/],
-      ['zookeeper', 'expired-holder-goes-on', /acquired lock[^]*Fault: isolate c\d[^]*session/],
-    ]),
-  )('%s with %s is not random, passes after the fix, and shows the cause', (name, bug, cause) => {
+  it.each([
+    ['raft', 'commit-index-as-log-position', /votes for n\d in term \d+, although its own log/],
+    ['2pc', 'abort-forgotten', /invokes[^]*(?:a copy|late \(|Fault)[^]*commits its branch/],
+    ['tcc', 'fence-deleted-on-duplicate', /duplicate Try[^\n]*-fence/],
+    ['tcc', 'cancels-deadlock', /decides to cancel[^]*receives Cancel/],
+    ['redlock', 'plain-delete', /receives Del\(command=\[DEL/],
+    ['zookeeper', 'expired-holder-goes-on', /acquired lock[^]*Fault: isolate c\d[^]*session/],
+  ])('%s with %s is not random, passes after the fix, and shows the cause', (name, bug, cause) => {
     const shrunk = shrinkFirstFailure(name, bug);
     const { document, seed, subject, result } = shrunk;
     expect(shrunk.chance).toEqual([]);

@@ -15,7 +15,6 @@ import {
 import { Trials } from '../../../src/search/shrink/trials.ts';
 import { onNextMacrotask } from '../../../src/sim/index.ts';
 import { findProgram, writeAdapter, type Options } from '../../scenario/adapters/operations.ts';
-import { sample } from '../../support/sample.ts';
 
 function writeStaleLog(): string {
   const folder = new URL('../../../examples/own-raft/', import.meta.url);
@@ -62,13 +61,11 @@ it("shrinks the adapter guide's example to two operations and no fault", async (
   expect(after).toMatchObject({ faults: 0, operations: 2 });
 });
 
-it.each(
-  sample([
-    ['store', 1],
-    ['lock', 0],
-    ['transactions', 1],
-  ]),
-)(
+it.each([
+  ['store', 1],
+  ['lock', 0],
+  ['transactions', 1],
+])(
   'shrinks a bug behind a %s adapter to three operations and %i faults',
   async (contract, faults) => {
     const { scenario, protocol } = simulation({

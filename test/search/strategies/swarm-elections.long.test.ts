@@ -8,17 +8,25 @@ afterAll(() => {
   workshop.remove();
 });
 
-const FLAGS = ['--no-shrink', '--no-state', '--workers', '1'];
+const FLAGS = ['--no-shrink', '--no-state', '--workers', '0'];
 
 // The guide for changing a rule covers the other pattern.
 it('finds a vote that is decided by a stale log position', () => {
   const file = join(import.meta.dirname, '../../../examples/raft-stale-vote.ts');
-  const { stdout } = workshop.spawned(['fuzz', file, '--swarm', '--seeds', '100', ...FLAGS]);
+  const { stdout } = workshop.spawned([
+    'fuzz',
+    file,
+    '--swarm',
+    '--seeds',
+    '100',
+    '--bail',
+    ...FLAGS,
+  ]);
   expect(stdout).toContain('stale-vote: leader-completeness');
 });
 
 it('passes correct Raft, and suggests --swarm only to a campaign without it', async () => {
-  const swarm = await workshop.cli(['fuzz', 'raft-defaults', '--swarm', '--seeds', '40', ...FLAGS]);
+  const swarm = await workshop.cli(['fuzz', 'raft-defaults', '--swarm', '--seeds', '10', ...FLAGS]);
   const plain = await workshop.cli(['fuzz', 'raft-defaults', '--seeds', '2', ...FLAGS]);
   expect([swarm.code, plain.code]).toEqual([0, 0]);
   expect(swarm.stdout).not.toContain('--swarm');

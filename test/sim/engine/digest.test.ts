@@ -40,7 +40,7 @@ describe('a digest', () => {
         fc.pre(!isDeepStrictEqual(a, b) && JSON.stringify(a) !== JSON.stringify(b));
         expect(digester.of(a)).not.toBe(digester.of(b));
       }),
-      { seed: 20_260_101, numRuns: 2_000 },
+      { numRuns: 2_000 },
     );
   });
 

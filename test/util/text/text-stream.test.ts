@@ -39,7 +39,7 @@ describe('decoding a file', () => {
         expect(inChunks(encode(s), sizes)).toBe(s);
         expect(decodeText(encode(s))).toBe(s);
       }),
-      { seed: 1, numRuns: 300 },
+      { numRuns: 300 },
     );
   });
 

@@ -6,8 +6,9 @@ import {
 import { RandomStream } from '../../../../src/sim/engine/random.ts';
 import { oracle } from './memory-oracle.ts';
 import { describe as words, randomMemory } from './random-memory.ts';
+import { countCases, FIRST_SEED } from '../../../support/seeds.ts';
 
-const COMPARISONS = Number(process.env['SPLITBRAIN_ORACLE_HISTORIES'] ?? 3_000);
+const COMPARISONS = countCases({ gate: 1_500, soak: 10_000 });
 const CHEAP: readonly MemoryModel[] = [
   'PRAM',
   'read-your-writes',
@@ -24,7 +25,7 @@ function agree(
   histories: number,
 ): void {
   test(`${name}: the checker agrees with brute force on ${String(histories)} histories`, () => {
-    const random = new RandomStream('oracle', name);
+    const random = new RandomStream(`oracle ${FIRST_SEED}`, name);
     const verdicts = new Map<string, number>();
     for (let round = 0; round < histories; round += 1) {
       const memory = randomMemory(random, {

@@ -20,13 +20,13 @@ import { RandomStream } from '../../../../src/sim/engine/random.ts';
 import { matchMessage } from '../../../message.ts';
 import { randomTransactions } from '../../transactions/random-transactions.ts';
 import { scriptHistory, transactionHistory } from './scripted-history.ts';
-import { scaled } from '../../../support/full-run.ts';
+import { countCases, FIRST_SEED } from '../../../support/seeds.ts';
 
 const IMPLICATIONS = CONSISTENCIES.flatMap((level) =>
   LEVEL_TABLE[level].implies.map((weaker) => [level, weaker] as const),
 );
 
-const HISTORIES = Number(process.env['SPLITBRAIN_ORACLE_HISTORIES'] ?? scaled(1_500));
+const HISTORIES = countCases({ gate: 300, soak: 1_500 });
 
 /**
  * Generates concurrent reads, writes and compare-and-sets with plausible but unchecked results.
@@ -81,7 +81,7 @@ describe('the hierarchy of consistency models', () => {
   test.each([true, false])(
     'has no contradictions when every model is checked independently (unique values: %s)',
     (unique) => {
-      const random = new RandomStream('lattice', String(unique));
+      const random = new RandomStream(`lattice ${FIRST_SEED}`, String(unique));
       const seen = new Set<string>();
       for (let round = 0; round < HISTORIES; round += 1) {
         const history = randomHistory(random, unique);
@@ -111,7 +111,7 @@ describe('the hierarchy of consistency models', () => {
   test.each(['list-append', 'rw-register'] as const)(
     'has no contradictions on %s transactions',
     (kind) => {
-      const random = new RandomStream('lattice', kind);
+      const random = new RandomStream(`lattice ${FIRST_SEED}`, kind);
       for (let round = 0; round < HISTORIES; round += 1) {
         const history = randomTransactions(random, kind, {
           transactions: 2 + random.below(8),

@@ -7,8 +7,9 @@ import { NO_VALUE, type Memory } from '../../../../src/checker/consistency/causa
 import { RandomStream } from '../../../../src/sim/engine/random.ts';
 import { oracle } from '../causal/memory-oracle.ts';
 import { describe as words, randomMemory } from '../causal/random-memory.ts';
+import { countCases, FIRST_SEED } from '../../../support/seeds.ts';
 
-const COMPARISONS = Number(process.env['SPLITBRAIN_ORACLE_HISTORIES'] ?? 4_000);
+const COMPARISONS = countCases({ gate: 4_000, soak: 20_000 });
 
 /**
  * Whether an order respects program order, omits only writes with unknown outcomes, and explains
@@ -59,7 +60,10 @@ test.each([
 ])(
   'agrees with brute force: unique values $unique, $steps steps, saturation $saturationWork',
   ({ unique, steps, keys, saturationWork, paths }) => {
-    const random = new RandomStream('oracle', `sequential ${String(unique)} ${String(keys)}`);
+    const random = new RandomStream(
+      `oracle ${FIRST_SEED}`,
+      `sequential ${String(unique)} ${String(keys)}`,
+    );
     const procedures = new Map<string, number>();
     for (let round = 0; round < COMPARISONS; round += 1) {
       const memory = randomMemory(random, {

@@ -82,7 +82,7 @@ describe('a violation of sequential consistency has a small counterexample', () 
         );
         expect(checkSteps(part, 'queue').verdict).toBe('violated');
       }),
-      { seed: 3, numRuns: 400 },
+      { numRuns: 400 },
     );
     expect(violated).toBeGreaterThan(50);
   });

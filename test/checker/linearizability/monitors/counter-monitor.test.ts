@@ -32,7 +32,7 @@ it('a read that overlaps many adds may include any subset of them', () => {
         expect(busy(amounts, seen, sum(amounts) + 1).verdict).not.toBe('holds');
       },
     ),
-    { seed: 5, numRuns: 20 },
+    { numRuns: 20 },
   );
 });
 

@@ -6,6 +6,7 @@ import { KAFKA_ORACLE } from './kafka.ts';
 import { NUMBER_ORACLES } from './numbers.ts';
 import { recordHistory, type Oracle } from './oracle.ts';
 import { STORE_ORACLES } from './stores.ts';
+import { FIRST_SEED } from '../../../support/seeds.ts';
 
 export const ORACLES: readonly Oracle[] = [
   ...COLLECTION_ORACLES,
@@ -26,7 +27,7 @@ export interface Comparison {
 export function compareWithOracle({ model, start, explains }: Oracle, count: number): Comparison {
   const differences: string[] = [];
   let [holds, violated] = [0, 0];
-  for (let seed = 1; seed <= count; seed++) {
+  for (let seed = FIRST_SEED; seed < FIRST_SEED + count; seed++) {
     const draw = drawFrom(seed);
     const system = start(draw);
     const history = recordHistory(system, draw);

@@ -1,10 +1,9 @@
 import { describe, expect, it } from 'vitest';
 import { runCampaign } from './campaign.ts';
 import type { CampaignOptions } from './campaign.ts';
-import { scaled } from '../../../support/full-run.ts';
+import { listSeeds } from '../../../support/seeds.ts';
 
-/** Set RAFT_SEEDS=200 for a longer, overnight run. */
-const SEEDS = Number(process.env['RAFT_SEEDS'] ?? scaled(6));
+const SEEDS = listSeeds({ gate: 1, soak: 6 });
 
 const churn = { transferEvery: '300ms', reconfigureEvery: '200ms' };
 
@@ -61,7 +60,7 @@ const matrix: Readonly<Record<string, CampaignOptions>> = {
 
 describe('correct Raft passes the invariants, the history checker and liveness under faults', () => {
   it.each(Object.keys(matrix))('%s', (name) => {
-    for (let seed = 0; seed < SEEDS; seed += 1) {
+    for (const seed of SEEDS) {
       const { world, found } = runCampaign(`${name}/${seed}`, matrix[name]!);
       expect(
         { found, violations: world.violations, crashes: world.simulation.failures },

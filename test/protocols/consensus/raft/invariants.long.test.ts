@@ -14,9 +14,21 @@ import { runCampaign } from './campaign.ts';
 import { ManualCluster } from './manual-cluster.ts';
 import { World } from './world.ts';
 import { getMutantOptions } from './mutant-options.ts';
-import { sample } from '../../../support/sample.ts';
+import { findBySeed } from '../../../support/find-seed.ts';
+import { listSeeds } from '../../../support/seeds.ts';
 
 const SEEDS = 80;
+/** The seeds that show a rare bug, by the invariant or the bug that a test names. */
+const PINNED: Readonly<Record<string, number>> = {
+  'one-vote-a-term': 5,
+  'log-matching': 9,
+  'leader-completeness': 4,
+  'recovery-is-faithful': 21,
+  'removed-leader-resigns': 6,
+  'local-leader-read': 8,
+  'read-before-quorum': 16,
+  'dedup-at-propose': 8,
+};
 
 /** For each invariant, a bug that it detects first in some run with random faults. */
 const firstToDetect: Readonly<Record<string, string>> = {
@@ -122,16 +134,13 @@ describe('no invariant is redundant', () => {
     expect(covered).toEqual(new Set(invariants.map(({ name }) => name)));
   });
 
-  it.each(sample(Object.entries(firstToDetect)))(
-    '%s is the first to detect %s',
-    (invariant, id) => {
-      const options = getMutantOptions(bugs.find((bug) => bug.id === id)!);
-      let seed = 0;
-      while (seed < SEEDS && runCampaign(`zoo/${id}/${seed}`, options).found !== invariant)
-        seed += 1;
-      expect(seed).toBeLessThan(SEEDS);
-    },
-  );
+  it.each(Object.entries(firstToDetect))('%s is the first to detect %s', (invariant, id) => {
+    const options = getMutantOptions(bugs.find((bug) => bug.id === id)!);
+    const run = findBySeed({ pinned: PINNED[invariant], count: SEEDS }, (seed) =>
+      runCampaign(`zoo/${id}/${seed - 1}`, options).found === invariant ? seed : undefined,
+    );
+    expect(run).toBeDefined();
+  });
 
   it.each(Object.entries(firstInScenarios))(
     '%s is the first to detect %j',
@@ -175,15 +184,12 @@ describe('the invariants and the history checker are consistent', () => {
     'no-dedup',
     'dedup-at-propose',
   ])('%s: the history checker finds no violation that the invariants missed', (bug) => {
-    const seen = { both: 0, insideOnly: 0, outsideOnly: 0 };
-    for (let seed = 0; seed < 30; seed += 1) {
+    for (const seed of listSeeds({ gate: 5, soak: 30 })) {
       const { inside, outside } = verdicts(`double/${bug}/${seed}`, bug);
-      if (inside && outside) seen.both += 1;
-      else if (inside) seen.insideOnly += 1;
-      else if (outside) seen.outsideOnly += 1;
+      expect([seed, inside || !outside, inside && bug === null]).toEqual([seed, true, false]);
     }
-    expect(seen.outsideOnly).toBe(0);
-    if (bug === null) expect(seen).toEqual({ both: 0, insideOnly: 0, outsideOnly: 0 });
-    else expect(seen.both + seen.insideOnly).toBeGreaterThan(0);
+    if (bug === null) return;
+    const isDetected = (seed) => verdicts(`double/${bug}/${seed}`, bug).inside || undefined;
+    expect(findBySeed({ pinned: PINNED[bug], count: 30 }, isDetected)).toBe(true);
   });
 });

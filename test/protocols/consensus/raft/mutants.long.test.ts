@@ -3,9 +3,33 @@ import { bugs } from '../../../../src/protocols/consensus/raft/bugs.ts';
 import { recoveryBugs } from '../../../../src/protocols/consensus/raft/bugs/recovery.ts';
 import { runCampaign } from './campaign.ts';
 import { getMutantOptions } from './mutant-options.ts';
-import { sample } from '../../../support/sample.ts';
+import { findBySeed } from '../../../support/find-seed.ts';
 
 const SEEDS = 80;
+/** The seeds that show the rarer bugs. */
+const PINNED: Readonly<Record<string, number>> = {
+  'double-vote': 5,
+  'no-up-to-date-check': 4,
+  'commit-index-as-log-position': 5,
+  'last-term-forgotten-by-compaction': 23,
+  'leader-resumes-after-restart': 3,
+  'wiped-server-votes': 5,
+  'previous-term-ignored': 9,
+  'acknowledges-whole-log': 15,
+  'commit-up-to-own-last': 4,
+  'no-noop': 10,
+  'removed-leader-counts-itself': 6,
+  'local-leader-read': 7,
+  'read-before-own-term-commit': 3,
+  'read-ticket-reused': 10,
+  'lease-from-acknowledgement': 50,
+  'install-keeps-conflict': 7,
+  'log-cut-before-snapshot-durable': 21,
+  'membership-not-rolled-back': 3,
+  'removed-leader-stays': 6,
+  'dedup-in-leader-only': 3,
+  'term-behind-log': 5,
+};
 
 /**
  * Bugs that need a full scenario (a recovery phase, an idle phase or specific faults).
@@ -37,19 +61,15 @@ const IN_SCENARIOS = new Set([
  */
 describe('mutation testing: planted bugs under random faults', () => {
   it.each(
-    sample(bugs.filter(({ id, setup }) => !setup?.byScript && !IN_SCENARIOS.has(id))).map(
-      (bug) => [bug.id, bug] as const,
-    ),
+    bugs
+      .filter(({ id, setup }) => !setup?.byScript && !IN_SCENARIOS.has(id))
+      .map((bug) => [bug.id, bug] as const),
   )('%s is caught by one of its expected properties', (id, bug) => {
     const options = getMutantOptions(bug);
-    const found = new Set<string | null>();
-    for (let seed = 0; seed < SEEDS; seed += 1) {
-      const verdict = runCampaign(`zoo/${id}/${seed}`, options).found;
-      found.add(verdict);
-      if (verdict !== null && bug.caughtBy.includes(verdict)) break;
-    }
-    expect([...found].filter((name) => name !== null && bug.caughtBy.includes(name))).toHaveLength(
-      1,
-    );
+    const found = findBySeed({ pinned: PINNED[id], count: SEEDS }, (seed) => {
+      const verdict = runCampaign(`zoo/${id}/${seed - 1}`, options).found;
+      return bug.caughtBy.find((name) => name === verdict);
+    });
+    expect(found).toBeDefined();
   });
 });

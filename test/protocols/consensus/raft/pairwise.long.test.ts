@@ -2,6 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { ConfigError } from '../../../../src/protocols/kit/protocol.ts';
 import { raft } from '../../../../src/protocols/consensus/raft/index.ts';
 import { runCampaign } from './campaign.ts';
+import { listSeeds } from '../../../support/seeds.ts';
 
 type Row = Readonly<Record<string, unknown>>;
 
@@ -79,7 +80,7 @@ describe('pairwise option coverage of correct Raft under the default faults', ()
   });
 
   it.each(rows.map((row) => [row.join(''), row] as const))('%s passes all checks', (name, row) => {
-    for (let seed = 0; seed < 3; seed += 1) {
+    for (const seed of listSeeds({ gate: 1, soak: 3 })) {
       const { world, found } = runCampaign(`pair/${name}/${seed}`, { config: toConfig(row) });
       expect({ found, violations: world.violations, config: toConfig(row) }).toEqual({
         found: null,

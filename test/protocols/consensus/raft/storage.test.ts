@@ -216,7 +216,6 @@ class Harness {
 describe('the Raft store', () => {
   test.prop([fc.array(step, { maxLength: 60 }), fc.constantFrom('none', 'prefix', 'subset')], {
     numRuns: 400,
-    seed: 7,
   })(
     'recovers everything that was synced after any crash, and never leaves a gap in the log',
     (steps, survival) => {

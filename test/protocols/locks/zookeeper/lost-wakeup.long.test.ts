@@ -5,9 +5,9 @@ import { PROTOCOLS } from '../../../../src/scenario/model/registry.ts';
 import { runScenario } from '../../../../src/scenario/runner/run.ts';
 import { violatedOf } from '../../run-text.ts';
 import { readScenario } from './marks.ts';
-import { scaled } from '../../../support/full-run.ts';
+import { listSeeds } from '../../../support/seeds.ts';
 
-const SEEDS = scaled(40);
+const SEEDS = listSeeds({ gate: 6, soak: 40 });
 
 /** Shortens a scenario's liveness bound so that the run ends with operations in progress. */
 function endsEarly(name: string, liveness: string): string {
@@ -20,7 +20,7 @@ function endsEarly(name: string, liveness: string): string {
 function violations(text: string): Readonly<Record<string, number>> {
   const scenario = compileScenario(text, 'early.yaml', PROTOCOLS);
   const counts: Record<string, number> = {};
-  for (let seed = 1; seed <= SEEDS; seed += 1)
+  for (const seed of SEEDS)
     for (const name of violatedOf(runScenario(scenario, { seed: String(seed) })))
       counts[name] = (counts[name] ?? 0) + 1;
   return counts;

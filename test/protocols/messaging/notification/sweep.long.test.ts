@@ -2,7 +2,9 @@ import { describe, expect, it } from 'vitest';
 
 import { notification } from '../../../../src/protocols/messaging/notification/index.ts';
 import { crashSweep } from '../../monitored-run.ts';
-import { sample } from '../../../support/sample.ts';
+import { countCases } from '../../../support/seeds.ts';
+
+const MAX_EVENTS = countCases({ gate: 12, soak: Infinity });
 
 /**
  * Returns a scenario with one change, in which the first receiver is down for `awayMs` (0 for
@@ -33,7 +35,7 @@ const LOCAL_TABLE = { schedule: ['0s', '100ms', '200ms'], callTimeout: '100ms', 
 const SHARED = { ...LOCAL_TABLE, storage: 'shared', notifiers: 2, claimLease: '200ms' };
 
 describe('a crash at any event', () => {
-  it.each(sample(['a', 'notifier', 'b']))(
+  it.each(['a', 'notifier', 'b'])(
     'of %s violates no invariant and loses no fact or alert, whether B is up or down',
     (node) => {
       for (const awayMs of [0, 1_300]) {
@@ -42,14 +44,15 @@ describe('a crash at any event', () => {
           (faults) => text(LOCAL_TABLE, ['a', 'notifier', 'b'], awayMs, faults),
           node,
           300,
+          MAX_EVENTS,
         );
         expect(sweep.broken).toEqual([]);
-        expect(sweep.runs).toBeGreaterThan(100);
+        expect(sweep.runs).toBeGreaterThan(Math.min(100, MAX_EVENTS));
       }
     },
   );
 
-  it.each(sample(['a', 'db', 'n1', 'n2', 'b'], 1))(
+  it.each(['a', 'db', 'n1', 'n2', 'b'])(
     'of %s, with two notifiers and a shared database, violates no invariant and loses no fact or alert',
     (node) => {
       for (const awayMs of [0, 1_300]) {
@@ -58,9 +61,10 @@ describe('a crash at any event', () => {
           (faults) => text(SHARED, ['a', 'db', 'n1', 'n2', 'b'], awayMs, faults),
           node,
           300,
+          MAX_EVENTS,
         );
         expect(sweep.broken).toEqual([]);
-        expect(sweep.runs).toBeGreaterThan(200);
+        expect(sweep.runs).toBeGreaterThan(Math.min(200, MAX_EVENTS));
       }
     },
   );

@@ -2,7 +2,9 @@ import { describe, expect, it } from 'vitest';
 
 import { messaging } from '../../../../src/protocols/messaging/queue/index.ts';
 import { crashSweep } from '../../monitored-run.ts';
-import { sample } from '../../../support/sample.ts';
+import { countCases } from '../../../support/seeds.ts';
+
+const MAX_EVENTS = countCases({ gate: 16, soak: Infinity });
 
 /** Returns a scenario with one transfer on these servers. */
 function oneTransfer(servers: string, config: string, faults: string): string {
@@ -43,15 +45,16 @@ describe('a transfer by reliable messaging, with a server crash at any event', (
       ['a', 'r1', 'mq', 'b'],
     ],
   ])('%s: nothing is lost or applied twice', (_, servers, config, nodes) => {
-    for (const node of sample(nodes, 1)) {
+    for (const node of nodes) {
       const { runs, broken } = crashSweep(
         messaging,
         (faults) => oneTransfer(servers, config, faults),
         node,
         150,
+        MAX_EVENTS,
       );
       expect(broken).toEqual([]);
-      expect(runs).toBeGreaterThan(40);
+      expect(runs).toBeGreaterThan(Math.min(40, MAX_EVENTS));
     }
   });
 });

@@ -12,13 +12,12 @@ import { listClaims, type Claim } from '../../../../src/search/index.ts';
 import { displayName } from '../../../../src/util/index.ts';
 import { listEnglishWords, listNames } from './english-words.ts';
 import { openBundled } from './random-actions.ts';
-import { sample } from '../../../support/sample.ts';
 
 const MAX_STEPS = 10;
 const CORE_PROTOCOLS = ['raft', 'redlock', 'zookeeper', 'commit', 'tcc'];
 
 /** Claims with the same scenarios follow each other, and share their runs. */
-const CLAIMS = sample(listClaims(readChapters())).toSorted((a, b) =>
+const CLAIMS = listClaims(readChapters()).toSorted((a, b) =>
   a.scenarios.join().localeCompare(b.scenarios.join()),
 );
 let latest: readonly OpenScenario[] = [];

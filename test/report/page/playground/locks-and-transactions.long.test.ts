@@ -17,9 +17,6 @@ import { TransactionModel } from '../../../../src/report/page/pictures/transacti
 import { listPastSteps } from '../../../../src/report/page/pictures/transactions/visible-steps.ts';
 import { applyRandomActions, open, openBundled } from './random-actions.ts';
 import { findCursorAt } from '../../../../src/report/page/model/cursor.ts';
-import { sampleTests } from '../../../support/sample-tests.ts';
-
-sampleTests();
 
 afterEach(() => {
   vi.restoreAllMocks();

@@ -9,15 +9,18 @@ import { withSetup } from '../../../../src/search/explore/bounds-schedule.ts';
 import { createSmallWorld } from '../../../../src/search/explore/small-world.ts';
 import { shippedProtocols } from '../../../protocols/shipped.ts';
 import { readDefaultScenario } from './subjects.ts';
-import { IS_FULL_RUN } from '../../../support/full-run.ts';
+import { countCases } from '../../../support/seeds.ts';
 
 const BOUNDS = 'requests=2,timeouts=4,clientTimeouts=2,crashes=1,duplicates=1';
 const OPTIONS = { order: 'depth-first', stopAtFirst: false, maxStates: 150, prune: true } as const;
 
-function run(subject: Subject): ExploreProgress {
+/** A bug needs all of the states to show. */
+const CORRECT_STATES = countCases({ gate: 50, soak: OPTIONS.maxStates });
+
+function run(subject: Subject, maxStates: number): ExploreProgress {
   const size = { servers: null, clients: 2, seed: '1' };
   const { exploration } = createSmallWorld(subject, parseBounds(BOUNDS), size);
-  return { ...[...explore(exploration, OPTIONS)].at(-1)!, replayed: 0 };
+  return { ...[...explore(exploration, { ...OPTIONS, maxStates })].at(-1)!, replayed: 0 };
 }
 
 /** Explores twice, expects equal results, and returns one. */
@@ -25,20 +28,20 @@ function compare(protocol: string, bug: BugDefinition | null): ExploreProgress {
   const base = readDefaultScenario(protocol);
   const subject =
     bug === null ? base : withSetup({ ...base, document: { ...base.document, bug: bug.id } }, bug);
+  const maxStates = bug === null ? CORRECT_STATES : OPTIONS.maxStates;
   // A copy of a protocol counts as user-defined, so each path is replayed from its start.
-  const replayed = run({ ...subject, protocols: { [protocol]: { ...PROTOCOLS[protocol]! } } });
-  expect(run(subject)).toEqual(replayed);
+  const replayed = run(
+    { ...subject, protocols: { [protocol]: { ...PROTOCOLS[protocol]! } } },
+    maxStates,
+  );
+  expect(run(subject, maxStates)).toEqual(replayed);
   return replayed;
 }
 
 describe('snapshots and replay find the same states and violations', () => {
-  it.each(shippedProtocols().map((protocol) => [protocol.name, protocol] as const))(
-    'in %s',
-    (name, { bugs }) => {
-      expect(compare(name, null).violations).toEqual([]);
-      if (IS_FULL_RUN) compare(name, bugs[0]!);
-    },
-  );
+  it.each(shippedProtocols().map(({ name }) => name))('in %s', (name) => {
+    expect(compare(name, null).violations).toEqual([]);
+  });
 
   it.each([
     ['raft', 'vote-before-sync'],

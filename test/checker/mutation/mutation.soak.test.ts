@@ -24,7 +24,6 @@ import type { OracleType } from '../oracle/data-types.ts';
 import { drawFrom, randomHistory } from '../oracle/random-histories.ts';
 import type { History } from '../../../src/history/history.ts';
 import { MUTANTS } from './mutants.ts';
-import { sample } from '../../support/sample.ts';
 
 const source = join(dirname(fileURLToPath(import.meta.url)), '..', '..', '..', 'src');
 const MAX_HISTORIES = 12_000;
@@ -143,15 +142,12 @@ describe('the oracle tests detect a mutation of each checker rule', () => {
       expect(readFileSync(join(source, file), 'utf8'), rule).toContain(from);
   });
 
-  it.each(sample(MUTANTS).map((mutant) => [mutant.rule, mutant] as const))(
-    '%s',
-    async (_, mutant) => {
-      const text = readFileSync(join(source, mutant.file), 'utf8');
-      const checkers = await loadCheckers(
-        mutant.file,
-        text.replaceAll(mutant.from, () => mutant.to),
-      );
-      expect(countUntilDetected(checkers, MAX_HISTORIES)).toBeDefined();
-    },
-  );
+  it.each(MUTANTS.map((mutant) => [mutant.rule, mutant] as const))('%s', async (_, mutant) => {
+    const text = readFileSync(join(source, mutant.file), 'utf8');
+    const checkers = await loadCheckers(
+      mutant.file,
+      text.replaceAll(mutant.from, () => mutant.to),
+    );
+    expect(countUntilDetected(checkers, MAX_HISTORIES)).toBeDefined();
+  });
 });
