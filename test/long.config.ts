@@ -1,15 +1,11 @@
 import { configDefaults, mergeConfig } from 'vitest/config';
 
 import shared from './support/shared-config.ts';
-import { listFilesLeftOut } from './support/slow-files.ts';
 
 export const ISOLATED = [
   // It interrupts programs at any point. Node.js may then refuse new async hooks until the process
   // ends, and `AsyncLocalStorage` needs them.
   'test/services/runtime/watchdog.long.test.ts',
-  // Clients of killed servers leave sockets and timers, whose errors would fail a later file.
-  'test/conformance/replication/*.long.test.ts',
-  'test/conformance/**/*-real.long.test.ts',
   // A thread remembers the shell's variables that Compose files have read, and saves them with runs.
   'test/project/compose/{files,simulation}.long.test.ts',
   // It compares CPU times, which would include collecting the heap that earlier files leave.
@@ -20,7 +16,6 @@ export const ISOLATED = [
 export const MOCKING = [
   'test/compat/playground.long.test.ts',
   'test/cli/exit-codes.long.test.ts',
-  'test/support/sample.long.test.ts',
   'test/util/secrets/mask-secrets.long.test.ts',
 ];
 
@@ -34,12 +29,12 @@ export const MOCKING_PROJECT = {
   },
 };
 
-/** `npm run test:long`: searches, sweeps over many seeds, oracles, processes and real servers. */
+/** `npm run test:long`: searches, sweeps, oracles, processes and databases. */
 export default mergeConfig(shared, {
   test: {
     // One more than CI has processors, because many of these tests wait for a server or a timer.
     maxWorkers: 3,
-    exclude: [...configDefaults.exclude, ...listFilesLeftOut()],
+    exclude: configDefaults.exclude,
     projects: [
       {
         extends: true,

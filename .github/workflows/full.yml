@@ -13,7 +13,7 @@ jobs:
       fail-fast: false
       # A job ends after six hours, so each command has its own.
       matrix:
-        command: [sh .ci/run, 'npm run test:full', npm run coverage]
+        command: [sh .ci/run, npm run soak, npm run coverage]
     runs-on: ubuntu-latest
     # The tests compare with Debian's servers, and installing those needs root.
     container:
@@ -28,12 +28,8 @@ jobs:
           init-shell: none
       - name: Install what .ci/run would install
         if: matrix.command != 'sh .ci/run'
-        env:
-          DEBIAN_FRONTEND: noninteractive
         run: |
-          apt-get update
-          apt-get install -y --no-install-recommends chromium default-jre-headless etcd-server \
-            libzookeeper-java mariadb-server postgresql redis-server
+          .ci/install-programs gate
           npm ci
           npm run setup
       # splitbrain behaves differently in CI. The tests of that behaviour set these themselves.
@@ -45,5 +41,5 @@ jobs:
           if-no-files-found: ignore
           include-hidden-files: true
           path: |
-            .cache/release/full-tests
+            .cache/release/soak
             coverage

@@ -1,5 +1,5 @@
 import { execFileSync } from 'node:child_process';
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdtempSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, it } from 'vitest';
@@ -9,7 +9,8 @@ import { checkBug } from '../../tools/release/bug-steps.mjs';
 import { createStepHasher } from '../../tools/release/inputs.mjs';
 import { runSteps, summarize } from '../../tools/release/progress.mjs';
 import { checkRace } from '../../tools/release/race-steps.mjs';
-import { isSampled } from '../../tools/release/sampled-files.mjs';
+import { runWithSeed } from '../../tools/release/soak-steps.mjs';
+import { listReleaseFiles, listSoakFiles } from '../../tools/release/test-files.mjs';
 import { checkTestReport } from '../../tools/release/test-steps.mjs';
 
 const PASSED = { verdict: 'passed', runs: 10, inconclusive: 0, failures: [], reasons: [] };
@@ -158,8 +159,28 @@ it('passes a step of tests only if each file ran one, and adds up the tests', as
   expect(lines.at(-2).match(/\d+/g)).toEqual(['3', '1', '2']);
 });
 
-it('follows imports to tell whether a file samples its cases', () => {
-  expect(isSampled('test/conformance/replication/test-on-real-servers.ts')).toBe(true);
-  expect(isSampled('test/support/sample.long.test.ts')).toBe(true);
-  expect(isSampled('test/release/hosts.test.ts')).toBe(false);
+it('soaks the files that say so, and those that generate their cases, also through a helper', () => {
+  const files = listSoakFiles();
+  expect(files).toContain('test/conformance/redis/redis-real.soak.test.ts');
+  expect(files).toContain('test/sim/engine/clock.test.ts');
+  expect(files).toContain('test/protocols/replication/mutants.long.test.ts');
+  expect(files).not.toContain('test/release/hosts.test.ts');
+  expect(listReleaseFiles()).toContain('test/e2e/measured-pages.release.test.ts');
+  expect(files.filter((file) => listReleaseFiles().includes(file))).toEqual([]);
+});
+
+it('keeps the seed of a soak until it passes, even after an interruption', async () => {
+  const seeds = [];
+  const attempt = (status) =>
+    runWithSeed(join(folder, 'seed'), (seed) => {
+      seeds.push(seed);
+      if (status === undefined) throw new Error('interrupted');
+      return { status };
+    });
+  await expect(attempt()).rejects.toThrow('interrupted');
+  await attempt('failed');
+  expect(readdirSync(folder)).toEqual(['seed']);
+  await attempt('passed');
+  expect(seeds).toEqual([seeds[0], seeds[0], seeds[0]]);
+  expect(readdirSync(folder)).toEqual([]);
 });

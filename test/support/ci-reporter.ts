@@ -1,8 +1,6 @@
 import { relative } from 'node:path';
 import type { Reporter, TestModule } from 'vitest/node';
 
-import { listFilesLeftOut } from './slow-files.ts';
-
 /** A quick test file that takes longer belongs in the long suite. */
 const SLOW_FILE_MS = 2_000;
 const MAX_SLOWEST_FILES = 25;
@@ -13,9 +11,6 @@ export default class CiReporter implements Reporter {
     printSkipped(modules);
     printSlow(modules);
     printSlowest(modules);
-    // Only the long tests have this project.
-    if (modules.some(({ project }) => project.name === 'all'))
-      for (const file of listFilesLeftOut()) console.log(`not run: ${file} (outside this sample)`);
   }
 }
 

@@ -1,4 +1,4 @@
-import { spawn } from 'node:child_process';
+import { execFileSync, spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { closeSync, openSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -26,4 +26,9 @@ export async function runLogged(log, [program, ...args], env = {}) {
 
 export function runScript(log, script, ...args) {
   return runLogged(log, ['npm', 'run', '--silent', script, '--', ...args]);
+}
+
+/** Installs the real servers that tests compare with. */
+export function installTestPrograms() {
+  execFileSync('sh', ['.ci/install-programs', 'soak'], { cwd: ROOT, stdio: 'inherit' });
 }

@@ -1,5 +1,5 @@
 // Runs steps, stores their results, and sums them up.
-import { existsSync, mkdirSync, readFileSync, renameSync, writeFileSync } from 'node:fs';
+import { existsSync, mkdirSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 
 import { NoBinaryError } from '../test/node-binaries.mjs';
@@ -18,6 +18,10 @@ function readResult(folder, { name, key }) {
   return SETTLED.includes(result.status) && result.key !== key
     ? { name, status: 'outdated', notes: [] }
     : result;
+}
+
+export function forgetResults(steps, { folder }) {
+  for (const { name } of steps) rmSync(`${locateStep(folder, name)}.result`, { force: true });
 }
 
 /** A step returns `{ status, notes, tests }` or nothing. It fails if it throws, unless it lacks a program. */
@@ -78,7 +82,9 @@ export function summarize(steps, { folder, countsTests }) {
   const select = (...wanted) =>
     wanted.flatMap((one) => results.filter(({ status }) => status === one));
   const listGroups = (status) => {
-    const groups = new Set(select(status).map(({ name }) => name.split('/')[0]));
+    const groups = new Set(
+      select(status).map(({ name }) => name.replace(/^((?:test\/)?[^/]+).*/, '$1')),
+    );
     return groups.size > 0 ? [`${status}, wholly or in part: ${[...groups].join(', ')}`] : [];
   };
   const counts = [...SETTLED, 'failed', ...UNFINISHED].map(

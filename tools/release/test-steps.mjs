@@ -1,4 +1,4 @@
-// The tests that `.ci/run` leaves out: unsampled cases, trace hashes and comparisons of timing.
+// Runs test files as steps, and defines the tests of the release check.
 import { spawnSync } from 'node:child_process';
 import { existsSync, readFileSync, rmSync } from 'node:fs';
 import { basename, delimiter, dirname } from 'node:path';
@@ -6,17 +6,8 @@ import { basename, delimiter, dirname } from 'node:path';
 import { installProgram, listOtherReleases } from '../test/node-binaries.mjs';
 import { PROGRAMS, runLogged, runScript } from './command.mjs';
 import { PRODUCT, SIMULATOR } from './inputs.mjs';
-import { listSampledFiles, readWithHelpers } from './sampled-files.mjs';
+import { listReleaseFiles, readWithHelpers } from './test-files.mjs';
 
-const LONG = 'test/long.config.ts';
-const CONFIGS = [LONG, 'vitest.config.ts', 'test/browser/vitest.config.ts'];
-const RELEASES = 'test/releases.config.ts';
-/** These files take hours, so each is divided into this many steps: see `selectPart`. */
-const PART_COUNTS = { 'test/renaming/renaming.long.test.ts': 30 };
-const TIMING = [
-  'test/conformance/etcd/etcd-timing.long.test.ts',
-  'test/conformance/zookeeper/zookeeper-real.long.test.ts',
-];
 const REPORTERS = [
   '--reporter=verbose',
   '--reporter=json',
@@ -24,7 +15,7 @@ const REPORTERS = [
 ];
 
 /** Test files share their helpers and fixtures, but no test file depends on another. */
-const FIXTURES = [
+export const FIXTURES = [
   'test',
   'tools/test',
   'tools/release/test-steps.mjs',
@@ -35,7 +26,8 @@ const FIXTURES = [
 /** These are inputs only of the tests that mention them, so that editing a page outdates few. */
 const OTHER_INPUTS = ['README', 'benchmarks', 'docs', 'tools/docs'];
 
-async function runTests(log, config, files, { node = process.execPath, env }) {
+export async function runTests(log, files, options = {}) {
+  const { config = 'test/soak.config.ts', node = process.execPath, env } = options;
   const report = `${log}.json`;
   rmSync(report, { force: true });
   const args = ['run', '--config', config, ...files, ...REPORTERS, `--outputFile.json=${report}`];
@@ -44,8 +36,7 @@ async function runTests(log, config, files, { node = process.execPath, env }) {
     NODE_EXTRA_CA_CERTS: undefined,
     SPLITBRAIN_TEST_CA_CERTS: process.env.NODE_EXTRA_CA_CERTS,
     VITEST_MAX_WORKERS: '1',
-    CONFORMANCE: 'compare',
-    MONGOD: findMongod(),
+    ...(files.some((file) => file.includes('mongodb')) && { MONGOD: findMongod() }),
     PATH: `${dirname(node)}${delimiter}${process.env.PATH}`,
     ...env,
   }).then(
@@ -69,7 +60,7 @@ export function checkTestReport({ testResults }) {
   return { status: hasRun ? 'passed' : 'skipped', tests };
 }
 
-const installNode = (version) => installProgram(PROGRAMS, `nodejs=${version}`, 'node');
+export const installNode = (version) => installProgram(PROGRAMS, `nodejs=${version}`, 'node');
 
 function findMongod() {
   const given = process.env.MONGOD ?? 'mongod';
@@ -78,40 +69,11 @@ function findMongod() {
     : installProgram(PROGRAMS, 'mongodb=8.3', 'mongod');
 }
 
-/** Without a `release`, the running Node.js runs the file. */
-function createFullStep(config, file, { release, part } = {}) {
+export function listTestInputs(file) {
   const snapshot = `${dirname(file)}/__snapshots__/${basename(file)}.snap`;
   const source = [...readWithHelpers(file).values()].join('\n');
   const others = OTHER_INPUTS.filter((name) => source.includes(name)).map((name) => [`${name}*`]);
-  return {
-    name: [release && `node/${release}`, file, part].filter(Boolean).join('/'),
-    inputs: [PRODUCT, FIXTURES, [file, snapshot], ...others],
-    run: (log) =>
-      runTests(log, config, [file], {
-        node: release && installNode(release),
-        env: { SPLITBRAIN_TEST_FULL: '1', SPLITBRAIN_TEST_PART: part },
-      }),
-  };
-}
-
-function listFileSteps(config, file) {
-  const count = PART_COUNTS[file];
-  if (count === undefined) return [createFullStep(config, file)];
-  return Array.from({ length: count }, (_, index) =>
-    createFullStep(config, file, { part: `${index + 1}-of-${count}` }),
-  );
-}
-
-export function listFullSteps() {
-  const repeated = listSampledFiles(RELEASES);
-  return [
-    ...CONFIGS.flatMap((config) =>
-      listSampledFiles(config).flatMap((file) => listFileSteps(config, file)),
-    ),
-    ...listOtherReleases().flatMap((release) =>
-      repeated.map((file) => createFullStep(RELEASES, file, { release })),
-    ),
-  ];
+  return [PRODUCT, FIXTURES, [file, snapshot], ...others];
 }
 
 export const HASHES_STEP = {
@@ -122,10 +84,15 @@ export const HASHES_STEP = {
   }),
 };
 
-/** The other comparisons with real servers are part of the long tests. */
-export const TIMING_STEP = {
-  name: 'timing',
-  inputs: [SIMULATOR, FIXTURES, TIMING],
-  runsAlone: true,
-  run: (log) => runTests(log, LONG, TIMING, { env: { CONFORMANCE: 'timing' } }),
-};
+/** The comparisons of timing with real servers need an idle machine. The others test the docs' figures. */
+export function listReleaseTestSteps() {
+  return listReleaseFiles().map((file) => {
+    const isTiming = file.startsWith('test/conformance/');
+    return {
+      name: `${isTiming ? 'timing' : 'figures'}/${basename(file, '.release.test.ts')}`,
+      inputs: listTestInputs(file),
+      runsAlone: isTiming,
+      run: (log) => runTests(log, [file], { env: isTiming && { CONFORMANCE: 'timing' } }),
+    };
+  });
+}

@@ -5,9 +5,10 @@ import { existsSync, readFileSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
 
 const TIERS = [
-  { config: 'vitest.config.ts', pattern: /(?<!\.long)\.test\.ts$/ },
+  { config: 'vitest.config.ts', pattern: /(?<!\.(?:long|soak|release))\.test\.ts$/ },
   { config: 'test/long.config.ts', pattern: /\.long\.test\.ts$/ },
-  { config: 'test/browser/vitest.config.ts', pattern: /\.browser\.ts$/ },
+  { config: 'test/browser/vitest.config.ts', pattern: /(?<!\.soak)\.browser\.ts$/ },
+  { config: 'test/soak.config.ts', pattern: /\.(?:soak|release)\.\w+\.ts$/ },
 ];
 
 function hasSnapshots(file) {
@@ -30,7 +31,7 @@ for (const { config, pattern } of TIERS) {
   hasRun = true;
   const args = ['node_modules/vitest/vitest.mjs', 'run', '--config', config, ...tests, '--update'];
   // With CONFORMANCE=record, a test would overwrite its recording.
-  const env = { ...process.env, CONFORMANCE: undefined, SPLITBRAIN_TEST_UPDATE: '1' };
+  const env = { ...process.env, CONFORMANCE: undefined };
   if (spawnSync(process.execPath, args, { stdio: 'inherit', env }).status !== 0)
     process.exitCode = 1;
 }
