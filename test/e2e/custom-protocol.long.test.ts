@@ -38,7 +38,15 @@ describe('a TypeScript file with a user-defined protocol', () => {
   });
 
   it('is fuzzed on several threads, and provides its protocol to scenario files', () => {
-    const fuzzed = shop.spawned(['fuzz', 'ballot.ts:forgetful', '--seeds', '4', '--no-shrink']);
+    const fuzzed = shop.spawned([
+      'fuzz',
+      'ballot.ts:forgetful',
+      '--seeds',
+      '4',
+      '-j',
+      '2',
+      '--no-shrink',
+    ]);
     expect(fuzzed.stdout).toContain('0 passed, 4 failed, 0 inconclusive');
     shop.write(
       'by-file.yaml',
@@ -49,7 +57,7 @@ describe('a TypeScript file with a user-defined protocol', () => {
   });
 
   it('is named in the shrunk file, which otherwise needs --protocol', () => {
-    shop.spawned(['shrink', 'ballot.ts:forgetful', '-o', 'small.yaml', '--time', '5s']);
+    shop.spawned(['shrink', 'ballot.ts:forgetful', '-o', 'small.yaml', '--runs', '10']);
     const text = readFileSync(join(shop.folder, 'small.yaml'), 'utf8');
     expect(text).toContain('protocolFile: ballot.ts\n');
     expect(shop.spawned(['corpus', 'add', 'small.yaml']).code).toBe(0);

@@ -7,9 +7,6 @@ import { buildSource } from '../../tools/build/bundle.mjs';
 import { BIN, Workshop } from './cli.ts';
 import { waitUntilBusy } from './wait-until-busy.ts';
 import { matchMessage, STACK_FRAME } from '../message.ts';
-import { sampleTests } from '../support/sample-tests.ts';
-
-sampleTests();
 
 const BUGGY = `
 name: buggy
@@ -61,7 +58,7 @@ async function interrupt(
 
 describe('a signal', () => {
   it('interrupts fuzz during shrinking, and the summary is still printed', async () => {
-    const child = start('fuzz', 'buggy.yaml', '--seeds', '8', '--shrink-time', '1h');
+    const child = start('fuzz', 'buggy.yaml', '--seeds', '8', '-j', '1', '--shrink-time', '1h');
     // The failing run is saved just before it is shrunk.
     const { code, stdout, stderr } = await interrupt(
       child,
@@ -149,7 +146,7 @@ describe('a closed pipe', () => {
   it.each([
     ['run buggy.yaml -v', 1],
     ['run buggy.yaml --json', 1],
-    ['fuzz buggy.yaml --seeds 2 --no-state --no-shrink', 1],
+    ['fuzz buggy.yaml --seeds 2 -j 0 --no-state --no-shrink', 1],
     ['show buggy.yaml', 0],
     ['export buggy.yaml -f jsonl', 0],
     ['list', 0],
@@ -162,7 +159,17 @@ describe('a closed pipe', () => {
 
 describe('two campaigns with one state file', () => {
   it('are rejected, unless the first process has died', async () => {
-    const args = ['fuzz', 'buggy.yaml', '--seeds', '100000', '--no-shrink', '--state', 'one.jsonl'];
+    const args = [
+      'fuzz',
+      'buggy.yaml',
+      '--seeds',
+      '100000',
+      '-j',
+      '1',
+      '--no-shrink',
+      '--state',
+      'one.jsonl',
+    ];
     const child = start(...args);
     const lock = shop.path('one.jsonl.lock');
     while (!existsSync(lock)) await new Promise((resolve) => setTimeout(resolve, 20));
@@ -174,13 +181,25 @@ describe('two campaigns with one state file', () => {
     child.kill('SIGKILL');
     await gone;
     expect(existsSync(lock)).toBe(true);
-    const third = shop.spawned(['fuzz', 'buggy.yaml', '--seeds', '1', '--state', 'one.jsonl']);
+    const third = await shop.cli(
+      'fuzz buggy.yaml --seeds 1 -j 0 --no-shrink --state one.jsonl'.split(' '),
+    );
     expect(third.code).toBe(1);
     expect(existsSync(lock)).toBe(false);
   });
 
   it('count duplicated seeds once on resume', async () => {
-    const args = ['fuzz', 'buggy.yaml', '--seeds', '3', '--no-shrink', '--state', 'two.jsonl'];
+    const args = [
+      'fuzz',
+      'buggy.yaml',
+      '--seeds',
+      '3',
+      '-j',
+      '0',
+      '--no-shrink',
+      '--state',
+      'two.jsonl',
+    ];
     const whole = (await shop.cli(args)).stdout;
     const file = shop.path('two.jsonl');
     const [header, ...lines] = readFileSync(file, 'utf8').trimEnd().split('\n');

@@ -1,22 +1,12 @@
-import {
-  cpSync,
-  mkdirSync,
-  mkdtempSync,
-  readFileSync,
-  rmSync,
-  symlinkSync,
-  writeFileSync,
-} from 'node:fs';
+import { mkdirSync, mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { spawnSync } from 'node:child_process';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, it } from 'vitest';
 
+import { copyPackage } from '../runners/installed.ts';
+import { countCases } from '../support/seeds.ts';
 import { requireBuild } from './cli.ts';
-import { IS_FULL_RUN } from '../support/full-run.ts';
-import { sampleTests } from '../support/sample-tests.ts';
-
-sampleTests(1);
 
 const ROOT = join(import.meta.dirname, '../..');
 
@@ -26,19 +16,8 @@ beforeEach(() => {
   requireBuild();
   folder = mkdtempSync(join(tmpdir(), 'splitbrain-guide-'));
   const packages = join(folder, 'node_modules');
-  const installed = join(packages, 'splitbrain');
   mkdirSync(join(packages, '.bin'), { recursive: true });
-  for (const part of [
-    'bin',
-    'claims',
-    'dist',
-    'docs',
-    'examples',
-    'scenarios',
-    'templates',
-    'package.json',
-  ])
-    cpSync(join(ROOT, part), join(installed, part), { recursive: true });
+  copyPackage(join(packages, 'splitbrain'));
   writeFileSync(join(folder, 'package.json'), '{ "devDependencies": { "splitbrain": "*" } }');
   symlinkSync('../splitbrain/bin/splitbrain.js', join(packages, '.bin/splitbrain'));
 });
@@ -55,29 +34,53 @@ function commandsOf(page: string): string[] {
     .filter((line) => !/^npm install|--open/.test(line));
 }
 
-/** Starting npm takes as long as many of the commands. */
-const withoutNpx = (command: string): string =>
-  IS_FULL_RUN ? command : command.replace('npx ', 'node_modules/.bin/');
+/** The default of `fuzz --seeds`. */
+const DEFAULT_SEEDS = 100;
+const SHRINK_RUNS = countCases({ gate: 5, soak: 1_000 });
+
+/**
+ * Drops `npx`, which takes as long to start as many of the commands. A campaign runs without
+ * workers, and in the gate only its first `seeds`, with little shrinking.
+ */
+function shorten(command: string, seeds: number): string {
+  const written = Number(/--seeds (?:1\.\.)?(\d+)/.exec(command)?.[1] ?? DEFAULT_SEEDS);
+  const count = countCases({ gate: Math.min(seeds, written), soak: written });
+  return command
+    .replace(/ --seeds \S+/, '')
+    .replace('splitbrain fuzz', `$& --seeds ${count} -j 0`)
+    .replace(/splitbrain fuzz(?!.*--no-shrink)/, `$& --shrink-runs ${SHRINK_RUNS}`)
+    .replace('splitbrain shrink', `$& --runs ${SHRINK_RUNS}`)
+    .replace('splitbrain mutants', '$& -j 0')
+    .replace('node --test', `SPLITBRAIN_SEEDS=${countCases({ gate: 2, soak: 20 })} $&`)
+    .replace('npx ', 'node_modules/.bin/');
+}
 
 /** Runs the commands of a guide, and returns their output. An exit code above 1 fails the test. */
-function follow(page: string): { readonly command: string; readonly code: number; text: string }[] {
+function follow(
+  page: string,
+  seeds = 2,
+): { readonly command: string; readonly code: number; text: string }[] {
   const env: NodeJS.ProcessEnv = { ...process.env, NO_COLOR: '1', npm_config_offline: 'true' };
   // Otherwise node:test would treat the nested test run as its own child.
   delete env['NODE_TEST_CONTEXT'];
   return commandsOf(page).map((command) => {
-    const { status, stdout, stderr } = spawnSync('bash', ['--norc', '-c', withoutNpx(command)], {
-      cwd: folder,
-      env,
-      encoding: 'utf8',
-      maxBuffer: 1 << 28,
-    });
+    const { status, stdout, stderr } = spawnSync(
+      'bash',
+      ['--norc', '-c', shorten(command, seeds)],
+      {
+        cwd: folder,
+        env,
+        encoding: 'utf8',
+        maxBuffer: 1 << 28,
+      },
+    );
     expect([0, 1], `${command}\n${stdout}\n${stderr}`).toContain(status);
     return { command, code: status!, text: stdout };
   });
 }
 
 it('the guide for a single service finds and fixes a bug, and the CI guide continues from there', () => {
-  const steps = follow('single-service.md');
+  const steps = follow('single-service.md', 12);
   const searches = steps.filter(({ command }) => command === 'npx splitbrain fuzz');
   expect(searches.map(({ code }) => code)).toEqual([1, 0]);
   expect(searches[0]!.text).toContain('Lost element');
@@ -94,7 +97,7 @@ it('the guide for a single service finds and fixes a bug, and the CI guide conti
 });
 
 it('the custom protocol guide finds the planted bugs', () => {
-  const steps = follow('../reference/custom-protocols.md');
+  const steps = follow('../reference/custom-protocols.md', 10);
   const codeOf = (words: string): number =>
     steps.find(({ command }) => command.includes(words))!.code;
   expect(codeOf('fuzz seats.sim.ts --seeds')).toBe(0);
@@ -104,7 +107,7 @@ it('the custom protocol guide finds the planted bugs', () => {
 });
 
 it('the adapter guide writes an example that passes its suite', () => {
-  const [init, fuzz] = follow('adapters.md');
+  const [init, fuzz] = follow('adapters.md', 1);
   expect(init!.text).toContain(fuzz!.command.replace(/ --seeds.*/, ''));
   expect(fuzz).toMatchObject({ code: 0, text: expect.stringContaining('my-log') });
 });

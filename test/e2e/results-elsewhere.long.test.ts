@@ -4,9 +4,9 @@ import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 
 import { matchMessage } from '../message.ts';
 import { type CliResult, Workshop } from './cli.ts';
-import { sampleTests } from '../support/sample-tests.ts';
+import { useCliProcess } from './cli-process.ts';
 
-sampleTests();
+const cli = useCliProcess();
 
 const EXAMPLE = join(import.meta.dirname, '../../examples/orders');
 const SCENARIO = `
@@ -24,9 +24,19 @@ let project: Workshop;
 let elsewhere: Workshop;
 let folder = '';
 
-const FUZZ = ['fuzz', '--no-state', '--no-shrink', '--no-files', '--json', '--seeds', '6..9'];
+const FUZZ = [
+  'fuzz',
+  '--no-state',
+  '--no-shrink',
+  '--no-files',
+  '--json',
+  '--seeds',
+  '6..9',
+  '-j',
+  '0',
+];
 
-beforeAll(() => {
+beforeAll(async () => {
   project = new Workshop();
   elsewhere = new Workshop();
   mkdirSync(project.path('scenarios'));
@@ -35,10 +45,10 @@ beforeAll(() => {
   cpSync(join(EXAMPLE, 'client.js'), project.path('scenarios/client.mjs'));
   project.write('scenarios/shop.yaml', SCENARIO);
   for (const shard of [1, 2]) {
-    const { stdout } = project.spawned([...FUZZ, '--shard', `${String(shard)}/2`]);
+    const { stdout } = await cli.run(project, [...FUZZ, '--shard', `${String(shard)}/2`]);
     project.write(`shard-${String(shard)}.json`, stdout);
   }
-  const ran = project.spawned(['run', 'scenarios/shop.yaml', '--seed', '7', '--json']);
+  const ran = await cli.run(project, ['run', 'scenarios/shop.yaml', '--seed', '7', '--json']);
   project.write('run7.json', ran.stdout);
   folder = readFileSync(project.path('.splitbrain/runs/last'), 'utf8').trim();
   for (const file of ['shard-1.json', 'shard-2.json', 'run7.json', '.splitbrain'])
@@ -107,13 +117,15 @@ describe('JSON output as input', () => {
     expect(report.code).toBe(0);
   });
 
-  it('is rejected with the right command when it is not a run', () => {
+  it('is rejected with the right command when it is not a run', async () => {
     const failure =
       /fuzz --json.*seeds 6\.\.7.*\n {2}npx splitbrain replay scenarios\/shop\.yaml --seed 7/;
     for (const command of ['replay', 'run', 'shrink'])
-      expect(expectRejected(project.spawned([command, 'shard-1.json']))).toMatch(failure);
-    expect(expectRejected(project.spawned(['replay', 'run7.json']))).toContain(`\n  ${LINE}`);
-    expect(expectRejected(project.spawned(['report', 'run7.json']))).toContain(
+      expect(expectRejected(await cli.run(project, [command, 'shard-1.json']))).toMatch(failure);
+    expect(expectRejected(await cli.run(project, ['replay', 'run7.json']))).toContain(
+      `\n  ${LINE}`,
+    );
+    expect(expectRejected(await cli.run(project, ['report', 'run7.json']))).toContain(
       '\n  npx splitbrain report scenarios/shop.yaml --seed 7\n',
     );
   });

@@ -5,11 +5,12 @@ import { join } from 'node:path';
 import { promisify } from 'node:util';
 
 import { expect, it, onTestFinished } from 'vitest';
-import { scaled } from '../support/full-run.ts';
+
+import { countCases } from '../support/seeds.ts';
 
 const ROOT = join(import.meta.dirname, '../..');
-const PROCESSES = scaled(20);
-const AT_ONCE = 4;
+const PROCESSES = countCases({ gate: 2, soak: 20 });
+const AT_ONCE = 2;
 const run = promisify(execFile);
 
 /** Runs the buggy and the fixed outbox example in a new process, and returns their trace hashes. */
@@ -73,12 +74,22 @@ it('services have the same trace hash in both vitest pools', async () => {
     });`;
   try {
     writeFileSync(join(folder, 'orders.test.js'), test);
+    // Vitest transforms a linked checkout, which is slow, but leaves an installed package to Node.js.
+    writeFileSync(
+      join(folder, 'vitest.config.mjs'),
+      'export default { test: { server: { deps: { external: process.env.AS_INSTALLED ? [/dist/] : [] } } } };',
+    );
     const results: string[] = [];
     for (const pool of ['forks', 'threads']) {
       const file = join(folder, pool);
       const vitest = join(ROOT, 'node_modules/vitest/vitest.mjs');
       const args = [vitest, 'run', '--pool', pool, '--root', folder];
-      const env = { ...process.env, HASHES: file, CI: '' };
+      const env = {
+        ...process.env,
+        HASHES: file,
+        CI: '',
+        AS_INSTALLED: pool === 'threads' ? '1' : '',
+      };
       await run(process.execPath, args, { cwd: folder, env });
       results.push([...new Set(readFileSync(file, 'utf8').split('\n'))].join('\n'));
     }

@@ -3,7 +3,9 @@ import { basename, join } from 'node:path';
 import { expect, it, onTestFinished } from 'vitest';
 
 import { Workshop } from '../e2e/cli.ts';
-import { sample } from '../support/sample.ts';
+import { useCliProcess } from '../e2e/cli-process.ts';
+
+const cli = useCliProcess();
 
 const EXAMPLES = join(import.meta.dirname, '../../examples');
 /** The examples that users copy, because they need packages. */
@@ -15,13 +17,13 @@ const COPIED = [
   })),
 ];
 
-it.for(sample(COPIED, 1))('$scenario passes in a CommonJS project', ({ paths, scenario }) => {
+it.for(COPIED)('$scenario passes in a CommonJS project', async ({ paths, scenario }) => {
   const project = new Workshop();
   onTestFinished(() => project.remove());
   project.write('package.json', '{ "type": "commonjs" }');
   symlinkSync(join(import.meta.dirname, '../packages/node_modules'), project.path('node_modules'));
   for (const path of paths)
     cpSync(join(EXAMPLES, path), project.path(basename(path)), { recursive: true });
-  const { code, stdout, stderr } = project.spawned(['run', scenario]);
+  const { code, stdout, stderr } = await cli.run(project, ['run', scenario]);
   expect(code, stdout + stderr).toBe(0);
 });

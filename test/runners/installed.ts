@@ -1,9 +1,11 @@
-import { execFileSync, spawnSync } from 'node:child_process';
+import { spawnSync } from 'node:child_process';
 import {
+  cpSync,
   existsSync,
   mkdirSync,
   mkdtempSync,
   readdirSync,
+  readFileSync,
   rmSync,
   symlinkSync,
   writeFileSync,
@@ -29,8 +31,17 @@ const COMMANDS = {
   vitest: 'vitest/vitest.mjs',
 };
 
+/** Copies the files that `npm pack` would, in a fraction of its time. `test/release` runs that. */
+export function copyPackage(target: string): void {
+  const { files } = JSON.parse(readFileSync(join(ROOT, 'package.json'), 'utf8')) as {
+    readonly files: readonly string[];
+  };
+  for (const path of ['package.json', ...files])
+    cpSync(join(ROOT, path), join(target, path), { recursive: true });
+}
+
 /**
- * A temporary directory for test projects, with the packed splitbrain, the test runners and the
+ * A temporary directory for test projects, with a copy of splitbrain, the test runners and the
  * compilers installed.
  */
 export class Installed {
@@ -40,11 +51,7 @@ export class Installed {
     requireBuild();
     if (!existsSync(TOOLS)) throw new Error('run `npm run setup` first: it installs the runners');
     const modules = join(this.folder, 'node_modules');
-    const package_ = join(modules, 'splitbrain');
-    mkdirSync(package_, { recursive: true });
-    const pack = ['pack', '--ignore-scripts', '--silent', '--pack-destination', this.folder];
-    const archive = execFileSync('npm', pack, { cwd: ROOT, encoding: 'utf8' }).trim();
-    execFileSync('tar', ['-xzf', join(this.folder, archive), '-C', package_, '--strip=1']);
+    copyPackage(join(modules, 'splitbrain'));
     const link = (from: string, name: string): void => {
       symlinkSync(join(from, name), join(modules, name));
     };

@@ -1,13 +1,18 @@
+import { writeFileSync } from 'node:fs';
+import { join } from 'node:path';
 import { afterAll, expect, it } from 'vitest';
 
-import { Workshop } from '../e2e/cli.ts';
-import { sample } from '../support/sample.ts';
+import { Workshop, type CliResult } from '../e2e/cli.ts';
 import { cloneProject, listCommands } from './project.ts';
+import { useCliProcess } from '../e2e/cli-process.ts';
 
 const workshop = new Workshop();
 afterAll(() => {
   workshop.remove();
 });
+
+/** One process prints the commands, and another one follows them. */
+const [printer, follower] = [useCliProcess(), useCliProcess()];
 
 const FILES = {
   'my nodes.mjs': `import { simulation } from 'splitbrain';
@@ -26,36 +31,44 @@ interface Run {
 
 const parseRun = (json: string): Run => (JSON.parse(json) as { runs: [Run] }).runs[0];
 
+/** Runs the commands of a line in a fresh clone, and returns the result of the last. */
+async function print(line: string): Promise<CliResult> {
+  const clone = cloneProject(workshop, FILES);
+  let result: CliResult;
+  for (const command of line.split('; ')) {
+    // Each clone has the module at another path, and each command must find it.
+    if (line.includes(OWN)) await printer.restart();
+    result = await printer.run(clone, command);
+    writeFileSync(join(clone.folder, 'output.json'), result.stdout);
+  }
+  return result!;
+}
+
 it.each([
   `replay ${SUITE}`,
   'replay showcase --until 50',
-  ...sample([
-    `run ${SUITE} > /dev/null; splitbrain replay last --until 40`,
-    'run showcase --stop-at-violation',
-    'replay default-faults --seed 2 --swarm --strategy pct --set duration=2s',
-    'replay default-faults --without f1 f2',
-    `fuzz ${OWN} --seeds 1 -j 0 --no-shrink > /dev/null; splitbrain replay last-failed`,
-  ]),
-])('the command of `%s` gives the same hash in a fresh clone', (line) => {
-  const { hash, reproduce } = parseRun(
-    cloneProject(workshop, FILES)(`splitbrain ${line} --json`).stdout,
-  );
+  `run ${SUITE}; replay last --until 40`,
+  'run showcase --stop-at-violation',
+  'replay default-faults --seed 2 --swarm --strategy pct --set duration=2s',
+  'replay default-faults --without f1 f2',
+  `fuzz ${OWN} --seeds 1 -j 0 --no-shrink; replay last-failed`,
+])('the command of `%s` gives the same hash in a fresh clone', async (line) => {
+  const { hash, reproduce } = parseRun((await print(`${line} --json`)).stdout);
   expect(reproduce).not.toMatch(/my project|\.splitbrain/);
   expect(reproduce.length).toBeLessThan(MAX_COMMAND_LENGTH);
-  const again = cloneProject(workshop, FILES)(`${reproduce} --json`);
+  if (line.includes(OWN)) await follower.restart();
+  const again = await follower.run(cloneProject(workshop, FILES), `${reproduce} --json`);
   expect(again.code, again.stderr).toBeLessThan(3);
   expect(parseRun(again.stdout)).toMatchObject({ hash, reproduce });
 });
 
 it.each([
   `fuzz ${OWN} --seeds 1 -j 0`,
-  ...sample([
-    `fuzz ${OWN} --seeds 1 -j 0 --no-shrink --json > 1.json; splitbrain merge 1.json`,
-    `run ${OWN} > /dev/null; splitbrain shrink last-failed --runs 5`,
-    'explore default-faults --servers 2 --bug half-is-enough',
-  ]),
-])('the commands of `%s` work in a fresh clone, in their order', (line) => {
-  const { stdout, stderr } = cloneProject(workshop, FILES)(`splitbrain ${line}`);
+  `fuzz ${OWN} --seeds 1 -j 0 --no-shrink --json; merge output.json`,
+  `run ${OWN}; shrink last-failed --runs 5`,
+  'explore default-faults --servers 2 --bug half-is-enough',
+])('the commands of `%s` work in a fresh clone, in their order', async (line) => {
+  const { stdout, stderr } = await print(line);
   const commands = listCommands(stdout);
   expect(commands.length, stderr).toBeGreaterThan(0);
   const clone = cloneProject(workshop, FILES);

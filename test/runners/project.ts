@@ -1,8 +1,9 @@
 import { spawnSync } from 'node:child_process';
-import { mkdirSync, mkdtempSync, symlinkSync, writeFileSync } from 'node:fs';
+import { existsSync, mkdirSync, mkdtempSync, symlinkSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 
 import { BIN, type CliResult, type Workshop } from '../e2e/cli.ts';
+import { copyPackage } from './installed.ts';
 
 const ROOT = dirname(dirname(BIN));
 const PACKAGES = {
@@ -12,21 +13,36 @@ const PACKAGES = {
 };
 /** Shell functions replace `npx`, which starts slowly. */
 const COMMANDS = `npx() { "$@"; }; node() { "$NODE" "$@"; }
-splitbrain() { node "$ROOT/bin/splitbrain.js" "$@"; }
+splitbrain() { node "$BIN" "$@"; }
 vitest() { node "$ROOT/node_modules/vitest/vitest.mjs" "$@"; }
 jest() { node "$ROOT/test/runners/node_modules/jest/bin/jest.js" "$@"; }`;
 
-export type Shell = (line: string) => CliResult;
+export interface Shell {
+  (line: string): CliResult;
+  readonly folder: string;
+}
+
+/**
+ * Makes later clones use a copy of the package. Vitest would transform all the code of a linked
+ * checkout at every start.
+ */
+export function installPackage(workshop: Workshop): void {
+  copyPackage(workshop.path('node_modules/splitbrain'));
+  symlinkSync(join(ROOT, PACKAGES.vitest), workshop.path('node_modules/vitest'));
+}
 
 /** Writes a fresh clone of a project, at a new path with a space, and returns a shell in it. */
 export function cloneProject(workshop: Workshop, files: Readonly<Record<string, string>>): Shell {
   const cwd = mkdtempSync(workshop.path('my project '));
   mkdirSync(join(cwd, 'node_modules'));
   for (const [name, path] of Object.entries(PACKAGES))
-    symlinkSync(join(ROOT, path), join(cwd, 'node_modules', name));
+    if (!existsSync(workshop.path('node_modules', name)))
+      symlinkSync(join(ROOT, path), join(cwd, 'node_modules', name));
   for (const [file, text] of Object.entries({ 'package.json': '{}', ...files }))
     writeFileSync(join(cwd, file), text);
+  const installed = workshop.path('node_modules/splitbrain/bin/splitbrain.js');
   const env = {
+    BIN: existsSync(installed) ? installed : BIN,
     PATH: process.env['PATH'],
     NODE: process.execPath,
     ROOT,
@@ -34,7 +50,7 @@ export function cloneProject(workshop: Workshop, files: Readonly<Record<string, 
     NO_COLOR: '1',
     SPLITBRAIN_PROGRESS: 'none',
   };
-  return (line) => {
+  const shell = (line: string): CliResult => {
     const { status, stdout, stderr } = spawnSync('bash', ['--norc', '-c', `${COMMANDS}\n${line}`], {
       cwd,
       env,
@@ -42,6 +58,7 @@ export function cloneProject(workshop: Workshop, files: Readonly<Record<string, 
     });
     return { code: status, stdout, stderr };
   };
+  return Object.assign(shell, { folder: cwd });
 }
 
 /** Returns the commands that follow a label in the output. */

@@ -8,14 +8,13 @@ import {
   FUZZ,
   HOOK_FAILURES,
   HOOKS,
+  installPackage,
   listCommands,
   listFailures,
 } from './project.ts';
-import { sampleTests } from '../support/sample-tests.ts';
-
-sampleTests(4);
 
 const workshop = new Workshop();
+installPackage(workshop);
 afterAll(() => {
   workshop.remove();
 });
