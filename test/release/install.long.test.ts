@@ -1,75 +1,45 @@
-import { spawnSync } from 'node:child_process';
-import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { mkdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { afterEach, beforeEach, expect, it } from 'vitest';
+import { it } from 'vitest';
 
-import { requireBuild } from '../e2e/cli.ts';
-import { IS_FULL_RUN } from '../support/full-run.ts';
+import { commit, git } from '../support/git.ts';
+import {
+  CHECKOUT,
+  createProject,
+  expectOnlySplitbrain,
+  GIT_URL,
+  PACKED,
+  run,
+} from './install-project.ts';
 
 const ROOT = join(import.meta.dirname, '../..');
-const [PACKED, GIT_URL, CHECKOUT] = /## Install[^]*?```sh\n([^]*?)\n```/
-  .exec(readFileSync(join(ROOT, 'README.md'), 'utf8'))![1]!
-  .split('\n');
 
-let folder = '';
-beforeEach(() => {
-  requireBuild();
-  folder = mkdtempSync(join(tmpdir(), 'splitbrain-install-'));
-  mkdirSync(join(folder, 'project'));
-});
-afterEach(() => {
-  rmSync(folder, { recursive: true });
+it.for([PACKED, CHECKOUT])('installs with %s', (line) => {
+  const project = createProject();
+  run(project, `ln -s "$ROOT" ../splitbrain && ${line!}`);
+  expectOnlySplitbrain(project);
 });
 
-function run(line: string): string {
-  const inherited = Object.entries(process.env).filter(
-    ([name]) => !/^(?:VITEST|NODE_ENV$|npm_config_local_prefix$)/.test(name),
-  );
-  // `.ci/run` hides these certificates from other tests, but npm may need them.
-  const certificates = process.env['SPLITBRAIN_TEST_CA_CERTS'];
-  const env = {
-    ...Object.fromEntries(inherited),
-    ...(certificates && { NODE_EXTRA_CA_CERTS: certificates }),
-    npm_config_audit: 'false',
-    ROOT,
-  };
-  const { status, stdout, stderr } = spawnSync('bash', ['--norc', '-c', line], {
-    cwd: join(folder, 'project'),
-    env,
-    encoding: 'utf8',
+// The repository has the real scripts, but its build only copies this checkout's files.
+it(`installs with ${GIT_URL!}`, () => {
+  const project = createProject();
+  const repository = join(project, '../splitbrain');
+  const manifest = JSON.parse(readFileSync(join(ROOT, 'package.json'), 'utf8')) as object;
+  mkdirSync(repository);
+  git(repository, 'init');
+  run(project, 'cp -r "$ROOT/bin" "$ROOT/scenarios" "$ROOT/.gitignore" ../splitbrain');
+  commit(repository, {
+    'package.json': JSON.stringify({ ...manifest, devDependencies: {} }),
+    'tools/build.mjs': `import { cpSync } from 'node:fs';
+      cpSync(${JSON.stringify(join(ROOT, 'dist'))}, 'dist', { recursive: true });`,
   });
-  expect(status, `${line}\n${stdout}${stderr}`).toBe(0);
-  return stdout;
-}
-
-function expectOnlySplitbrain(): void {
-  expect(
-    readdirSync(join(folder, 'project/node_modules')).filter((name) => !/^[.@]/.test(name)),
-  ).toEqual(['splitbrain']);
-  expect(JSON.parse(run('npx --no -- splitbrain run showcase --json')).runs).toHaveLength(1);
-  run(`node --input-type=module -e "import { simulate } from 'splitbrain'"`);
-  for (const dist of ['dist', 'dist/commonjs'])
-    expect(readdirSync(join(folder, 'project/node_modules/splitbrain', dist))).toContain(
-      'index.d.ts',
-    );
-}
-
-// A clone has to be built, so only a full run makes one.
-it.for(IS_FULL_RUN ? [PACKED, GIT_URL, CHECKOUT] : [PACKED, CHECKOUT])(
-  'installs with %s',
-  (line) => {
-    run(`${IS_FULL_RUN ? 'git clone' : 'ln -s'} "$ROOT" ../splitbrain && npm init -y`);
-    // This builds everything but the declarations.
-    if (IS_FULL_RUN && line === CHECKOUT) run('cd ../splitbrain && npm ci');
-    run(line!);
-    expectOnlySplitbrain();
-  },
-);
+  run(project, GIT_URL!);
+  expectOnlySplitbrain(project);
+});
 
 it('installs with the commands that init prints', () => {
-  run(`echo '{ "scripts": { "test": "node --test" } }' > package.json`);
-  const printed = run('node "$ROOT/bin/splitbrain.js" init --example');
-  for (const [, command] of printed.matchAll(/^ {2}(npm .*?) {3}/gm)) run(command!);
-  expectOnlySplitbrain();
+  const project = createProject();
+  const printed = run(project, 'node "$ROOT/bin/splitbrain.js" init --example');
+  for (const [, command] of printed.matchAll(/^ {2}(npm .*?) {3}/gm)) run(project, command!);
+  expectOnlySplitbrain(project);
 });
