@@ -1,0 +1,13 @@
+import { it } from 'vitest';
+
+import { expectDeclarationsToCompile } from './compile.ts';
+import { Installed } from './installed.ts';
+
+it.for(['node16', 'nodenext', 'bundler'] as const)(
+  'typescript-oldest accepts the type declarations with moduleResolution %s',
+  (resolution, { onTestFinished }) => {
+    const installed = new Installed();
+    onTestFinished(() => installed.remove());
+    expectDeclarationsToCompile(installed, 'typescript-oldest', resolution);
+  },
+);
