@@ -1,144 +1,24 @@
-// A verdict follows from what a service does, so other words for the same behavior do not change it.
-import { readdirSync } from 'node:fs';
-import { join } from 'node:path';
-import { describe, expect, test } from 'vitest';
+import { test } from 'vitest';
 
-import { IS_FULL_RUN, selectPart } from '../support/full-run.ts';
-import { copyRenamed, type Sources, type SuccessRule } from './rename.ts';
-import { EXPERIMENTS, fuzz, ROOT, THREE_SEEDS, type Verdicts } from './verdicts.ts';
-import { VOCABULARIES } from './vocabularies.ts';
-import { sampleTests } from '../support/sample-tests.ts';
+import { createComparison, SUITES } from './suites.ts';
+import { selectExperiment } from './verdicts.ts';
 
-sampleTests(3);
-
-interface Suite {
-  /** The simulation file, relative to `test`. */
-  readonly file: string;
-  readonly search: readonly string[];
-  readonly buggy: readonly string[];
-  readonly correct: readonly string[];
-  readonly locate: (name: string) => Sources;
-  /** Whether the clients ignore the responses, so that an envelope does not change what they do. */
-  readonly isWrappable?: true;
-}
-
-function listServices(folder: string): string[] {
-  return readdirSync(join(ROOT, 'test', folder))
-    .filter((file) => file.endsWith('.js') && !/^catalogue|-worker/.test(file))
-    .map((file) => file.replace('.js', ''));
-}
-
-const RACES = listServices('experiments/services');
-const locateWords = (name: string): Sources => ({
-  own: [`renaming/services/${name}.mjs`],
-  shared: ['renaming/words.sim.js', 'renaming/services/*.mjs'],
-});
-
-const SUITES: Readonly<Record<string, Suite>> = {
-  'small experiments': {
-    isWrappable: true,
-    file: 'renaming/words.sim.js',
-    search: EXPERIMENTS,
-    buggy: ['forgotten-key', 'unpaid-check', 'late-key-retry', 'late-key-race'],
-    correct: ['marked-order'],
-    locate: locateWords,
-  },
-  'small campaigns': {
-    isWrappable: true,
-    file: 'renaming/words.sim.js',
-    search: THREE_SEEDS,
-    buggy: ['blind-retry', 'lasting-outage', 'lasting-graphql-error', 'missing-response'],
-    correct: ['fail-fast'],
-    locate: locateWords,
-  },
-  resilience: {
-    isWrappable: true,
-    file: 'renaming/resilience.sim.js',
-    search: ['--seeds', '1'],
-    buggy: [
-      'stuck-read',
-      'stuck-write',
-      'rejected-read',
-      'hanging-read',
-      'leaked-timers',
-      'leaked-connections',
-      'exiting-worker',
-      'idle-worker',
-      'abrupt-shutdown',
-    ],
-    correct: ['reconnecting-api', 'growing-pool', 'resuming-worker', 'draining-shutdown'],
-    locate: () => ({
-      own: ['renaming/resilience.sim.js'],
-      shared: ['scenario/checks/resilience/programs/{api,worker,redis-client}.mjs'],
-    }),
-  },
-  experiments: {
-    file: 'experiments/catalogue.sim.js',
-    search: EXPERIMENTS,
-    buggy: RACES,
-    correct: [...RACES.map((name) => `${name}-fixed`), ...listServices('experiments/correct')],
-    locate: (name) => ({
-      own: [`experiments/*/${name.replace(/-fixed$/, '')}{,-worker}.js`],
-      shared: ['experiments/**/catalogue*.js', 'experiments/services/lib/*.js'],
-    }),
-  },
-  packages: {
-    file: 'packages/correct.sim.js',
-    search: THREE_SEEDS,
-    buggy: [],
-    correct: listServices('packages/correct'),
-    locate: (name) => ({
-      own: [`packages/correct/${name}.js`],
-      shared: ['packages/{package.json,correct.sim.js}', 'packages/correct/lib/*.js'],
-    }),
-  },
-};
-
-/** Runs a copy, which stays in `.cache/renaming` so that a failure can be examined. */
-function fuzzCopy(
-  suite: Suite,
-  name: string,
-  words: string,
-  rule?: SuccessRule,
-): Promise<Verdicts> {
-  const copy = `${name}-in-${words}${rule ? `-by-${rule}` : ''}`;
-  const folder = `.cache/renaming/${copy}`;
-  // One vocabulary also has the envelope, which therefore needs no runs of its own.
-  const isWrapped = suite.isWrappable && words === Object.keys(VOCABULARIES)[0];
-  copyRenamed(
-    suite.locate(name),
-    VOCABULARIES[words] ?? null,
-    join(ROOT, folder),
-    isWrapped ? 'envelope' : rule,
-  );
-  // A whole plan can take a minute, and only a bug needs it.
-  const isCut = !IS_FULL_RUN && suite.search === EXPERIMENTS && suite.correct.includes(name);
-  const search = isCut ? [...EXPERIMENTS, ...THREE_SEEDS] : suite.search;
-  return fuzz(`${folder}/${suite.file}:${copy}-${name}`, search);
-}
-
-/** At full size, two whole plans of `order-saga` take over seven minutes beside other tests. */
-const TIMEOUT_MS = 1_800_000;
-
-/**
- * A success of these copies looks like a refusal, as in `201 {"error_code":485}`, and the verdict
- * depends on it. They are inconclusive until the simulation defines `succeeded`.
- */
-const AMBIGUOUS = ['local-mutex in failures'];
-
-const SERVICES = Object.entries(SUITES).flatMap(([title, suite]) =>
-  [...suite.buggy, ...suite.correct].map((name) => [title, name, suite] as const),
-);
-
-describe.for(selectPart(SERVICES))('%s: %s', ([, name, suite]) => {
-  let original: Verdicts | undefined;
-
-  test.for(Object.keys(VOCABULARIES))('in %s', { timeout: TIMEOUT_MS }, async (words) => {
-    original ??= await fuzzCopy(suite, name, 'original');
-    expect(original.violated.length > 0, 'the original fails').toBe(suite.buggy.includes(name));
-    const isAmbiguous = AMBIGUOUS.includes(`${name} in ${words}`);
-    const expected = isAmbiguous ? { exitCode: 2, violated: [] } : original;
-    expect(await fuzzCopy(suite, name, words)).toEqual(expected);
-    if (isAmbiguous) expect(await fuzzCopy(suite, name, words, 'status')).toEqual(original);
-  });
+// Each vocabulary and each suite occurs at least once. The soak has all combinations.
+test.for<[name: string, words: string, suite: string, search?: string[]]>([
+  // Its responses are also wrapped in an envelope.
+  ['late-key-race', 'failures', 'small experiments'],
+  // A correct service, whose statuses sound as if the order had been cancelled.
+  ['marked-order', 'failures', 'small experiments'],
+  // A header that sounds like an idempotency key.
+  ['blind-retry', 'questions', 'small campaigns'],
+  // Error messages in other languages.
+  ['stuck-write', 'foreign', 'resilience'],
+  // Tables that sound like those of a migration tool.
+  ['transfer', 'infrastructure', 'experiments', selectExperiment(1)],
+  // A column named `error_code` once removed the route from the plan, which hid the race.
+  ['local-mutex', 'failures', 'experiments', selectExperiment(1)],
+  // A correct service, whose routes sound like health checks and logins.
+  ['idempotent-retry', 'infrastructure', 'packages'],
+])('%s keeps its verdicts in %s', async ([name, words, suite, search]) => {
+  await createComparison({ suite: SUITES[suite]!, name, search })(words);
 });

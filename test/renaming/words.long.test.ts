@@ -1,31 +1,29 @@
 import { expect, test } from 'vitest';
 
-import { EXPERIMENTS, fuzz, THREE_SEEDS } from './verdicts.ts';
-import { sample } from '../support/sample.ts';
+import { EXPERIMENTS, fuzz, selectExperiment, THREE_SEEDS } from './verdicts.ts';
 
 const FILE = 'test/renaming/words.sim.js';
+const FIRST_EXPERIMENT = selectExperiment(1);
 
 // JSON has the stored names of `no-duplicate-side-effects` and `no-hung-requests`.
-test.for(
-  sample<[string, string, string[]]>([
-    ['forgotten-key', 'requests-atomic', EXPERIMENTS],
-    ['forgotten-key-refunds', 'requests-atomic', EXPERIMENTS],
-    ['unpaid-check', 'requests-linearizable', EXPERIMENTS],
-    ['unpaid-check-graphql', 'requests-linearizable', EXPERIMENTS],
-    ['unpaid-check-check-out', 'requests-linearizable', EXPERIMENTS],
-    ['late-key-retry', 'requests-atomic', EXPERIMENTS],
-    ['late-key-retry-refunds', 'requests-atomic', EXPERIMENTS],
-    ['late-key-race', 'requests-linearizable', EXPERIMENTS],
-    ['late-key-race-check-out', 'requests-linearizable', EXPERIMENTS],
-    ['late-key-race-error-field', 'requests-linearizable', EXPERIMENTS],
-    ['blind-retry', 'done-once', THREE_SEEDS],
-    ['blind-retry-request-id', 'done-once', THREE_SEEDS],
-    ['lasting-outage', 'requests-recover', THREE_SEEDS],
-    ['lasting-outage-unique', 'requests-recover', THREE_SEEDS],
-    ['missing-response', 'requests-end', THREE_SEEDS],
-    ['missing-response-http2', 'requests-end', THREE_SEEDS],
-  ]),
-)('%s fails %s', async ([name, property, search]) => {
+test.for<[string, string, string[]]>([
+  ['forgotten-key', 'requests-atomic', FIRST_EXPERIMENT],
+  ['forgotten-key-refunds', 'requests-atomic', FIRST_EXPERIMENT],
+  ['unpaid-check', 'requests-linearizable', FIRST_EXPERIMENT],
+  ['unpaid-check-graphql', 'requests-linearizable', FIRST_EXPERIMENT],
+  ['unpaid-check-check-out', 'requests-linearizable', FIRST_EXPERIMENT],
+  ['late-key-retry', 'requests-atomic', FIRST_EXPERIMENT],
+  ['late-key-retry-refunds', 'requests-atomic', FIRST_EXPERIMENT],
+  ['late-key-race', 'requests-linearizable', FIRST_EXPERIMENT],
+  ['late-key-race-check-out', 'requests-linearizable', FIRST_EXPERIMENT],
+  ['late-key-race-error-field', 'requests-linearizable', FIRST_EXPERIMENT],
+  ['blind-retry', 'done-once', THREE_SEEDS],
+  ['blind-retry-request-id', 'done-once', THREE_SEEDS],
+  ['lasting-outage', 'requests-recover', THREE_SEEDS],
+  ['lasting-outage-unique', 'requests-recover', THREE_SEEDS],
+  ['missing-response', 'requests-end', THREE_SEEDS],
+  ['missing-response-http2', 'requests-end', THREE_SEEDS],
+])('%s fails %s', async ([name, property, search]) => {
   const { exitCode, violated } = await fuzz(`${FILE}:${name}`, search);
   expect(violated).toContain(property);
   expect(exitCode).toBe(1);
