@@ -1,82 +1,45 @@
-import { readdirSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 
-import { splitbrain } from '../examples/splitbrain.ts';
-import { IS_FULL_RUN } from '../support/full-run.ts';
-import { sample } from '../support/sample.ts';
+import { EXPERIMENTS, runSeed, selectExperiment } from '../renaming/verdicts.ts';
+import { BUGS, CORRECT, expectNoAlarm, FILE } from './catalogue.ts';
 
-const FILE = 'test/experiments/catalogue.sim.js';
-const OPTIONS = ['--no-state', '--no-files', '--no-shrink', '--json', '-j', '0'];
-const [RACE, ATOMIC] = ['requests-linearizable', 'requests-atomic'];
-/** Each service with a bug, the check and the first experiment that find it, and a part of the advice. */
-const BUGS = [
-  ['oversell-postgres', RACE, 2, 'conditional update'],
-  ['oversell-redis', RACE, 3, 'atomic command'],
-  ['lost-update', RACE, 1, 'atomic command'],
-  ['duplicate-sign-up', RACE, 1, 'unique constraint'],
-  ['double-redemption', RACE, 1, 'conditional update'],
-  ['double-booking', RACE, 12, 'atomic command'],
-  ['write-skew', RACE, 3, 'Lock all rows'],
-  ['stale-cache', RACE, 5, 'version'],
-  ['duplicate-invoice-number', RACE, 1, 'unique constraint'],
-  ['lost-array-update', RACE, 1, 'conditional update'],
-  ['check-then-act', RACE, 1, 'in one step'],
-  ['local-mutex', RACE, 1, 'one replica'],
-  ['sqlite-check-then-insert', RACE, 1, 'in one step'],
-  ['late-idempotency-key', ATOMIC, 1, 'idempotency key'],
-  ['transfer', ATOMIC, 1, 'one transaction'],
-  ['sqlite-transfer', ATOMIC, 2, 'one transaction'],
-  ['dual-write', ATOMIC, 1, 'outbox'],
-  ['early-response', ATOMIC, 1, 'Respond only after'],
-  ['redelivery', ATOMIC, 2, 'was repeated'],
-];
-const CORRECT = readdirSync(new URL('correct', import.meta.url))
-  .map((file) => file.replace('.js', ''))
-  .filter((name) => name !== 'catalogue');
-const BUG_NAMES = BUGS.map(([name]) => name);
-const SAMPLE = sample(BUG_NAMES, 1);
+const outputs = new Map<string, string>();
 
-const run = (name, number) =>
-  splitbrain('run', `${FILE}:${name}`, '--seed', `1.e${number}`, '--no-files');
-
-function expectNoAlarm(name, count) {
-  const seeds = IS_FULL_RUN ? [] : ['--seeds', String(count)];
-  const report = JSON.parse(
-    splitbrain('fuzz', `${FILE}:${name}`, '--strategy', 'experiments', ...seeds, ...OPTIONS),
-  );
-  expect(report.buckets).toEqual([]);
-  expect(report.passed).toBeGreaterThan(0);
+/** Returns the output of an experiment, which runs only once for all tests. */
+async function run(name: string, number: number): Promise<string> {
+  const key = `${name} ${number}`;
+  if (!outputs.has(key)) outputs.set(key, await runSeed(`${FILE}:${name}`, `1.e${number}`));
+  return outputs.get(key)!;
 }
 
-describe.for(BUGS.filter(([name]) => SAMPLE.includes(name)))(
-  '%s',
-  ([name, check, number, advice]) => {
-    test(`fails ${check}, and the failure names the fix`, () => {
-      const output = run(name, number);
-      expect(output).toContain(`✗ ${name} › ${check}`);
-      expect(output.replaceAll(/\s+/g, ' ')).toContain(advice);
-    });
+describe.for(BUGS)('%s', ([name, check, number, advice]) => {
+  test(`fails ${check}, and the failure names the fix`, async () => {
+    const output = await run(name, number);
+    expect(output).toContain(`✗ ${name} › ${check}`);
+    expect(output.replaceAll(/\s+/g, ' ')).toContain(advice);
+  });
 
-    test('raises no alarm once it is fixed', () => {
-      expectNoAlarm(`${name}-fixed`, Math.min(number + 1, 4));
-    });
-  },
-);
-
-test.for(sample(CORRECT, 1))('%s raises no alarm', (name) => {
-  expectNoAlarm(name, 2);
+  test('passes the same experiment once it is fixed', async () => {
+    await expectNoAlarm(`${name}-fixed`, selectExperiment(number));
+  });
 });
 
-test('a partial write shows the calls, the missing ones, and both serial outcomes', () => {
+// The first experiment of each of the two checks.
+test.for(CORRECT)('%s raises no alarm', async (name) => {
+  await expectNoAlarm(name, [...EXPERIMENTS, '--seeds', '2']);
+});
+
+test('a partial write shows the calls, the missing ones, and both serial outcomes', async () => {
+  const output = await run('dual-write', 1);
   expect(
-    /^ {4}experiment:[^]*?(?=\n {2}(?:Injected faults|Reproduce))/m.exec(run('dual-write', 1))[0],
+    /^ {4}experiment:[^]*?(?=\n {2}(?:Injected faults|Reproduce))/m.exec(output)![0],
   ).toMatchSnapshot();
 });
 
-test('the line that a failure prints accepts it', () => {
-  const [, entries] = /`acceptedDifferences: (.*)`/.exec(run('check-then-act', 1));
-  const accepted = `acceptedDifferences=${entries}`;
-  expect(
-    splitbrain('run', `${FILE}:check-then-act`, '--seed', '1.e1', '--no-files', '--set', accepted),
-  ).toContain('1 passed, 0 failed');
+test('the line that a failure prints accepts it', async () => {
+  const [, entries] = /`acceptedDifferences: (.*)`/.exec(await run('check-then-act', 1))!;
+  const accepted = `acceptedDifferences=${entries!}`;
+  expect(await runSeed(`${FILE}:check-then-act`, '1.e1', '--set', accepted)).toContain(
+    '1 passed, 0 failed',
+  );
 });

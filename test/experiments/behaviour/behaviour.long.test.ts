@@ -3,26 +3,23 @@ import { expect, test } from 'vitest';
 
 import { cliIn } from '../../e2e/cli.ts';
 import { EXPERIMENTS, fuzz, ROOT } from '../../renaming/verdicts.ts';
-import { sample } from '../../support/sample.ts';
 
 const FILE = 'test/experiments/behaviour/behaviour.sim.js';
 const ONE_SEED = ['--seeds', '1'];
 
-test.for(
-  sample<[string, string[], string[]]>([
-    ['left-open', ['requests-atomic'], EXPERIMENTS],
-    ['left-open-with-accepted-mock', ['requests-atomic'], EXPERIMENTS],
-    ['marked', [], EXPERIMENTS],
-    ['marked-but-charged', ['requests-atomic'], EXPERIMENTS],
-    ['unused-key', [], EXPERIMENTS],
-    ['undone', [], EXPERIMENTS],
-    ['get-that-writes', ['requests-linearizable'], EXPERIMENTS],
-    ['post-that-reads', ['requests-linearizable'], EXPERIMENTS],
-    ['graphql', ['requests-linearizable'], EXPERIMENTS],
-    ['grpc-hangs', ['requests-end'], ONE_SEED],
-    ['grpc-streams', [], ONE_SEED],
-  ]),
-)('%s violates %j', async ([name, violated, search]) => {
+test.for<[string, string[], string[]]>([
+  ['left-open', ['requests-atomic'], EXPERIMENTS],
+  ['left-open-with-accepted-mock', ['requests-atomic'], EXPERIMENTS],
+  ['marked', [], EXPERIMENTS],
+  ['marked-but-charged', ['requests-atomic'], EXPERIMENTS],
+  ['unused-key', [], EXPERIMENTS],
+  ['undone', [], EXPERIMENTS],
+  ['get-that-writes', ['requests-linearizable'], EXPERIMENTS],
+  ['post-that-reads', ['requests-linearizable'], EXPERIMENTS],
+  ['graphql', ['requests-linearizable'], EXPERIMENTS],
+  ['grpc-hangs', ['requests-end'], ONE_SEED],
+  ['grpc-streams', [], ONE_SEED],
+])('%s violates %j', async ([name, violated, search]) => {
   expect(await fuzz(`${FILE}:${name}`, search)).toEqual({ exitCode: violated.length, violated });
 });
 

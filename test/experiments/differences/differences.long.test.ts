@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest';
 
 import { cliIn } from '../../e2e/cli.ts';
-import { fuzz, ROOT } from '../../renaming/verdicts.ts';
+import { fuzz, ROOT, selectExperiment } from '../../renaming/verdicts.ts';
 
 const FILE = 'test/experiments/differences/differences.sim.js';
 const [RACE, ATOMIC] = ['requests-linearizable', 'requests-atomic'];
@@ -21,7 +21,7 @@ test.for<[string, number, string[]]>([
   ['undo-leak', 2, [ATOMIC]],
   ['undo-fixed', 2, []],
 ])('%s in experiment %i violates %j', async ([name, number, violated]) => {
-  const search = ['--strategy', 'experiments', '--seeds', `${number}..${number}`];
+  const search = selectExperiment(number);
   expect(await fuzz(`${FILE}:${name}`, search)).toEqual({ exitCode: violated.length, violated });
 });
 
