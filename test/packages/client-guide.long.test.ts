@@ -3,12 +3,14 @@ import { join } from 'node:path';
 import { expect, test } from 'vitest';
 
 import { writeFiles } from '../project/inspect/project-folder.ts';
+import { countCases } from '../support/seeds.ts';
 import { createLocalProject } from './local-project.ts';
 
 const read = (path: string): string => readFileSync(join(import.meta.dirname, path), 'utf8');
 const [FRAME, ...CLIENTS] = [
   ...read('../../docs/guides/clients.md').matchAll(/```js\n([^]*?)```/g),
 ].map(([, block]) => block!);
+const SEEDS = String(countCases({ gate: 3, soak: 10 }));
 
 test.each([
   ['webhook', 0, '401'],
@@ -22,7 +24,7 @@ test.each([
       'server.js': read('programs/live-shop.js'),
       'splitbrain.sim.js': FRAME!.replace('async client() {},', () => CLIENTS[index]!),
     });
-    const fuzzed = project.run('fuzz', '--seeds', '10', '--workers', '0', '--no-shrink');
+    const fuzzed = project.run('fuzz', '--seeds', SEEDS, '--workers', '0', '--no-shrink');
     expect(fuzzed.code, fuzzed.output).toBe(0);
     writeFiles(project.folder, {
       'package.json': { type: 'module', scripts: { start: 'BROKEN=1 node server.js' } },

@@ -2,12 +2,10 @@ import { readdirSync } from 'node:fs';
 
 import { expect, test } from 'vitest';
 
-import { splitbrain } from '../examples/splitbrain.ts';
-import { IS_FULL_RUN } from '../support/full-run.ts';
-import { sample } from '../support/sample.ts';
+import { fuzzAndReport, type Report as BaseReport } from '../renaming/verdicts.ts';
+import { countCases } from '../support/seeds.ts';
 
-interface Report {
-  readonly passed: number;
+interface Report extends BaseReport {
   readonly coverage: {
     readonly routes: readonly { readonly route: string; readonly succeeded: number }[];
     readonly faults: Readonly<Record<string, { readonly effect: number }>>;
@@ -18,17 +16,15 @@ interface Report {
 const ALL = readdirSync(new URL('correct', import.meta.url))
   .filter((file) => file.endsWith('.js'))
   .map((file) => file.replace('.js', ''));
-const RUNS = IS_FULL_RUN ? 100 : 8;
-const OPTIONS = ['--no-state', '--no-files', '--no-shrink', '--no-error-handlers', '-j', '0'];
+const RUNS = countCases({ gate: 3, soak: 100 });
 
 test('the suite has at least 32 services', () => {
   expect(ALL.length).toBeGreaterThanOrEqual(32);
 });
 
-test.for(sample(ALL, 4))('%s raises no alarm', (name) => {
+test.for(ALL)('%s raises no alarm', async (name) => {
   const scenario = `test/packages/correct.sim.js:${name}`;
-  const output = splitbrain('fuzz', scenario, '--seeds', String(RUNS), '--json', ...OPTIONS);
-  const report = JSON.parse(output) as Report;
+  const report = (await fuzzAndReport(scenario, ['--seeds', String(RUNS)])).report as Report;
   expect(report).toMatchObject({ buckets: [], reasons: [], verdict: 'passed', passed: RUNS });
 
   // A pass counts only if requests succeeded, faults had an effect and recovery was checked.

@@ -94,7 +94,7 @@ export const presence = define('presence', ['POST /heartbeats']);
 export const cron = define('cron', READ, { partner: partner() });
 export const tokenTimer = define('token-timer', READ, { partner: partner() });
 export const tokenOnDemand = define('token-on-demand', READ, { partner: partner() });
-export const staleCache = define('stale-cache', READ, { partner: partner() });
+export const staleWhileRevalidate = define('stale-while-revalidate', READ, { partner: partner() });
 export const redisCache = define('redis-cache', READ, { cache: redis(), partner: partner() });
 
 // Retries and limits

@@ -4,7 +4,6 @@ import { expect, test } from 'vitest';
 
 import type { Files } from '../project/inspect/project-folder.ts';
 import { createLocalProject } from './local-project.ts';
-import { sample } from '../support/sample.ts';
 
 /** Exits unless the database has exactly the seeded user. */
 const SERVER = `const db = new (require('better-sqlite3'))(require('node:path').join(__dirname, 'data', 'app.db'));
@@ -59,22 +58,22 @@ const MIGRATIONS: [string, Files, object?][] = [
   ],
 ];
 
-test.each(sample(MIGRATIONS))(
+test.each(MIGRATIONS)(
   'a SQLite database is migrated and seeded with %s',
-  (_, files, scripts) => {
+  async (_, files, scripts) => {
     const project = createProject(files, scripts);
-    const initialized = project.run('init');
+    const initialized = await project.cli('init');
     expect(initialized.code, initialized.output).toBe(0);
-    const { code, output } = project.run('run', '--set', 'faults=none');
+    const { code, output } = await project.cli('run', '--set', 'faults=none');
     expect(code, output).toBe(0);
     expect(existsSync(join(project.folder, 'data/app.db'))).toBe(false);
   },
 );
 
-test('a migration that fails is a set-up error', () => {
+test('a migration that fails is a set-up error', async () => {
   const project = createProject({ 'schema.sql': 'alter table absent add name text;' });
-  project.run('init');
-  const { code, output } = project.run('run');
+  await project.cli('init');
+  const { code, output } = await project.cli('run');
   expect(code, output).toBe(64);
   expect(output).toContain('no such table: absent');
 });

@@ -16,9 +16,6 @@ import { gunzipSync } from 'node:zlib';
 import { afterEach, beforeEach, expect, test } from 'vitest';
 
 import { Workshop } from '../e2e/cli.ts';
-import { sampleTests } from '../support/sample-tests.ts';
-
-sampleTests();
 
 const CACHE = 'node_modules/.cache/splitbrain';
 
@@ -110,29 +107,27 @@ function run(): { readonly output: string; readonly seen: string; readonly isCac
 
 const SQL = "sql('db', 'select * from item')";
 
-const DATABASES = [
-  ['PostgreSQL', 'postgres', 'postgres({ server: true })', SQL, 2],
+/** Runs a job against a database, and then again from the cache. Returns the first run. */
+function expectSameRunFromCache(kind: string, server: string, query: string, entries: number) {
+  copyFileSync(join(import.meta.dirname, 'programs/seed-job.cjs'), workshop.path('job.cjs'));
+  writeSimulation({ argv: [kind] }, server, query);
+  const cold = run();
+  expect(cold.seen).toMatch(/"value":"0\.\d+"/);
+  expect(listEntries()).toHaveLength(entries);
+  expect(run()).toEqual({ ...cold, isCached: true });
+  return cold;
+}
+
+test.for([
   ['PGlite', 'postgres', 'postgres()', SQL, 2],
   ['MariaDB', 'mysql', 'mysql()', SQL, 2],
   ['MongoDB', 'mongodb', 'mongodb()', "mongodb('db', 'test.item', {})", 1],
-] as const;
+] as const)('a cached job gives the same run with %s', ([, kind, server, query, entries]) => {
+  expectSameRunFromCache(kind, server, query, entries);
+});
 
-test.for(DATABASES)(
-  'a cached job gives the same run with %s',
-  ([, kind, server, query, entries]) => {
-    copyFileSync(join(import.meta.dirname, 'programs/seed-job.cjs'), workshop.path('job.cjs'));
-    writeSimulation({ argv: [kind] }, server, query);
-    const cold = run();
-    expect(cold.seen).toMatch(/"value":"0\.\d+"/);
-    expect(listEntries()).toHaveLength(entries);
-    expect(run()).toEqual({ ...cold, isCached: true });
-  },
-);
-
-test('damaged entries are rebuilt', () => {
-  copyFileSync(join(import.meta.dirname, 'programs/seed-job.cjs'), workshop.path('job.cjs'));
-  writeSimulation({ argv: ['postgres'] }, 'postgres({ server: true })', SQL);
-  const cold = run();
+test('a cached job gives the same run with PostgreSQL, and damaged entries are rebuilt', () => {
+  const cold = expectSameRunFromCache('postgres', 'postgres({ server: true })', SQL, 2);
   for (const file of listEntries()) truncateSync(file, 100);
   expect(run()).toEqual(cold);
   expect(listEntries().map((file) => statSync(file).size > 100)).toEqual([true, true]);

@@ -3,12 +3,20 @@ import { mkdirSync, mkdtempSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { onTestFinished } from 'vitest';
 
-import { BIN, requireBuild } from '../e2e/cli.ts';
+import { BIN, cliIn, requireBuild } from '../e2e/cli.ts';
 import { writeFiles, type Files } from '../project/inspect/project-folder.ts';
+
+interface Result {
+  readonly code: number | null;
+  readonly output: string;
+}
 
 export interface LocalProject {
   readonly folder: string;
-  run(...args: readonly string[]): { readonly code: number | null; readonly output: string };
+  /** Runs a command in a new process. */
+  run(...args: readonly string[]): Result;
+  /** Runs a command in this process, which loads the project's files and its name only once. */
+  cli(...args: readonly string[]): Promise<Result>;
 }
 
 /** Creates a project that finds the packages of this folder without an installation. */
@@ -30,6 +38,10 @@ export function createLocalProject(files: Files): LocalProject {
         env: { ...process.env, NO_COLOR: '1', CI: '' },
       });
       return { code: status, output: stdout + stderr };
+    },
+    async cli(...args) {
+      const { code, stdout, stderr } = await cliIn(folder, args, { env: { CI: '' } });
+      return { code, output: stdout + stderr };
     },
   };
 }

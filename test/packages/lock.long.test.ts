@@ -1,28 +1,21 @@
 import { expect, it } from 'vitest';
 
-import { splitbrain } from '../examples/splitbrain.ts';
-import { scaled } from '../support/full-run.ts';
+import { runSeed } from '../renaming/verdicts.ts';
+import { listSeeds } from '../support/seeds.ts';
 
-const SEEDS = String(scaled(24));
+const FILE = 'test/packages/lock.sim.js';
+/** With this seed, a worker outlives its lease. */
+const LATE_WRITE = 4;
 
-const fuzz = (name: string): string =>
-  splitbrain(
-    'fuzz',
-    `test/packages/lock.sim.js:${name}`,
-    '--seeds',
-    SEEDS,
-    '--bail',
-    '--no-state',
-    '--no-files',
-    '--no-shrink',
-    '-j',
-    '0',
-  );
-
-it("a holder that outlives its lease overwrites the next holder's write", () => {
-  expect(fuzz('lock')).toContain('a worker overwrote version');
+it("a holder that outlives its lease overwrites the next holder's write", async () => {
+  expect(await runSeed(`${FILE}:lock`, `${LATE_WRITE}`)).toContain('a worker overwrote version');
 });
 
-it('a resource that checks the version of each write loses none', () => {
-  expect(fuzz('lock-fenced')).toContain(`${SEEDS} passed, 0 failed, 0 inconclusive`);
-});
+it.for([LATE_WRITE, ...listSeeds({ gate: 1, soak: 24 })])(
+  'a resource that checks the version of each write loses none with seed %i',
+  async (seed) => {
+    expect(await runSeed(`${FILE}:lock-fenced`, `${seed}`)).toContain(
+      '1 passed, 0 failed, 0 inconclusive',
+    );
+  },
+);

@@ -4,12 +4,9 @@ import { join } from 'node:path';
 import { afterAll, expect, test } from 'vitest';
 
 import { postgres } from '../../src/services/servers/postgres/index.ts';
-import { splitbrain } from '../examples/splitbrain.ts';
+import { runSeed } from '../renaming/verdicts.ts';
 import { serviceWorld } from '../services/runtime/service-world.ts';
-import { scaled } from '../support/full-run.ts';
-import { sampleTests } from '../support/sample-tests.ts';
-
-sampleTests(2);
+import { listSeeds } from '../support/seeds.ts';
 
 const project = import.meta.dirname;
 const schema = 'create table account (id serial primary key, owner text, balance integer)';
@@ -45,17 +42,15 @@ test.each([
   expect(hashes.size).toBe(1);
 });
 
-const WITHOUT_FILES = ['--no-state', '--no-files', '--no-shrink', '-j', '0'];
-const PASSING_SEEDS = scaled(5);
-const fuzz = (file: string, seeds: number): string =>
-  splitbrain('fuzz', file, '--seeds', String(seeds), '--bail', ...WITHOUT_FILES);
+/** Expects seed 1 to show the bug, and the fixed variant to pass. */
+async function expectBugAndFix(simulation: string, evidence: string): Promise<void> {
+  expect(await runSeed(simulation, '1')).toContain(evidence);
+  for (const seed of listSeeds({ gate: 1, soak: 5 }))
+    expect(await runSeed(`${simulation}-fixed`, `${seed}`)).toContain('1 passed, 0 failed');
+}
 
-test('read-modify-write loses increments, and an atomic increment does not', () => {
-  const visits = 'test/packages/visits.sim.js';
-  expect(fuzz(`${visits}:visits`, 8)).toContain('Lost increment');
-  expect(fuzz(`${visits}:visits-fixed`, PASSING_SEEDS)).toContain(
-    `${PASSING_SEEDS} passed, 0 failed`,
-  );
+test('read-modify-write loses increments, and an atomic increment does not', async () => {
+  await expectBugAndFix('test/packages/visits.sim.js:visits', 'Lost increment');
 });
 
 /**
@@ -67,13 +62,8 @@ afterAll(() => {
   rmSync(copy, { recursive: true, force: true });
 });
 
-test('two replicas sell a seat twice, unless one statement checks and reserves it', () => {
+test('two replicas sell a seat twice, unless one statement checks and reserves it', async () => {
   for (const name of ['tickets', 'tickets.sim.js'])
     cpSync(join(project, '../../examples', name), join(copy, name), { recursive: true });
-  expect(fuzz('test/packages/.splitbrain/example/tickets.sim.js:tickets', 3)).toContain(
-    'Lost update',
-  );
-  expect(
-    fuzz('test/packages/.splitbrain/example/tickets.sim.js:tickets-fixed', PASSING_SEEDS),
-  ).toContain(`${PASSING_SEEDS} passed, 0 failed`);
+  await expectBugAndFix('test/packages/.splitbrain/example/tickets.sim.js:tickets', 'Lost update');
 });

@@ -4,9 +4,6 @@ import { join } from 'node:path';
 import { expect, it, onTestFinished } from 'vitest';
 
 import { BIN, requireBuild } from '../e2e/cli.ts';
-import { sampleTests } from '../support/sample-tests.ts';
-
-sampleTests(1);
 
 const SHOP = join(import.meta.dirname, '../../examples/shop');
 const COUNTER = `

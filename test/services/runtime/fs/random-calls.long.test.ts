@@ -80,6 +80,6 @@ test('any sequence of calls has the same results as on the real file system', as
     fc.property(fc.array(call, { minLength: 1, maxLength: 12 }), (calls) => {
       expect(play(captured.fs!, calls)).toEqual(play(realFs, calls));
     }),
-    { numRuns: 500, seed: 1 },
+    { numRuns: 500 },
   );
 });
