@@ -5,6 +5,9 @@ import { afterEach, beforeEach, expect, it } from 'vitest';
 import { Workshop } from '../e2e/cli.ts';
 import { matchMessage } from '../message.ts';
 import { writeFiles } from '../project/inspect/project-folder.ts';
+import { useCliProcess } from '../e2e/cli-process.ts';
+
+const cli = useCliProcess();
 
 let shop: Workshop;
 
@@ -17,7 +20,7 @@ afterEach(() => {
 });
 
 /** Runs `init` on an Express service and a simulation with this `setup`, and returns its output. */
-function init(routes: string, setup = ''): string {
+async function init(routes: string, setup = ''): Promise<string> {
   writeFiles(shop.folder, {
     'package.json': { scripts: { start: 'node server.js' }, dependencies: { express: '5' } },
     'server.js': `const express = require('express');
@@ -32,7 +35,7 @@ function init(routes: string, setup = ''): string {
         async setup({ http }) { ${setup} },
       });`,
   });
-  return shop.spawned(['init']).stdout;
+  return (await cli.run(shop, ['init'])).stdout;
 }
 
 const listRoutes = (login: string): string => `
@@ -45,32 +48,32 @@ const logIn = (login: string, code: string): string => `
   const { body } = await http.post('api', '${login}', { code: '${code}' });
   return { auth: { headers: { 'x-pass': String(body.pass) } } };`;
 
-it('blames the refused body, not a session that works', () => {
-  expect(init(listRoutes('/unlock'), logIn('/unlock', '4711'))).toEqual(
+it('blames the refused body, not a session that works', async () => {
+  expect(await init(listRoutes('/unlock'), logIn('/unlock', '4711'))).toEqual(
     matchMessage(/Blocked.*write/, /sent +POST \/notes/, '.catch('),
   );
 });
 
-it('shows the failed request of a setup whose session is refused', () => {
-  expect(init(listRoutes('/login'), logIn('/login', 'wrong'))).toEqual(
+it('shows the failed request of a setup whose session is refused', async () => {
+  expect(await init(listRoutes('/login'), logIn('/login', 'wrong'))).toEqual(
     matchMessage(/Blocked.*`setup`/, /setup +POST \/login.*401/),
   );
 });
 
-it('does not call a feature that is not simulated a failed start', () => {
+it('does not call a feature that is not simulated a failed start', async () => {
   const route = `app.get('/heap', (request, response) =>
     response.send(require('node:v8').writeHeapSnapshot()));`;
-  expect(init(route)).toEqual(matchMessage(/Blocked.*simulated/));
+  expect(await init(route)).toEqual(matchMessage(/Blocked.*simulated/));
 });
 
-it('fills a list through its parent, although its last word names another resource', () => {
-  init(`const links = [];
+it('fills a list through its parent, although its last word names another resource', async () => {
+  await init(`const links = [];
     app.post('/users/admin', (request, response) => response.status(201).json({ done: true }));
     app.post('/links', (request, response) => response.status(201).json(links.push({ id: 'k' + links.length })));
     app.get('/links/admin', (request, response) => response.json(links));
     app.post('/links/admin/ban/:id', ({ params }, response) =>
       response.sendStatus(links.some(({ id }) => id === params.id) ? 200 : 404));`);
-  const { code, stdout } = shop.spawned(['run', '--set', 'faults=none']);
+  const { code, stdout } = await cli.run(shop, ['run', '--set', 'faults=none']);
   expect(code, stdout).toBe(0);
   expect(stdout).not.toContain('never called');
 });

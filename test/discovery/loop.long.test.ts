@@ -1,12 +1,12 @@
 import { cpSync, readFileSync, symlinkSync } from 'node:fs';
-import { join } from 'node:path';
+import { basename, join } from 'node:path';
 import { afterEach, beforeEach, expect, it } from 'vitest';
 
 import { Workshop } from '../e2e/cli.ts';
 import { writeFiles } from '../project/inspect/project-folder.ts';
-import { sampleTests } from '../support/sample-tests.ts';
+import { useCliProcess } from '../e2e/cli-process.ts';
 
-sampleTests(3);
+const cli = useCliProcess();
 
 const ROOT = join(import.meta.dirname, '../..');
 let shop;
@@ -27,10 +27,10 @@ const addOptions = (lines) =>
     file,
     read().replace('  clients: 2,', () => `${lines}\n  clients: 2,`),
   );
-const run = () => shop.spawned(['run', '--set', 'faults=none']);
+const run = () => cli.run(shop, ['run', '--set', 'faults=none']);
 
-function init(code) {
-  const result = shop.spawned(['init']);
+async function init(code) {
+  const result = await cli.run(shop, ['init']);
   expect(result.code, result.stdout + result.stderr).toBe(code);
   return result.stdout;
 }
@@ -43,7 +43,7 @@ function writeExpress(routes, files = {}) {
   });
 }
 
-it('follows the guide past a login that cannot be guessed, and picks up new routes later', () => {
+it('follows the guide past a login that cannot be guessed, and picks up new routes later', async () => {
   const guide = readFileSync(join(ROOT, 'docs/guides/projects.md'), 'utf8');
   const section = guide.split('## When `init` needs your help')[1];
   const [blocked, setup, learned] = [...section.matchAll(/```\w+\n([^]*?)\n```/g)].map(
@@ -51,11 +51,11 @@ it('follows the guide past a login that cannot be guessed, and picks up new rout
   );
   cpSync(join(ROOT, 'examples/helpdesk'), shop.folder, { recursive: true });
   file = 'splitbrain.sim.js';
-  const first = init(2);
+  const first = await init(2);
   expect(first).toContain(blocked);
   expect(first).toMatch(/refused +3 operations/);
   addOptions(setup);
-  expect(init(0)).toContain(learned);
+  expect(await init(0)).toContain(learned);
   expect(read()).toContain(setup);
 
   shop.write(file, read().replace('`subject${++n}`', "'my subject'"));
@@ -63,17 +63,18 @@ it('follows the guide past a login that cannot be guessed, and picks up new rout
   const route =
     "app.put('/tickets/:id', (request, response) => response.json(tickets[request.params.id - 1].id));";
   shop.write('server.js', `${read('server.js')}${route}`);
-  expect(init(0)).toMatch(/yours .* POST \/tickets\n[^]*ok +200 +PUT/);
+  await cli.restart();
+  expect(await init(0)).toMatch(/yours .* POST \/tickets\n[^]*ok +200 +PUT/);
   expect(edited).toContain('my subject');
   expect(read()).toContain(edited);
   expect(read().split('function learnedClient2')[1]).toContain('session.put(');
-  expect(run()).toMatchObject({
+  expect(await run()).toMatchObject({
     code: 0,
     stdout: expect.stringMatching(/(\d+) responses \(2xx: \1\)/),
   });
 });
 
-it('tries a failing service twice, and continues with the variables and imports of the user', () => {
+it('tries a failing service twice, and continues with the variables and imports of the user', async () => {
   writeExpress(
     `if (!process.env.MODE) throw new Error('MODE is not set');
     app.post('/boards/:id/cards', ({ body, params }, response) =>
@@ -83,18 +84,18 @@ it('tries a failing service twice, and continues with the variables and imports 
       'values.mjs': "export const code = 'A1';",
     },
   );
-  expect(init(2)).toMatch(/Blocked:[^]* 2 attempts[^]*MODE/);
+  expect(await init(2)).toMatch(/Blocked:[^]* 2 attempts[^]*MODE/);
   addOptions("  services: { api: { env: { MODE: 'test' } } },");
-  expect(init(2)).toMatch(/no write succeeded\.\n +sent +POST \/boards\/.*\n +response +400/);
+  expect(await init(2)).toMatch(/no write succeeded\.\n +sent +POST \/boards\/.*\n +response +400/);
   addOptions("  setup: () => ({ boardId: 'b7', invite_code: code }),");
   shop.write(file, `import { code } from './values.mjs';\n${read()}`);
-  init(0);
+  await init(0);
   expect(read()).toMatch(/boards\/\$\{data\.boardId\}[^]*inviteCode: data\.invite_code/);
-  expect(run().code).toBe(0);
+  expect((await run()).code).toBe(0);
 
   shop.write(file, read().replace('setup: () => (', "setup: () => assert.fail('planted') ?? ("));
   const broken = read();
-  expect(init(2)).toMatch(/Blocked: `setup` failed\.[^]*planted/);
+  expect(await init(2)).toMatch(/Blocked: `setup` failed\.[^]*planted/);
   expect(read()).toBe(broken);
 });
 
@@ -111,49 +112,57 @@ it.each([
   ],
   ['headers', TENANT, "{ headers: { 'x-tenant': 't', Authorization: 'Bearer k' } }"],
   ['a token', TENANT.replace(/.*/, ''), "{ token: 'k' }"],
-])('uses %s from the setup of a simulation that the user wrote', (_, routes, data) => {
+])('uses %s from the setup of a simulation that the user wrote', async (_, routes, data) => {
   writeExpress(routes, {
     [file]: `import { simulation } from 'splitbrain';
-export default simulation({ name: 'a', services: { web: { entry: 'server.js' } }, duration: '20s', setup: () => (${data}) });`,
+export default simulation({ name: '${basename(shop.folder)}', services: { web: { entry: 'server.js' } }, duration: '20s', setup: () => (${data}) });`,
   });
-  expect(init(0)).toMatch(/ok +201 +POST \/notes/);
+  expect(await init(0)).toMatch(/ok +201 +POST \/notes/);
   expect(read().split('splitbrain init: begin')[1]).not.toContain('only-i-know');
-  expect(run()).toMatchObject({
+  expect(await run()).toMatchObject({
     code: 0,
     stdout: expect.stringMatching(/(\d+) responses \(2xx: \1\)/),
   });
 });
 
-it('sends the cookie and the token of an earlier response with the login', () => {
+it('sends the cookie and the token of an earlier response with the login', async () => {
   writeExpress(`let isLoggedIn = false;
     app.get('/nonce', (request, response) => response.cookie('visit', 'v').json({ value: 'long-enough' }));
     app.use((request, response, next) =>
       request.get('cookie') === 'visit=v' && request.get('x-nonce') === 'long-enough' ? next() : response.sendStatus(403));
     app.post('/login', (request, response) => response.json((isLoggedIn = true)));
     app.post('/notes', (request, response) => response.sendStatus(isLoggedIn ? 201 : 401));`);
-  expect(init(0)).toContain('3 of 3 operations succeeded');
-  expect(run().code).toBe(0);
+  expect(await init(0)).toContain('3 of 3 operations succeeded');
+  expect((await run()).code).toBe(0);
 });
 
-it('reports a failed registration with its body, and advises no login that does not exist', () => {
-  const notes =
-    "app.post('/notes', (request, response) => response.sendStatus(request.get('x-key') ? 403 : 401));";
-  writeExpress(`${notes}
+const NOTES =
+  "app.post('/notes', (request, response) => response.sendStatus(request.get('x-key') ? 403 : 401));";
+
+it('reports a failed registration with its body', async () => {
+  writeExpress(`${NOTES}
     app.post('/signup', ({ body }, response) => response.status(422).json({ error: 'no ' + typeof body.email }));
     app.post('/login', (request, response) => response.sendStatus(401));`);
-  expect(init(2)).toMatch(/the registration failed\.\n +sent +POST \/signup .*email.*\n.*422/);
-  writeExpress(notes);
-  const stdout = init(2);
+  expect(await init(2)).toMatch(
+    /the registration failed\.\n +sent +POST \/signup .*email.*\n.*422/,
+  );
+});
+
+it('advises no login that does not exist', async () => {
+  writeExpress(NOTES);
+  const stdout = await init(2);
   expect(stdout).toMatch(/Blocked:.*credentials[^]*'x-key': '\.\.\.'/);
   expect(stdout).not.toMatch(/log in/i);
 });
 
-it("shows the service's own error if a guessed job fails too", () => {
+it("shows the service's own error if a guessed job fails too", async () => {
   writeExpress("throw new Error('the secret is too short');", {
     'package.json': { scripts: { start: 'node server.js', seed: 'node seed.js' } },
     'seed.js': "throw new Error('no demo data');",
   });
-  expect(init(2)).toMatch(/Blocked:[^]*the secret is too short[^]*This job failed[^]*no demo data/);
+  expect(await init(2)).toMatch(
+    /Blocked:[^]*the secret is too short[^]*This job failed[^]*no demo data/,
+  );
 });
 
 it.each([
@@ -166,9 +175,9 @@ it.each([
     `app.post('/signup', ({ body }, response) => response.cookie('a', typeof body.password).json({}));
     for (const path of ['/a', '/b', '/c']) app.post(path, (request, response) => response.sendStatus(401));`,
   ],
-])('reports a failed login in spite of %s', (_, routes) => {
+])('reports a failed login in spite of %s', async (_, routes) => {
   writeExpress(`app.post('/login', (request, response) => response.sendStatus(401));\n${routes}`);
-  expect(init(2)).toMatch(/Blocked:.*\n +sent +POST \/login/);
+  expect(await init(2)).toMatch(/Blocked:.*\n +sent +POST \/login/);
 });
 
 const ENVELOPE = `const notes = [];
@@ -178,19 +187,19 @@ app.post('/notes', ({ body }, response) =>
 app.get('/notes', (request, response) => response.json({ code: 1, data: notes }));
 app.get('/drafts', (request, response) => response.json({ code: 2, msg: '暂无' }));`;
 
-it('proposes `succeeded`, and then uses the line that the user wrote', () => {
+it('proposes `succeeded`, and then uses the line that the user wrote', async () => {
   writeExpress(ENVELOPE);
-  expect(init(0)).toMatch(/FAILED +200 +GET \/drafts/);
+  expect(await init(0)).toMatch(/FAILED +200 +GET \/drafts/);
   expect(read()).toContain('succeeded: (response) => response.body.code === 1');
   expect(read()).toContain("'/notes', { text: `text${++n}` }");
   shop.write(file, read().replace('code === 1', 'code > 0'));
-  expect(init(0)).toMatch(/ok +200 +GET \/drafts/);
+  expect(await init(0)).toMatch(/ok +200 +GET \/drafts/);
 });
 
-it('writes `succeeded` into a scenario file, which applies it', () => {
+it('writes `succeeded` into a scenario file, which applies it', async () => {
   writeExpress(ENVELOPE);
-  const scenario = /\S+\.yaml/.exec(shop.spawned(['init', './server.js']).stdout)[0];
+  const scenario = /\S+\.yaml/.exec((await cli.run(shop, ['init', './server.js'])).stdout)[0];
   shop.write(scenario, read(scenario).replace('code === 1', 'code === 5'));
-  const { stdout, stderr } = shop.spawned(['run', scenario]);
+  const { stdout, stderr } = await cli.run(shop, ['run', scenario]);
   expect(stdout + stderr).toMatch(/succeeded\s+returned\s+false/);
 });

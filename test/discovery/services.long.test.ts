@@ -4,9 +4,9 @@ import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 
 import { Workshop } from '../e2e/cli.ts';
 import { writeFiles } from '../project/inspect/project-folder.ts';
-import { sampleTests } from '../support/sample-tests.ts';
+import { useCliProcess } from '../e2e/cli-process.ts';
 
-sampleTests(1);
+const cli = useCliProcess();
 
 let shop;
 
@@ -19,8 +19,8 @@ afterEach(() => {
 });
 
 /** Runs `init`. `report` is its output on one line, and `succeeded` lists the operations that did. */
-function init(...args) {
-  const { stdout } = shop.spawned(['init', ...args]);
+async function init(...args) {
+  const { stdout } = await cli.run(shop, ['init', ...args]);
   return {
     report: stdout.replaceAll(/\s+/g, ' '),
     succeeded: [...stdout.matchAll(/^ {2}ok +\d+ +(.*)/gm)].map(([, name]) => name).sort(),
@@ -38,23 +38,23 @@ function edit(file, from, to) {
   writeFileSync(shop.path(file), text.replace(from, to));
 }
 
-const run = () => shop.spawned(['run', '--set', 'faults=none']);
+const run = () => cli.run(shop, ['run', '--set', 'faults=none']);
 
 describe('GraphQL', () => {
-  it('learns a login and linked mutations from a server that refuses introspection', () => {
+  it('learns a login and linked mutations from a server that refuses introspection', async () => {
     copy('notes');
-    const { report, succeeded, text } = init();
+    const { report, succeeded, text } = await init();
     expect(succeeded.join().replaceAll('POST /graphql ', '')).toBe(
       'createFolder,createUser,deleteNote,editNote,loginUser,me,note,notes,search,writeNote',
     );
     expect(report).toMatch(/FAILED 200 POST \/graphql exportNotes .*Exports need a paid plan/);
     expect(report).toContain('not tested: noteAdded');
     expect(text).toContain('folderId: folder.id');
-    const { code, stdout } = run();
+    const { code, stdout } = await run();
     expect(code, stdout).toBe(0);
     expect(stdout).toContain('never called: 1 route: POST /graphql exportNotes');
     edit('server.mjs', 'return { note: add(', "return fail('planted') ?? { note: add(");
-    const broken = run();
+    const broken = shop.spawned(['run', '--set', 'faults=none']);
     expect(broken.code).not.toBe(0);
     expect(broken.stdout + broken.stderr).toContain('planted');
   });
@@ -76,33 +76,33 @@ describe('GraphQL', () => {
     });
   }
 
-  it('sends the recorded operations of one path', () => {
+  it('sends the recorded operations of one path', async () => {
     writeServer('notes.push(text)');
-    const { succeeded, text } = init('--requests', 'requests.http');
+    const { succeeded, text } = await init('--requests', 'requests.http');
     expect(succeeded).toEqual(['POST /api addNote', 'POST /api notes']);
     expect(text).toContain('mutation Add { addNote(text: "milk") }');
   });
 
-  it('puts the values in the document if the server ignores variables', () => {
+  it('puts the values in the document if the server ignores variables', async () => {
     writeServer('notes.push(text)');
-    expect(init().succeeded).toEqual(['POST /api addNote', 'POST /api notes']);
+    expect((await init()).succeeded).toEqual(['POST /api addNote', 'POST /api notes']);
   });
 
-  it('does not take a query for a write', () => {
+  it('does not take a query for a write', async () => {
     writeServer("{ throw new Error('The notes are full'); }");
-    const { report, succeeded } = init();
+    const { report, succeeded } = await init();
     expect(succeeded).toEqual(['POST /api notes']);
     expect(report).toContain('No write succeeded');
-    const { code, stdout } = run();
+    const { code, stdout } = await run();
     expect(code, stdout).toBe(2);
     expect(stdout).toContain('no write succeeded');
   });
 });
 
 describe('several services', () => {
-  it('calls them through the gateway with one session, and names those that stay untested', () => {
+  it('calls them through the gateway with one session, and names those that stay untested', async () => {
     copy('market');
-    const { report, succeeded, text } = init();
+    const { report, succeeded, text } = await init();
     expect(succeeded).toEqual([
       'GET /shop/orders',
       'POST /audits (orders)',
@@ -117,7 +117,7 @@ describe('several services', () => {
     expect(report).toContain('calls gateway and orders, and reaches accounts and catalog through');
     expect(report).toContain('reports is not tested');
     expect(report).toContain('mailer serves no HTTP');
-    const { code, stdout } = run();
+    const { code, stdout } = await run();
     expect(code, stdout).toBe(0);
   });
 });
