@@ -1,10 +1,13 @@
 import { afterAll, expect, it } from 'vitest';
 
 import { Workshop } from '../e2e/cli.ts';
-import { sample } from '../support/sample.ts';
-import { cloneProject, FUZZ, listCommands, listFailures } from './project.ts';
+import { cloneProject, FUZZ, installPackage, listCommands, listFailures } from './project.ts';
+import { useCliProcess } from '../e2e/cli-process.ts';
+
+const cli = useCliProcess();
 
 const workshop = new Workshop();
+installPackage(workshop);
 afterAll(() => {
   workshop.remove();
 });
@@ -36,28 +39,32 @@ it.each([
   ['fuzz raft --protocol own.mjs:incomplete -j 1', /adapter.mjs, on .*`propose`.*\n$/],
   ['explore own.mjs:single', /fuzz own.mjs:single/],
   ['run own.mjs:single --set adapter.servers=5', /topology.servers/],
-])('%s names the fix', (command, fix) => {
-  expect(shell(`splitbrain ${command}`)).toMatchObject({
+])('%s names the fix', async (command, fix) => {
+  expect(await cli.run(shell, command)).toMatchObject({
     code: 64,
     stderr: expect.stringMatching(fix),
   });
 });
 
-it('a passing campaign names its assumptions and the checks that no run exercised', () => {
-  const { code, stdout } = shell(`${FUZZ} -j 0 raft --protocol own.mjs:single --set 'faults=[]'`);
+it('a passing campaign names its assumptions and the checks that no run exercised', async () => {
+  const { code, stdout } = await cli.run(
+    shell,
+    `${FUZZ} -j 0 raft --protocol own.mjs:single --set 'faults=[]'`,
+  );
   expect(stdout).toMatch(/ 0 faults[^]*clocks are accurate[^]*election-safety.*lead\(term\)/);
   expect(code).toBe(0);
 });
 
-it('a liveness failure has the last error of the clients', () => {
-  expect(shell("splitbrain run own.mjs:closed --set 'faults=[]'").stdout).toMatch(
+it('a liveness failure has the last error of the clients', async () => {
+  expect((await cli.run(shell, "run own.mjs:closed --set 'faults=[]'")).stdout).toMatch(
     /c1, c2: not open/,
   );
 });
 
-it('a failure shrinks within its assumptions, and opens in the debugging commands', () => {
-  const { stdout } = shell(
-    'splitbrain shrink raft --protocol own.mjs:leads --set topology.clients=5 --runs 25 --json',
+it('a failure shrinks within its assumptions, and opens in the debugging commands', async () => {
+  const { stdout } = await cli.run(
+    shell,
+    'shrink raft --protocol own.mjs:leads --set topology.clients=5 --runs 25 --json',
   );
   const { before, after } = JSON.parse(stdout);
   expect(after.operations).toBeLessThan(before.operations);
@@ -65,17 +72,17 @@ it('a failure shrinks within its assumptions, and opens in the debugging command
   expect(shell('splitbrain run .splitbrain/shrunk/*').code).toBe(1);
   const steps = shell("printf 'violation\\ninspect n1\\n' | splitbrain replay last-failed --step");
   expect(steps).toMatchObject({ code: 0, stdout: expect.stringMatching(/inspect n1[^]*leader/) });
-  expect(shell('splitbrain likelihood last-failed --points 1 --runs 1').code).toBe(0);
+  expect((await cli.run(shell, 'likelihood last-failed --points 1 --runs 1')).code).toBe(0);
   expect(shell('splitbrain ui last-failed --export site && test -s site/index.html').code).toBe(0);
 });
 
 const RUNNERS = [
-  ['node --test', 'a.test.mjs', "import { simTest } from 'splitbrain/node-test';"],
-  ['vitest run', 'a.test.mjs', "import { simTest } from 'splitbrain/vitest';"],
-  ['jest --transform {}', 'a.test.js', "const { simTest } = require('splitbrain/jest');"],
+  ['node --test', 'a.test.mjs', "import { simTest } from 'splitbrain/node-test';", 0],
+  ['vitest run', 'a.test.mjs', "import { simTest } from 'splitbrain/vitest';", 1],
+  ['jest --transform {}', 'a.test.js', "const { simTest } = require('splitbrain/jest');", 0],
 ] as const;
 
-it.each(sample(RUNNERS))('%s and fuzz run the suite of a simTest', (runner, file, head) => {
+it.each(RUNNERS)('%s and fuzz run the suite of a simTest', (runner, file, head, workers) => {
   const run = cloneProject(workshop, {
     'adapter.mjs': ADAPTER,
     [file]: `${head}${OPTIONS}
@@ -89,5 +96,5 @@ simTest('single', { ...options({ servers: 1 }), seeds: 1, faults: [] });`,
     code: 0,
     stderr: expect.not.stringContaining('hash'),
   });
-  expect(listFailures(run(`${FUZZ} -j 1 raft --protocol ${file}`))).toEqual(['own-raft']);
+  expect(listFailures(run(`${FUZZ} -j ${workers} raft --protocol ${file}`))).toEqual(['own-raft']);
 });
