@@ -11,7 +11,6 @@ import { readCpuSeconds } from '../../benchmarks/runner/cpu-time.mjs';
 import { findBug, findBugAgain, measureExplanation } from '../../benchmarks/runner/measure.mjs';
 import { prepareProject } from '../../benchmarks/runner/project.mjs';
 import { requireBuild } from '../e2e/cli.ts';
-import { IS_FULL_RUN } from '../support/full-run.ts';
 
 describe.skipIf(process.platform !== 'linux')('the bug benchmark', () => {
   let cache: string;
@@ -27,8 +26,8 @@ describe.skipIf(process.platform !== 'linux')('the bug benchmark', () => {
     rmSync(cache, { recursive: true });
   });
 
-  it('finds a sample of the bugs with auto', () => {
-    const bugs = IS_FULL_RUN ? ['ioredis-2099', 'ioredis-2193'] : ['ioredis-2193'];
+  it('finds a bug with auto, and measures its explanation again', () => {
+    const bugs = ['ioredis-2193'];
     const file = join(cache, 'results.json');
     const options = [
       '--profiles',

@@ -4,9 +4,6 @@ import { afterEach, beforeEach, expect, it } from 'vitest';
 import { matchMessage } from '../message.ts';
 import { writeFiles } from '../project/inspect/project-folder.ts';
 import { Workshop } from './cli.ts';
-import { sampleTests } from '../support/sample-tests.ts';
-
-sampleTests();
 
 let shop: Workshop;
 

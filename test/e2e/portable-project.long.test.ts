@@ -16,9 +16,6 @@ import { afterAll, describe, expect, it } from 'vitest';
 import { unpackReport } from '../../src/report/html/container.ts';
 import { matchMessage } from '../message.ts';
 import { BIN, Workshop, type CliResult } from './cli.ts';
-import { sampleTests } from '../support/sample-tests.ts';
-
-sampleTests(2);
 
 const workshop = new Workshop();
 afterAll(() => {

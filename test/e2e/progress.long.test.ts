@@ -7,9 +7,6 @@ import { describe, expect, it, onTestFinished, vi } from 'vitest';
 
 import { BIN, Workshop } from './cli.ts';
 import { waitUntilBusy } from './wait-until-busy.ts';
-import { sampleTests } from '../support/sample-tests.ts';
-
-sampleTests();
 
 const POLL = { timeout: 300_000, interval: 20 };
 const SERVER = `require('node:http').createServer((_, response) => response.end()).listen(3000);`;
@@ -184,7 +181,7 @@ it('a resumed campaign saves a failure that it did not run itself', () => {
   const shop = createProject();
   const invariants = `invariants: { fails() { throw new Error('always'); } }`;
   shop.write('bad.sim.mjs', createSimulation('bad', { api: { entry: 'api.cjs' } }, invariants));
-  const args = ['fuzz', 'bad.sim.mjs', '--seeds', '1', '--no-shrink'];
+  const args = ['fuzz', 'bad.sim.mjs', '--seeds', '1', '-j', '0', '--no-shrink'];
   expect(shop.spawned([...args, '--no-files']).code).toBe(1);
   expect(shop.spawned([...args, '--resume']).stdout).toContain('last-failed is now bad');
   expect(shop.spawned(['replay', 'last-failed']).stdout).toContain('verified');

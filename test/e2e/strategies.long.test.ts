@@ -4,9 +4,6 @@ import { z } from 'zod';
 
 import { matchMessage } from '../message.ts';
 import { Workshop } from './cli.ts';
-import { sampleTests } from '../support/sample-tests.ts';
-
-sampleTests();
 
 const EXPLORED = z.looseObject({
   end: z.string(),
