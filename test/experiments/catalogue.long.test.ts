@@ -3,6 +3,9 @@ import { describe, expect, test } from 'vitest';
 import { EXPERIMENTS, runSeed, selectExperiment } from '../renaming/verdicts.ts';
 import { BUGS, CORRECT, expectNoAlarm, FILE } from './catalogue.ts';
 
+/** This fix leaves a single commit, so its plan has a race but nothing to interrupt. */
+const REPLACED_EXPERIMENTS: Readonly<Record<string, number>> = { 'sqlite-transfer': 1 };
+
 const outputs = new Map<string, string>();
 
 /** Returns the output of an experiment, which runs only once for all tests. */
@@ -19,8 +22,8 @@ describe.for(BUGS)('%s', ([name, check, number, advice]) => {
     expect(output.replaceAll(/\s+/g, ' ')).toContain(advice);
   });
 
-  test('passes the same experiment once it is fixed', async () => {
-    await expectNoAlarm(`${name}-fixed`, selectExperiment(number));
+  test('raises no alarm once it is fixed', async () => {
+    await expectNoAlarm(`${name}-fixed`, selectExperiment(REPLACED_EXPERIMENTS[name] ?? number));
   });
 });
 
