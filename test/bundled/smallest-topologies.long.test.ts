@@ -102,8 +102,8 @@ describe.each(subjects)('$document.protocol', (subject) => {
 
 it('draws a single voter, with a learner and with a slow disk, in swarm testing', () => {
   const raft = read('raft/default-faults.yaml');
-  const drawn = listSeeds(300).map((seed) => {
-    const { topology, config, disk } = swarmDocument(raft, seed);
+  const drawn = Array.from({ length: 300 }, (_, index) => {
+    const { topology, config, disk } = swarmDocument(raft, String(index + 1));
     return `${topology.servers} servers, ${config.learners ?? 0} learners, ${disk.sync}`;
   });
   expect(drawn).toContain('1 servers, 0 learners, 20ms');

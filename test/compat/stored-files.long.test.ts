@@ -1,10 +1,10 @@
-import { spawnSync } from 'node:child_process';
 import { existsSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, describe, expect, it } from 'vitest';
 import { fieldsOf, flagsOf, verdictsOf } from '../../tools/compat/surface.mjs';
 import { findCorrection, listDifferences } from './changed-results.ts';
-import { BIN, cliIn, requireBuild, type CliResult } from '../e2e/cli.ts';
+import { CliProcess } from '../e2e/cli-process.ts';
+import { cliIn, requireBuild, withoutThreads, type CliResult } from '../e2e/cli.ts';
 import {
   listStoredRuns,
   readPacked,
@@ -26,12 +26,15 @@ interface CommandLine {
 const MIN_ERROR_EXIT_CODE = 64;
 
 /** These commands read the stored files, so they run for each release. */
-const STORED = /^(?:replay|check|merge|corpus)$/;
+const STORED = /^(?:replay|check|merge|corpus (?:list|verify))\b/;
 
 /** These commands load a user's modules or services, which a process keeps. */
-const LOADS_MODULES = /with-servers|lobby|runs.(?:my|own)-|adapters|\.sim\.| examples|^corpus/;
+const LOADS_MODULES = /with-servers|lobby|runs.(?:my|own)-|adapters|\.sim\.| examples/;
 
-/** The fields that the other commands print. Each runs once for all releases. */
+/** These are short, so starting their threads would take most of their time. */
+const STARTS_THREADS = /^(?:fuzz|shrink|corpus|zoo) /;
+
+/** The fields that each command printed. The other commands run once for all releases. */
 const printedFields = new Map<string, Record<string, string>>();
 
 requireBuild();
@@ -39,13 +42,19 @@ requireBuild();
 describe.each(RELEASES)('files stored by %s', (release) => {
   const folder = createProject(release);
   const recorded = readRecorded(release, 'verdicts.json');
-  afterAll(() => {
+  const child = new CliProcess();
+  afterAll(async () => {
+    await child.restart();
     rmSync(folder, { recursive: true });
   });
   const cli = async (args: readonly string[]): Promise<CliResult> => {
-    const { code, stdout, stderr } = LOADS_MODULES.test(args.slice(0, 2).join(' '))
-      ? spawnIn(folder, args)
-      : await cliIn(folder, args);
+    const start = args.slice(0, 2).join(' ');
+    const loadsModules =
+      LOADS_MODULES.test(start) ||
+      (args[0] === 'corpus' && existsSync(join(folder, 'corpus/lobby.yaml')));
+    const { code, stdout, stderr } = loadsModules
+      ? await child.run({ folder }, args)
+      : await cliIn(folder, args, STARTS_THREADS.test(start) ? { run: withoutThreads } : {});
     if (code === null || code >= MIN_ERROR_EXIT_CODE)
       throw new Error(`splitbrain ${args.join(' ')} ended with ${code}: ${stderr}`);
     return { code, stdout, stderr };
@@ -57,6 +66,7 @@ describe.each(RELEASES)('files stored by %s', (release) => {
     const output = JSON.parse(stdout);
     const now = { exitCode: code, verdicts: verdictsOf(output) };
     expect(listDifferences(recorded[command], now)).toEqual(findCorrection(release, command));
+    printedFields.set(`${release} ${command} --json`, withoutData(fieldsOf(output)));
     return output;
   };
 
@@ -131,7 +141,7 @@ describe.each(RELEASES)('files stored by %s', (release) => {
     });
 
   it.each(json)('prints every field that a program may read: $args', async ({ args, fields }) => {
-    const key = [STORED.test(args[0]!) ? release : '', ...args].join(' ');
+    const key = [STORED.test(args.join(' ')) ? release : '', ...args].join(' ');
     const now =
       printedFields.get(key) ?? withoutData(fieldsOf(JSON.parse((await cli(args)).stdout)));
     printedFields.set(key, now);
@@ -152,11 +162,4 @@ describe.each(RELEASES)('files stored by %s', (release) => {
 function withoutData(fields: Readonly<Record<string, string>>): Record<string, string> {
   const isData = /\.\d+$|document\.(?:disk|network|script|topology\.|faults\[\]\.)|twin\.source$/;
   return Object.fromEntries(Object.entries(fields).filter(([path]) => !isData.test(path)));
-}
-
-/** Runs a command in a new process, because a process loads a user's module only once. */
-function spawnIn(cwd: string, args: readonly string[]): CliResult {
-  const options = { cwd, encoding: 'utf8', maxBuffer: Infinity } as const;
-  const { status, stdout, stderr } = spawnSync(process.execPath, [BIN, ...args], options);
-  return { code: status, stdout, stderr };
 }

@@ -53,6 +53,13 @@ type CommandLine = (args: readonly string[]) => Promise<CliResult>;
 const built: CommandLine = (args) =>
   (createRequire(import.meta.url)(BUILT) as { runInProcess: CommandLine }).runInProcess(args);
 
+/**
+ * The source starts no worker threads, each of which would load and compile the code again. That
+ * makes a short `fuzz`, `shrink` or `corpus verify` several times cheaper.
+ */
+export const withoutThreads: CommandLine = async (args) =>
+  (await import('../../src/cli/main.ts')).runInProcess(args);
+
 const SIGNALS = ['SIGINT', 'SIGTERM'] as const;
 
 let isRunning = false;
@@ -89,13 +96,17 @@ export async function cliIn(
 export class Workshop {
   readonly folder = mkdtempSync(join(tmpdir(), 'splitbrain-e2e-'));
 
-  constructor() {
+  readonly #run: CommandLine;
+
+  /** @param run Runs the commands of `cli()`. The default is the build. */
+  constructor(run: CommandLine = built) {
     requireBuild();
+    this.#run = run;
   }
 
   /** Runs a command in this process, where the code is already loaded and compiled. */
   cli(args: readonly string[], options: CliOptions = {}): Promise<CliResult> {
-    return cliIn(this.folder, args, options);
+    return cliIn(this.folder, args, { run: this.#run, ...options });
   }
 
   /**

@@ -12,10 +12,12 @@ import {
   type Plain,
   type Step,
 } from './causal-oracle.ts';
+import { countCases, FIRST_SEED } from '../../support/seeds.ts';
 
 interface Shape {
   readonly name: string;
   readonly type: DataType;
+  /** In the soak. */
   readonly histories: number;
   /** Single operations instead of transactions. */
   readonly isSingle?: boolean;
@@ -113,9 +115,10 @@ function restrict(all: readonly Plain[], core: readonly number[]) {
 
 describe('causal and sequential consistency, compared with a brute force', () => {
   it.each(SHAPES)('agrees on $name', (shape) => {
-    const { name, type, histories, isSingle = false, repeats = false } = shape;
+    const { name, type, isSingle = false, repeats = false } = shape;
+    const histories = countCases({ gate: 500, soak: shape.histories });
     const counts = { violations: 0, onlyCausal: 0, sequential: 0 };
-    for (let seed = 0; seed < histories; seed += 1) {
+    for (let seed = FIRST_SEED; seed < FIRST_SEED + histories; seed += 1) {
       const all = generate(new RandomStream(String(seed), name), shape);
       const label = JSON.stringify(all);
       const [sequential, convergent, weak] = (

@@ -21,7 +21,8 @@ import { open, openBundled } from './playground/random-actions.ts';
 const MAX_SEEDS = 60;
 /** The seeds that show the bugs. */
 const PINNED: Readonly<Record<string, number>> = {
-  // PINS
+  'commit-index-as-log-position': 7,
+  'cancels-deadlock': 6,
 };
 /** Together, these have a caption for every check. */
 const EXAMPLES = [

@@ -21,7 +21,7 @@ import {
   runCampaign,
 } from '../../../src/search/index.ts';
 import { omit } from '../../../src/util/index.ts';
-import { Workshop } from '../../e2e/cli.ts';
+import { withoutThreads, Workshop } from '../../e2e/cli.ts';
 
 const SOUND = `name: sound
 protocol: raft
@@ -31,7 +31,7 @@ workload: { mix: { read: 1, write: 1 }, think: [20ms, 40ms] }
 `;
 const EXPECTS = 'properties: { linearizable: violated }';
 
-const shop = new Workshop();
+const shop = new Workshop(withoutThreads);
 shop.write('sound.yaml', SOUND);
 afterAll(() => {
   shop.remove();

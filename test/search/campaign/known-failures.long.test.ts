@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs';
 import { afterEach, beforeEach, expect, it } from 'vitest';
 
 import { isAccepted, selectKnown } from '../../../src/search/index.ts';
-import { Workshop } from '../../e2e/cli.ts';
+import { withoutThreads, Workshop } from '../../e2e/cli.ts';
 
 const LOCK = `
 protocol: redlock
@@ -15,7 +15,7 @@ const FENCED = '--set config.fence=quorum-max-writeback';
 
 let shop: Workshop;
 beforeEach(() => {
-  shop = new Workshop();
+  shop = new Workshop(withoutThreads);
   shop.write('lock.yaml', LOCK);
 });
 afterEach(() => {

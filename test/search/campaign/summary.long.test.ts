@@ -1,6 +1,6 @@
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 
-import { Workshop } from '../../e2e/cli.ts';
+import { withoutThreads, Workshop } from '../../e2e/cli.ts';
 
 /** The kill makes the bug show, but only in some seeds. */
 const RARE = `
@@ -29,7 +29,7 @@ faults: [{ id: cut, at: 1ms, for: 7s, kind: isolate, target: n2 }]
 
 let shop: Workshop;
 beforeAll(() => {
-  shop = new Workshop();
+  shop = new Workshop(withoutThreads);
   shop.write('rare.yaml', RARE);
   shop.write('stuck.yaml', STUCK);
 });
