@@ -6,7 +6,6 @@ import { createInterface } from 'node:readline';
 
 import { expect, onTestFinished, test } from 'vitest';
 
-import { postgres } from '../../src/api/services.ts';
 import { findPrograms } from '../../src/services/servers/postgres/steps/start.ts';
 import { postgresUser } from './postgres-user.ts';
 import { findFreePorts } from './free-ports.ts';

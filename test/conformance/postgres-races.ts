@@ -1,7 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 
-import { postgres } from '../../src/services/servers/postgres/index.ts';
 import { IS_RECORDING } from './mode.ts';
 
 export const project = import.meta.dirname;

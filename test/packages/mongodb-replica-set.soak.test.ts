@@ -6,7 +6,6 @@ import { createInterface } from 'node:readline';
 
 import { expect, onTestFinished, test } from 'vitest';
 
-import { mongodb } from '../../src/services/servers/mongodb/index.ts';
 import { mongo } from '../conformance/clients.ts';
 import { findFreePorts } from '../conformance/free-ports.ts';
 import { until } from '../conformance/replication/until.ts';

@@ -7,7 +7,6 @@ import { promisify } from 'node:util';
 
 import { expect, onTestFinished, test } from 'vitest';
 
-import { mongodb } from '../../../src/services/servers/mongodb/index.ts';
 import { mongo } from '../clients.ts';
 import { IS_RECORDING } from '../mode.ts';
 import { findFreePorts } from '../free-ports.ts';
