@@ -26,6 +26,7 @@ export default {
     'test/{packages,renaming}/*.sim.js',
     'test/compat/*/files/*.mjs',
     'test/renaming/envelope.mjs',
+    'test/e2e/cli-process.mjs',
     'test/discovery/projects/*/*.mjs',
     'test/packages/{correct,races}/**/*.js',
     'test/experiments/{correct/*.js,*.sim.js,{behaviour,differences,hidden-writes}/*.{js,mjs}}',

@@ -4,7 +4,7 @@ import { copyFileSync, mkdirSync, readFileSync, rmSync, symlinkSync, writeFileSy
 import { basename, dirname, join } from 'node:path';
 import { globSync } from 'tinyglobby';
 
-import { shuffle } from '../support/shuffle.ts';
+import { shuffle } from './shuffle.ts';
 import type { Role, Vocabulary } from './vocabularies.ts';
 
 const TESTS = join(import.meta.dirname, '..');

@@ -1,20 +1,26 @@
 import { BaseSequencer, type TestSpecification } from 'vitest/node';
 
-import { SLOW_FILES } from './slow-files.ts';
-
-/** Path fragments in starting order. */
+/** Path fragments of the slowest files. They decide only the order, never which files run. */
 const FIRST_FILES = [
+  'experiments/catalogue',
+  'packages/correct',
+  'playground/lessons',
   'compat/stored-files',
-  'e2e/guides',
-  'conformance/replication/',
-  'bundled/declared.long',
-  'discovery/init.long',
   'e2e/failure-loop',
-  'packages/run-counts',
-  'e2e/measured-pages',
-  'browser/lessons',
+  'discovery/init.long',
+  'packages/project-guide',
+  'packages/races',
+  'campaign/heap',
+  'e2e/guides',
+  'benchmarks/bugs',
+  'runners/first-test',
+  'packages/packages',
+  'hidden-writes',
+  'e2e/portable-project',
+  'renaming/renaming',
+  'useless-systems',
+  'release/install',
   'browser/playground',
-  ...SLOW_FILES,
 ];
 
 function rank({ moduleId }: TestSpecification): number {

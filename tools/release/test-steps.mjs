@@ -36,7 +36,7 @@ export async function runTests(log, files, options = {}) {
     NODE_EXTRA_CA_CERTS: undefined,
     SPLITBRAIN_TEST_CA_CERTS: process.env.NODE_EXTRA_CA_CERTS,
     VITEST_MAX_WORKERS: '1',
-    ...(files.some((file) => file.includes('mongodb')) && { MONGOD: findMongod() }),
+    ...(files.some(needsMongod) && { MONGOD: findMongod() }),
     PATH: `${dirname(node)}${delimiter}${process.env.PATH}`,
     ...env,
   }).then(
@@ -62,6 +62,12 @@ export function checkTestReport({ testResults }) {
 
 export const installNode = (version) => installProgram(PROGRAMS, `nodejs=${version}`, 'node');
 
+function needsMongod(file) {
+  return file.includes('.soak.') && readSource(file).includes("'MONGOD'");
+}
+
+const readSource = (file) => [...readWithHelpers(file).values()].join('\n');
+
 function findMongod() {
   const given = process.env.MONGOD ?? 'mongod';
   return spawnSync(given, ['--version']).status === 0
@@ -71,7 +77,7 @@ function findMongod() {
 
 export function listTestInputs(file) {
   const snapshot = `${dirname(file)}/__snapshots__/${basename(file)}.snap`;
-  const source = [...readWithHelpers(file).values()].join('\n');
+  const source = readSource(file);
   const others = OTHER_INPUTS.filter((name) => source.includes(name)).map((name) => [`${name}*`]);
   return [PRODUCT, FIXTURES, [file, snapshot], ...others];
 }
