@@ -164,32 +164,35 @@ export const eventualCounter: Workload = {
       changes.filter(isOk),
       options,
     );
-    const notes = new Set(describeStart(start));
-    const findings = checkTotals(lastReads, start, changes, notes);
-    const [stale] = checkTotals(early, start, changes, new Set());
+    const { findings, unproven } = checkTotals(lastReads, start, changes);
+    const [stale] = checkTotals(early, start, changes).findings;
     const staleRead = early.find(({ index }) => stale?.operations.includes(index));
     return {
       procedure: marked
         ? `comparing ${formatCount(lastReads.length, 'final read')}`
         : `comparing the last reads of ${formatCount(lastReads.length, 'client')}`,
       findings,
-      notes: [...notes],
+      notes: describeStart(start),
       possibleViolation:
-        staleRead && describeStaleRead(staleRead, 'does not match the updates before it'),
+        (staleRead && describeStaleRead(staleRead, 'does not match the updates before it')) ??
+        unproven,
       undecided: lastReads.length === 0 ? describeMissingRead(marked) : undefined,
       untested,
     };
   },
 };
 
-/** Checks that each read includes all acknowledged updates, and adds caveats to `notes`. */
+/**
+ * Checks that each read includes all acknowledged updates. `unproven` names a read that is within
+ * its bounds, but has too many possible sums to be found among them.
+ */
 function checkTotals(
   reads: readonly Operation[],
   start: Numeric,
   changes: readonly Operation[],
-  notes: Set<string>,
-): Finding[] {
+): { findings: Finding[]; unproven: string | undefined } {
   const findings: Finding[] = [];
+  let unproven: string | undefined;
   // The reads usually follow the same updates, so the possible sums are computed once per
   // group.
   const ends = changes.map(({ complete }) => complete).sort(compareNumerics);
@@ -203,17 +206,12 @@ function checkTotals(
     const open = changes.filter((op) => !precedes(op, first) && !precedes(first, op));
     const acknowledgedTotal = addNumerics(start, sumNumerics(acknowledged.map(getDelta)));
     const sums = listSums(acknowledgedTotal, open);
-    if (sums === undefined)
-      notes.add(
-        `${formatCount(open.length, 'update')} with an unknown outcome allow too many sums to list, so only the lowest and the highest were checked.`,
-      );
-    for (const read of group)
-      if (
-        !(sums === undefined ? isWithinBounds(read, acknowledgedTotal, open) : isAmong(read, sums))
-      )
-        findings.push(reportWrongFinalValue(read, acknowledgedTotal, acknowledged, open));
+    for (const read of group.filter((one) => !isAmong(one, sums)))
+      if (sums.length > MAX_SUMS && isWithinBounds(read, acknowledgedTotal, open))
+        unproven ??= `${formatCount(open.length, 'update')} with an unknown outcome allow too many sums to check the read ${formatId(read)}`;
+      else findings.push(reportWrongFinalValue(read, acknowledgedTotal, acknowledged, open));
   }
-  return findings;
+  return { findings, unproven };
 }
 
 function reportWrongFinalValue(
@@ -243,20 +241,21 @@ const describeMissingRead = (marked: boolean): string =>
   marked ? 'no final read succeeded' : 'no read started after the last update had completed';
 
 /**
- * Returns `start` plus the sum of each subset of the updates, in ascending order. Returns undefined
- * if there are too many sums.
+ * Returns `start` plus the sum of each subset of the updates, in ascending order. It stops once it
+ * has more than {@link MAX_SUMS}.
  */
-function listSums(start: Numeric, changes: readonly Operation[]): Numeric[] | undefined {
+function listSums(start: Numeric, changes: readonly Operation[]): Numeric[] {
   const sums = new Map([[toIdentity(start), start]]);
   for (const equal of groupByValue(changes, getDelta).values()) {
+    if (sums.size > MAX_SUMS) break;
     // Adding the same amount again can only extend the sums that the previous round found.
     let fresh = [...sums.values()];
     for (const change of equal) {
+      if (sums.size > MAX_SUMS) break;
       fresh = fresh
         .map((sum) => addNumerics(sum, getDelta(change)))
         .filter((sum) => !sums.has(toIdentity(sum)));
       for (const sum of fresh) sums.set(toIdentity(sum), sum);
-      if (sums.size > MAX_SUMS) return undefined;
     }
   }
   return [...sums.values()].sort(compareNumerics);
