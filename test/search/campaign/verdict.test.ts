@@ -1,10 +1,12 @@
 import { describe, expect, it } from 'vitest';
 
 import { listExperimentCoverage } from '../../../src/search/campaign/experiment-tally.ts';
+import { listGoals, measureGoals } from '../../../src/search/campaign/goal-tally.ts';
 import { listOmittedSeeds } from '../../../src/search/campaign/omissions.ts';
 import { listPlanCoverage } from '../../../src/search/campaign/plan-tally.ts';
 import { DEFAULT_PLAN } from '../../../src/search/campaign/seed-runner.ts';
 import { countMarks, evaluateCampaign } from '../../../src/search/campaign/verdict.ts';
+import { runStore, toScript } from '../../scenario/checks/scripted-store.ts';
 import { createBucket, createResult } from './results.ts';
 
 const evaluate = (parts: object, requireCoverage = false) =>
@@ -323,6 +325,37 @@ describe('a check that needs experiments', () => {
         remaining: 2,
         remainingSeeds: '3..4',
       },
+    ]);
+  });
+});
+
+describe('the goals of a run', () => {
+  const FAULTY = { faults: { weights: { 'clock-step': 1 } } };
+
+  it.each([
+    [{ isReached: () => true, appliesTo: () => false }, FAULTY, [[1, 1, 20]]],
+    [{ isReached: () => false, minRuns: 5 }, FAULTY, [[0, 1, 5]]],
+    [{ isReached: () => false, appliesTo: () => false }, FAULTY, [[0, 0, 20]]],
+    [{ isReached: () => false }, {}, []],
+  ])('count only if it could have reached them: %#', (goal, keys, expected) => {
+    const result = runStore({}, keys);
+    const subject = { ...result.scenario.subject, goals: [{ name: 'goal', ...goal }] };
+    const tally = measureGoals('s', { ...result, scenario: { ...result.scenario, subject } });
+    expect(listGoals(tally).map((one) => [one.runs, one.applicableRuns, one.minRuns])).toEqual(
+      expected,
+    );
+  });
+
+  it.each([
+    [undefined, 0],
+    [{ type: 'ok', value: null }, 1],
+  ])('include a sequential history that is not linearizable: %#', (stale, runs) => {
+    const respond = ({ f }) => (f === 'read' ? stale : undefined);
+    const keys = { ...toScript('c1 write x 1', 'c2 read x'), liveness: 'none' };
+    const result = runStore({ respond, checks: { consistency: () => ['sequential'] } }, keys);
+    const scenario = { ...result.scenario, suiteLevel: 'sequential', workload: {} };
+    expect(listGoals(measureGoals('s', { ...result, scenario }))).toMatchObject([
+      { runs, applicableRuns: 1, isOptional: true },
     ]);
   });
 });
