@@ -40,12 +40,13 @@ const IMPURE =
 
 /**
  * Returns the number of mutants, the sample, and the instrumented text of its files. `names`
- * replaces the random sample, which a change to any file would shift.
+ * replaces the random sample, which a change to any file would shift. `ignorers` selects the code
+ * that is left out.
  */
-export async function sampleMutants(sources, seed, count, names) {
+export async function sampleMutants(sources, seed, count, names, ignorers = OPTIONS.ignorers) {
   const { files, mutants } = await new Instrumenter(SILENT).instrument(
     sources.map(({ file, content }) => ({ name: file, content, mutate: true })),
-    OPTIONS,
+    { ...OPTIONS, ignorers },
   );
   const population = mutants.filter(({ status }) => status !== 'Ignored');
   const sample = population
