@@ -23,7 +23,7 @@ function createSubject(decide: (nowUs: number, config) => string[], keys = {}, c
   const respond = ({ f, nowUs, monitor, config }): void => {
     for (const name of f === 'read' ? decide(nowUs, config) : []) monitor.violate(name);
   };
-  const config = { options: { isSafe: flag(false, 'Whether the bug is fixed.') } };
+  const config = { options: { isSafe: flag(false, 'fixed') } };
   return createStoreSubject({ respond, checks, config }, { ...SCENARIO, ...keys });
 }
 
