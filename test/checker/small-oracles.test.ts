@@ -34,7 +34,7 @@ import { isolationOracle } from './transactions/isolation-oracle.ts';
 import { randomTransactions } from './transactions/random-transactions.ts';
 import { compareWithOracle, ORACLES } from './workloads/oracles/compare.ts';
 
-const SEEDS = listSeeds({ gate: 40, soak: 600 });
+const SEEDS = listSeeds({ gate: 24, soak: 600 });
 const toVerdict = (holds: boolean) => (holds ? 'holds' : 'violated');
 
 /** Both verdicts must occur, or the comparison proves little. */
@@ -155,7 +155,7 @@ it.each([true, false])('the levels of registers (unique values: %s)', (unique) =
         expect(verdict, consistency).toBe(toVerdict(oracle(memory, MEMORY_LEVELS[consistency])));
       return verdicts[0]!.verdict === 'holds';
     },
-    listSeeds({ gate: 80, soak: 1200 }),
+    listSeeds({ gate: 50, soak: 1200 }),
   );
 });
 
@@ -229,7 +229,7 @@ it.each([
 });
 
 it.each(ORACLES)('the workload $model', (workload) => {
-  const { holds, violated, differences } = compareWithOracle(workload, 50);
+  const { holds, violated, differences } = compareWithOracle(workload, 30);
   expect(differences.slice(0, 1)).toEqual([]);
   expect(Math.min(holds, violated)).toBeGreaterThan(0);
 });

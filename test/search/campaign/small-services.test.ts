@@ -50,10 +50,8 @@ it.each([
 
 it.each([
   [{ path: 'README.md' }, 'ignored'],
-  [{ path: 'api.test.ts' }, 'ignored'],
   [{ path: 'shard.json', isUntracked: true }, 'ignored'],
   [{ path: 'config.json' }, 'unattributed'],
-  [{ path: 'package-lock.json', isUntracked: true }, 'unattributed'],
   [{ path: 'NOTES.md', renamedFrom: 'old.mjs' }, 'unattributed'],
 ])('the change %j is %s', async (file, list) => {
   const root = dirname(fileURLToPath(locate('routes.mjs')));

@@ -29,7 +29,7 @@ const CRASH_AND_COPY = { faults: { weights: { 'kill-one': 1, duplicate: 1 } } };
 
 describe('the batches', () => {
   it('have each single fault once, and then each pair, between samples', () => {
-    const systematic = new SystematicSearch(definePayment(false), false);
+    const systematic = new SystematicSearch(definePayment(false, CRASH_AND_COPY), false);
     const [root] = systematic.roots;
     const singles = listChildren(root!);
     const listUpTo = (last: number) =>
