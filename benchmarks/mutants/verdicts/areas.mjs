@@ -28,7 +28,13 @@ const EXCLUDED = [
   'search/campaign/remaining-time.ts',
 ];
 
-/** So do the templates of messages. An assertion does not run outside the tests. */
+/** These long files mostly run the build or a copy of the source, or compare CPU times. */
+const SKIPPED_TESTS = [
+  'test/checker/{mutation/*,workloads/growth.*}',
+  'test/search/campaign/{cli,heap}.*',
+];
+
+/** A template only words a message, and an assertion does not run outside the tests. */
 export const IGNORERS = [
   { shouldIgnore: ({ node }) => (node.tag?.name === 'fact' ? 'wording' : undefined) },
   {
@@ -51,7 +57,7 @@ export function readVerdictSources() {
 }
 
 export function listTestFiles(tier, { suites }) {
-  const options = { cwd: ROOT, ignore: ['**/node_modules'] };
+  const options = { cwd: ROOT, ignore: ['**/node_modules', ...SKIPPED_TESTS] };
   const nearest = (suffix) => suites.map((folder) => `test/${folder}/**/*${suffix}`);
   if (tier === 'long') return globSync(nearest('.long.test.ts'), options).sort();
   options.ignore.push('**/*.{long,soak,release}.test.ts');
