@@ -97,6 +97,7 @@ program
   .option('--count <n>', 'the size of the sample', parseCount, 60)
   .addOption(new Option('--until <tier>', 'the last tier to run').choices(TIERS).default('long'))
   .option('--only <numbers...>', 'run only these mutants of the sample')
+  .option('--long-files <texts...>', 'run only the long files whose paths contain one of these')
   .option('--out <file>', 'the result file')
   .action(async (options) => {
     installInstrumenters();

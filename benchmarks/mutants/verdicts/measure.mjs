@@ -18,7 +18,7 @@ const hash = (value) =>
   createHash('sha256').update(JSON.stringify(value)).digest('hex').slice(0, 16);
 const read = (file) => readFileSync(join(ROOT, file), 'utf8');
 
-export async function measureVerdicts({ sampleSeed, count, until, only, out }) {
+export async function measureVerdicts({ sampleSeed, count, until, only, longFiles, out }) {
   const sources = readVerdictSources();
   const overlay = join(CACHE, `verdicts-${hash([sources, sampleSeed, count])}`);
   const { population, sample } = await prepareSample(overlay, sources, sampleSeed, count);
@@ -28,6 +28,10 @@ export async function measureVerdicts({ sampleSeed, count, until, only, out }) {
   const results = openResults(file, { ...settings, sampleSeed, count, population });
   const reach = openResults(join(overlay, `reach-${settings.quickTests}.jsonl`), {});
   console.log(`Sampled ${sample.length} of ${population} mutants. Results go to ${file}.`);
+  const listFiles = (tier, mutant) =>
+    listTestFiles(tier, mutant).filter(
+      (name) => tier !== 'long' || (longFiles?.some((part) => name.includes(part)) ?? true),
+    );
   const listRows = ({ number }) => results.rows.filter((row) => row.number === number);
   const selected = sample.filter(({ number }) => only?.includes(String(number)) ?? true);
   for (const tier of TIERS.slice(0, TIERS.indexOf(until) + 1)) {
@@ -35,11 +39,12 @@ export async function measureVerdicts({ sampleSeed, count, until, only, out }) {
       listRows(mutant).every((row) => row.tier !== tier && !isKilled(row)),
     );
     await recordReach(reach, overlay, [
-      ...new Set(remaining.flatMap((mutant) => listTestFiles(tier, mutant))),
+      ...new Set(remaining.flatMap((mutant) => listFiles(tier, mutant))),
     ]);
     for (const mutant of remaining) {
       const { number, name } = mutant;
-      const row = { number, name, tier, ...(await tryMutant(mutant, tier, reach, overlay)) };
+      const tried = await tryMutant(mutant, tier, listFiles(tier, mutant), reach, overlay);
+      const row = { number, name, tier, ...tried };
       results.add(row);
       console.log(`${tier} ${row.outcome} ${number} ${name}`);
     }
@@ -93,10 +98,10 @@ async function recordReach(reach, overlay, files) {
  * Runs the files that reach the mutant, fastest first. A module is loaded once for all files, so a
  * mutant in its top-level code gets all its nearest files, and no others.
  */
-async function tryMutant(mutant, tier, reach, overlay) {
+async function tryMutant(mutant, tier, tierFiles, reach, overlay) {
   const isOnLoad =
     tier !== 'quick' && reach.rows.some((row) => row.reachedOnLoad?.includes(mutant.id));
-  const candidates = listTestFiles(tier, mutant)
+  const candidates = tierFiles
     .map(reach.find)
     .filter((row) => row.failure === undefined && (isOnLoad || row.reached?.includes(mutant.id)))
     .sort((a, b) => a.ms - b.ms);
