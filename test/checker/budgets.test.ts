@@ -1,8 +1,11 @@
 // A check that runs out of its budget is never a pass, and never an alarm.
 import { describe, expect, it } from 'vitest';
 
+import { CoreBudget } from '../../src/checker/explain/core-budget.ts';
+import { findLateCore } from '../../src/checker/explain/late-core.ts';
 import { check, checkAll, type Consistency } from '../../src/checker/index.ts';
 import { proveLinearizable } from '../../src/checker/linearizability/check-linearizable.ts';
+import { compileModelTasks } from '../../src/checker/linearizability/compile/search-tasks.ts';
 import { DEFAULT_BUDGET } from '../../src/checker/linearizability/search/budget.ts';
 import { IncrementalChecker } from '../../src/checker/linearizability/stream/incremental-checker.ts';
 import { findModel } from '../../src/checker/models/catalogue.ts';
@@ -77,6 +80,15 @@ describe('linearizability', () => {
       checker.complete(process, 'ok', process + 1);
     checker.complete(0, 'ok', count + 1);
     expect([checker.undecided, checker.violation === undefined]).toEqual([is, is]);
+  });
+
+  it('has no counterexample after a cut that its budget did not reach', () => {
+    const adds = range(8).map((index) => op(0, 'add', 2 * index, 2 * index + 1, { input: 1 }));
+    const history = recorded([...adds, op(0, 'read', 20, 21, { output: 7 })]);
+    const [{ task }] = compileModelTasks(history, findModel('counter')!, history.dialect);
+    const find = (budget: number) =>
+      findLateCore(task, 8, new CoreBudget(budget), { quiescentWithin: -1, busy: 1 });
+    expect([find(2), find(1000)?.minimal]).toEqual([undefined, true]);
   });
 
   it('throws if the checks exceed their meter', () => {

@@ -66,6 +66,8 @@ it.each<[string, string, string[], string[], string[], object?]>([
     [],
     { initial: [7], consistency: 'weak-causal' },
   ],
+  ['set', 'add 1; get -> ?', ['[1]'], ['[]'], ['1']],
+  ['causal-register', 'write 1; read -> 1; read?', [''], [' -> 2'], []],
   ['queue', 'enqueue ?; dequeue -> 1', ['1'], ['2'], ['null']],
   ['log', 'append "a" -> 0; append "b" -> ?', ['1'], ['0', '-1', '2', '99'], []],
   ['log', 'append "a"; read -> ["a"]; append "b"; read -> ?', ['["a","b"]'], ['["b","a"]'], []],
@@ -259,6 +261,68 @@ it.each([
     only: ['serializable', 'snapshot-isolation'],
   });
   expect(verdicts.map((one) => one.verdict)).toEqual([verdict, verdict]);
+});
+
+it.each([
+  [null, 'holds'],
+  [1, 'violated'],
+])('one of many readers misses many writes of x, and reads y as %s: %s', (value, verdict) => {
+  const many = (create: (index: number) => unknown[]) =>
+    Array.from({ length: 40 }, (_, index) => ({ steps: [create(index)] }));
+  const history = transactionHistory(
+    ...many(() => ['r', 'x', null]),
+    ...many((index) => ['w', 'x', 100 + index]),
+    {
+      steps: [
+        ['w', 'x', 1],
+        ['w', 'z', 1],
+      ],
+    },
+    {
+      steps: [
+        ['r', 'z', 1],
+        ['w', 'y', 1],
+      ],
+    },
+    {
+      steps: [
+        ['r', 'x', null],
+        ['r', 'y', value],
+      ],
+    },
+  );
+  for (const consistency of ['serializable', 'snapshot-isolation'] as const)
+    expect(check(history, { consistency }).verdict).toBe(verdict);
+});
+
+it.each([
+  ['unknown', 'holds'],
+  ['value', 'violated'],
+] as const)('a client reads null after its write, and that is %s: %s', (nilRead, verdict) => {
+  const history = recorded([
+    op(0, 'write', 0, 1, { input: 1 }),
+    op(0, 'read', 2, 3, { output: 1 }),
+    op(0, 'read', 4, 5, { output: null }),
+  ]);
+  expect(check(history, { model: 'causal-register', nilRead }).verdict).toBe(verdict);
+});
+
+it('a stack whose violation needs three elements is reported with all of them', () => {
+  // The first is popped while another is on the stack, whichever instant its pop takes.
+  const spans = [
+    [0, 1, 4, 9],
+    [2, 3, 7, 8],
+    [2, 6, 10, 11],
+  ];
+  const history = recorded(
+    spans.flatMap(([pushFrom, pushTo, popFrom, popTo], value) => [
+      op(value, 'push', pushFrom, pushTo, { input: value }),
+      op(value, 'pop', popFrom, popTo, { output: value }),
+    ]),
+  );
+  const { verdict, core } = check(history, { model: 'stack' });
+  expect(verdict).toBe('violated');
+  expect(new Set(core.map((index) => history.operation(index).process)).size).toBe(3);
 });
 
 it('the incremental checker is undecided if a result selects the object', () => {

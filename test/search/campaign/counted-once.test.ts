@@ -22,6 +22,7 @@ import {
   measureExperimentPlan,
   nameRun,
   nameRunExperimentsFirst,
+  requirePlans,
   resolveStrategy,
 } from '../../../src/search/campaign/planned-runs.ts';
 import { CampaignError, listedSeeds, parseSeeds } from '../../../src/search/campaign/seeds.ts';
@@ -106,6 +107,12 @@ describe('a campaign', () => {
   it('rejects two scenarios with one name, and none', async () => {
     for (const subjects of [[], [createSubject(), createSubject()]])
       await expect(run(null, { subjects })).rejects.toThrow(CampaignError);
+  });
+
+  it('rejects an option or a plan that would test nothing', async () => {
+    const subject = createSubject();
+    await expect(run(subject, { plan: { errorHandlers: true } })).rejects.toThrow(CampaignError);
+    expect(() => requirePlans([subject, subject], [3, 0], 'systematic')).toThrow(CampaignError);
   });
 
   it('resumes to the same tally, but not with other options', async () => {

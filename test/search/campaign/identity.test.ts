@@ -3,7 +3,12 @@ import { describe, expect, it } from 'vitest';
 
 import { addBucket, isSameFailure, listBuckets } from '../../../src/search/campaign/bucket.ts';
 import { compareCampaigns } from '../../../src/search/campaign/compare.ts';
-import { hasPlace, isCoveredBy, overlaps } from '../../../src/search/campaign/identity.ts';
+import {
+  formatIdentity,
+  hasPlace,
+  isCoveredBy,
+  overlaps,
+} from '../../../src/search/campaign/identity.ts';
 import { isKnown, selectKnown } from '../../../src/search/campaign/known-failure.ts';
 import {
   coversSignature,
@@ -33,6 +38,8 @@ it.each([
   ];
   expect(compare(createFailure({ signature: 'reworded' }))).toEqual([true, true, true, true]);
   expect(compare(other)).toEqual([false, false, false, false]);
+  // Shrinking selects a failure by this text.
+  expect(formatIdentity(other) === formatIdentity(saved)).toBe('scenario' in fields);
   expect(hasPlace(other)).toBe('place' in fields);
 });
 
@@ -140,6 +147,14 @@ describe('a run that violates two invariants and then linearizability', () => {
     expect([list(tally.buckets), list(tally.known)]).toEqual([leading, known]);
     expect([tally.failed, tally.passed]).toEqual([leading.length, 1 - leading.length]);
   });
+});
+
+it('an invariant has one failure for each identity that its monitor reports', () => {
+  const identities = ['a', 'b', 'a'].map((route) => ({ kind: 'lost', place: { route } }));
+  const respond = ({ monitor }): void => {
+    for (const identity of identities) monitor.violate('first', { identity });
+  };
+  expect(listFailures(runStore({ respond }))).toMatchObject(identities.slice(0, 2));
 });
 
 it('a bucket keeps its shortest run, and the smallest seed of a tie', () => {

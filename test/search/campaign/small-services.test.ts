@@ -7,7 +7,7 @@ import { expect, it } from 'vitest';
 import { simulation } from '../../../src/scenario/define/define-simulation.ts';
 import { evaluateCampaign, parseSeeds, runCampaign } from '../../../src/search/index.ts';
 import { waitForServices } from '../../../src/scenario/services/lifecycle/service-runtime.ts';
-import { locate, sendAll, withRoutes } from '../../scenario/service-runs.ts';
+import { createService, locate, sendAll, withRoutes } from '../../scenario/service-runs.ts';
 
 async function run(routes: object, definition = {}, options = {}) {
   const { scenario, protocol } = simulation({
@@ -65,4 +65,12 @@ it.each([
   expect([plan!.runs.length, tally.runs]).toEqual(
     list === 'ignored' ? [0, 0] : [plan!.faultPoints, 1],
   );
+});
+
+it('a service that throws as it starts ends the campaign after one run', async () => {
+  const services = {
+    api: createService('routes.mjs', { ROUTES: 'not JSON', RESTARTED: 'not JSON' }),
+  };
+  const { failsAtStartup, tally } = await run(OK, { services }, { stopsAtStartupFailure: true });
+  expect([failsAtStartup, tally.failed]).toEqual([true, 1]);
 });

@@ -186,6 +186,15 @@ describe('the variants of a run', () => {
     expect(listUs(variants, ({ duration }) => duration)[0]).toBe(may ? 2_000_000 : 1_100_000);
   });
 
+  it('change one gap between faults, and not only the scale of all', () => {
+    const gaps = take({}, true).map((one) => {
+      const [first, second, third] = one.document.faults.map(({ at }) => parseDurationUs(at));
+      return [second - first, third - second];
+    });
+    // Scaling alone keeps the first gap below 2 ms.
+    expect(gaps.some(([first, second]) => first > 3000 && second > 0)).toBe(true);
+  });
+
   it.each([true, false])('hit other servers only if they are equal (%s)', (areEqual) => {
     const targets = take({}, true, areEqual).map((one) => String(one.document.faults[0].target));
     expect(new Set(targets).size).toBe(areEqual ? 2 : 1);

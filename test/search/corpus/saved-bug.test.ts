@@ -59,9 +59,8 @@ it.each([
 
 it('an entry without violations is matched by its signature, on any line', () => {
   const old = { property: 'safe', signature: 'safe: Error at line 3' };
-  const [moved, other] = ['safe: Error at line 9', 'other: Error'].map((signature) =>
-    createFailure({ signature }),
-  );
+  const moved = createFailure({ signature: 'safe: Error at line 9' });
+  const other = createFailure({ property: 'other', signature: 'other: Error' });
   const bug = new SavedBug(old, []);
   expect([bug.isShownBy(moved, false), bug.isShownBy(other, false)]).toEqual([true, false]);
   expect([bug.properties, bug.isNew(other)]).toEqual([['safe'], false]);
