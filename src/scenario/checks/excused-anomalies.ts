@@ -32,6 +32,8 @@ export function excuseAnomalies(
     status = status.map((value, index) => (isDiscarded(index) ? FAIL : value));
     result = check(new History({ ...columns, status }, { ...dialect, casFail: 'no-effect' }));
   }
+  // The rest of the history may hide a violation that has no excuse.
+  if (result.verdict === 'inconclusive') return result;
   return reportExempt(world, level)!;
 }
 
