@@ -76,6 +76,10 @@ const CASES = [
   ['has "value" beside "output"', 'trySubtract', rows('op,value,output', 'fill,5,', 'X,2,true', 'X,4,false'), 'holds'],
   ['has "value" beside a wrong "output"', 'trySubtract', rows('op,value,output', 'fill,5,', 'X,2,false'), 'violated'],
   ['has "value" beside "input"', 'query', rows('op,input,value', 'fill,5,', 'X,k,4'), 'violated'],
+  ['has "value" beside an empty "output"', 'query', rows('op,value,output', 'fill,5,', 'X,5,'), 'holds'],
+  ['has a wrong "value" beside an empty "output"', 'query', rows('op,value,output', 'fill,5,', 'X,4,'), 'violated'],
+  ['has "value" beside an empty "input"', 'subtract', rows('op,input,value', 'fill,5,', 'X,,7'), 'violated'],
+  ['has the only checked result', 'takeAll', events(FILL, ['total', _, _, 'info'], ['X', _, 5]), 'holds'],
   ['is a query that gets 404', 'query', rows('op,value,status', 'fill,5,200', 'X,,404'), 'violated'],
   ['is a change that gets 404', 'subtract', rows('op,value,status', 'fill,5,200', 'X,7,404', 'total,5,200'), 'holds'],
   ['has only a completion', 'subtract', completions(FILL, ['X', 2], ['total', 3]), 'inconclusive'],
@@ -109,6 +113,15 @@ describe("the name of an operation decides nothing for a user's model", () => {
     });
     expect(verdicts).toEqual(NAMES.map((name) => [name, expected, expected]));
   });
+});
+
+it('names an operation whose result the model would check, but that never has one', () => {
+  const listNotes = (kind) =>
+    check(parseHistory(events(FILL, ['X', 2], ['total', _, 3])).history, {
+      model: createModel('X', kind),
+    }).notes;
+  expect(listNotes('trySubtract')).toEqual([expect.stringContaining(' X ')]);
+  expect(listNotes('subtract')).toBeUndefined();
 });
 
 it('still requires the result of a built-in query', () => {

@@ -47,7 +47,7 @@ function divideValues(history: History, model: Specification): History {
   // The probe needs states, and only arguments lead to them.
   undivided.forEach((one, index) => {
     if (one === undefined) return;
-    [input[index], output[index]] = [one.input === ABSENT ? one.value : one.input, one.output];
+    [input[index], output[index]] = [isEmpty(one.input, one) ? one.value : one.input, one.output];
   });
   const probed = probeModel(model, divided);
   undivided.forEach((one, index) => {
@@ -66,10 +66,14 @@ function divide(recorded: UndividedValue, traits: OperationTraits): [number, num
   const isArgument = isInvoked
     ? traits.needsArgument
     : traits.takesArgument || !traits.checksResult;
-  if (input === ABSENT && isArgument) return [value, output];
-  // An empty cell is read as null.
+  if (isEmpty(input, recorded) && isArgument) return [value, output];
   const isResult = value === NULL_VALUE ? canFindNothing(traits) : value !== input;
-  return [input, output === ABSENT && isResult ? value : output];
+  return [input, isEmpty(output, recorded) && isResult ? value : output];
+}
+
+/** An empty cell is read as null. */
+function isEmpty(code: number, { value }: UndividedValue): boolean {
+  return code === ABSENT || (code === NULL_VALUE && value !== ABSENT);
 }
 
 function canFindNothing(traits: OperationTraits): boolean {
@@ -97,7 +101,7 @@ function findMissingResult(history: History, model: Specification): HistoryGap[]
     const needsResult = withResult.has(code) ? traits.checksResult : isQuery(traits);
     if (!needsResult || traits.checksMissingResult) continue;
     const place = completeLine[index]! > 0 ? `on line ${completeLine[index]!}` : `#${index}`;
-    const cause = `the ${name} ${place} succeeded without a result, which the model would check (record null if there was none)`;
+    const cause = `the ${name} ${place} succeeded without a result, which the model would check (record null if there was none; in a row, name it "output")`;
     return [{ missing: 'operations', cause }];
   }
   return [];

@@ -1,6 +1,8 @@
 import {
+  ABSENT,
   canonicalJson,
   isNumeric,
+  OK,
   type Dialect,
   type History,
   type Operation,
@@ -51,6 +53,30 @@ interface Contribution {
 
 /** Finds what a history left untested. Call it only for a history that satisfies the model. */
 export function findUntested(history: History, model: Model | 'transactions'): Untested {
+  const untested = findUnexercised(history, model);
+  const unchecked = isOwnModel(model) ? listUncheckedResults(history, model) : [];
+  if (unchecked.length === 0) return untested;
+  const note = `Warning: no ${unchecked.join(' or ')} has a result, so the model accepted any. Record the results to check them.`;
+  return { ...untested, notes: [...(untested.notes ?? []), note] };
+}
+
+/** Lists the operations that succeeded, but never with the result that the model would check. */
+function listUncheckedResults(history: History, model: Specification): string[] {
+  const { functions, f, status, output } = history.columns;
+  const succeeded = new Set(f.filter((_, index) => status[index] === OK));
+  const withResult = new Set(
+    f.filter((_, index) => status[index] === OK && output[index] !== ABSENT),
+  );
+  const names = functions.filter((_, code) => succeeded.has(code) && !withResult.has(code));
+  if (names.length === 0) return [];
+  const probed = probeModel(model, history);
+  return names.filter((name) => {
+    const { checksResult, checksMissingResult } = probed.get(name)!;
+    return checksResult && !checksMissingResult;
+  });
+}
+
+function findUnexercised(history: History, model: Model | 'transactions'): Untested {
   const classify = createClassifier(history, model);
   const succeeded = new Set<string>();
   let [reads, writes, emptyReads] = [0, 0, 0];
@@ -93,9 +119,13 @@ function createClassifier(
   const { dialect } = history;
   if (model === 'transactions' || (model.name === 'multi-register' && !isCustom(model)))
     return (op) => classifyTransaction(op, dialect.initial);
-  const probed = isOwnModel(model) ? probeModel(model, history) : undefined;
-  const isRead = (f: string): boolean => (probed ? isQuery(probed.get(f)!) : READS.includes(f));
-  return (op) => classifyCall(op, model, dialect, isRead(op.f));
+  if (!isOwnModel(model)) return (op) => classifyCall(op, model, dialect, READS.includes(op.f));
+  const probed = probeModel(model, history);
+  return (op) => {
+    const traits = probed.get(op.f)!;
+    const hasCheckedResult = traits.checksResult && op.status === 'ok' && op.output !== undefined;
+    return classifyCall(op, model, dialect, isQuery(traits) || hasCheckedResult);
+  };
 }
 
 /**
