@@ -74,6 +74,7 @@ export {
   addProtocol,
   getProtocolFile,
   isBasedOnBuiltIn,
+  isBuiltIn,
   isSelfContained,
   markSelfContained,
   PROTOCOLS,

@@ -5,12 +5,10 @@ import { packageVersion } from '../../report/index.ts';
 import { PROTOCOLS, readCompletedDocument } from '../../scenario/index.ts';
 import {
   parseExpectation,
-  readSubject,
   withCurrentNames,
   type Expectation,
   type KnownFailure,
   type ScenarioDocument,
-  type Subject,
 } from '../../search/index.ts';
 import { CommandError, EXIT } from '../io/exit-codes.ts';
 import { listServiceFiles, listYamlFiles } from '../runs/service-files.ts';
@@ -65,14 +63,13 @@ export function readKnownFailures(
   return listCorpusFiles(dir, { mayBeEmpty }).flatMap((entry): KnownFailure[] => {
     const saved = readExpectation(entry);
     if (saved.expected !== 'violated') return [];
-    const open = (): Subject => readSubject(readSource(entry.scenarioFile), entry.scenarioFile);
+    const file = entry.scenarioFile;
+    const document = readCompletedDocument(readSource(file), file, PROTOCOLS) as ScenarioDocument;
     const { signature, violations } =
-      saved.splitbrain === packageVersion() ? saved : withCurrentNames(saved, open);
-    const { protocol, bug = [] } = readCompletedDocument(
-      readSource(entry.scenarioFile),
-      entry.scenarioFile,
-      PROTOCOLS,
-    ) as ScenarioDocument;
+      saved.splitbrain === packageVersion()
+        ? saved
+        : withCurrentNames(saved, { document, file, protocols: PROTOCOLS });
+    const { protocol, bug = [] } = document;
     const planted = [bug].flat().join('+');
     return [
       {

@@ -1,4 +1,5 @@
 import { isConsistency } from '../../checker/index.ts';
+import { isBuiltIn } from '../../scenario/index.ts';
 import type { SavedViolation } from '../campaign/identity.ts';
 import { listViolations, type Failure } from '../campaign/signature.ts';
 import type { Subject } from '../documents/document.ts';
@@ -7,12 +8,14 @@ import { tryRun } from './record.ts';
 
 /**
  * Another release may have named the anomaly of a history differently. Returns the entry with the
- * names that its saved run has now, so that `--known` accepts these and no others.
+ * names that its saved run has now, so that `--known` accepts these and no others. An entry for a
+ * user's code stays as it is: there, another name may mean another bug.
  */
-export function withCurrentNames(entry: Expectation, readSubject: () => Subject): Expectation {
+export function withCurrentNames(entry: Expectation, subject: Subject): Expectation {
+  const protocol = subject.protocols[subject.document.protocol];
+  if (protocol === undefined || !isBuiltIn(protocol)) return entry;
   const { violations, seed } = entry;
   if (![entry, ...(violations ?? [])].some(({ property }) => isConsistency(property))) return entry;
-  const subject = readSubject();
   const result = tryRun(subject, { ...subject.document, seed, runToEnd: true });
   const failures = result === undefined ? [] : listViolations(result);
   const findRenamed = (

@@ -32,9 +32,14 @@ describe.each([
     const accepts = (saved, failure) => isKnown([saved], violation.scenario, failure);
     const failure = { ...violation, signature: current.signature };
     const other = { ...violation, kind: 'another', signature: `${violation.property}: another` };
-    const migrated = withCurrentNames(entry, () => subject);
+    const migrated = withCurrentNames(entry, subject);
     expect(accepts(entry, failure)).toBe(false);
     expect([accepts(migrated, failure), accepts(migrated, other)]).toEqual([true, false]);
+  });
+
+  it("keeps its name for a user's protocol, whose code may have another bug now", () => {
+    const own = { ...subject, document: { ...subject.document, protocol: 'own' } };
+    expect(withCurrentNames(entry, own)).toBe(entry);
   });
 });
 
