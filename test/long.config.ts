@@ -8,6 +8,10 @@ export const ISOLATED = [
   'test/services/runtime/watchdog.long.test.ts',
   // A thread remembers the shell's variables that Compose files have read, and saves them with runs.
   'test/project/compose/{files,simulation}.long.test.ts',
+  // These load simulations in their own process, and a later file's workers would load them too.
+  'test/experiments/**/*.long.test.ts',
+  'test/renaming/*.long.test.ts',
+  'test/packages/{correct,lock,postgres,races}.long.test.ts',
   // It compares CPU times, which would include collecting the heap that earlier files leave.
   'test/checker/workloads/growth.long.test.ts',
 ];

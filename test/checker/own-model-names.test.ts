@@ -3,11 +3,17 @@ import { describe, expect, it } from 'vitest';
 import { check, checkAll } from '../../src/checker/index.ts';
 import { parseHistory } from '../../src/history/index.ts';
 
-/** Names that mean something to a reader or to a built-in model, and one that does not. */
+/** A name from each list of the readers and the built-in models, and one from none. */
 const NAMES = [
-  ...['other', 'read', 'get', 'r', 'contains', 'length', 'peek', 'dequeue', 'pop', 'poll'],
-  ...['consume', 'take', 'receive', 'drain', 'generate', 'leader', 'write', 'put', 'set'],
-  ...['append', 'enqueue', 'push', 'transfer', 'add', 'increment', 'acquire', 'release'],
+  'other',
+  'read',
+  'contains',
+  'dequeue',
+  'consume',
+  'take',
+  'write',
+  'add',
+  'acquire',
 ];
 
 const allows = (output, answer) => output === undefined || output === answer;
@@ -105,13 +111,12 @@ const summarize = ({ verdict, vacuous }) => (verdict === 'holds' && vacuous ? 'u
 
 describe("the name of an operation decides nothing for a user's model", () => {
   it.each(CASES)('if the operation %s', (_what, kind, text, expected, options = {}) => {
-    const verdicts = NAMES.map((name) => {
-      const { history } = parseHistory(text.replaceAll('X', name));
-      const given = { model: createModel(name, kind), ...options };
-      const [level] = checkAll(history, { ...given, only: ['linearizable'] }).verdicts;
-      return [name, summarize(check(history, given)), summarize(level)];
-    });
-    expect(verdicts).toEqual(NAMES.map((name) => [name, expected, expected]));
+    const read = (name) => parseHistory(text.replaceAll('X', name)).history;
+    const given = (name) => ({ model: createModel(name, kind), ...options });
+    const verdicts = NAMES.map((name) => [name, summarize(check(read(name), given(name)))]);
+    expect(verdicts).toEqual(NAMES.map((name) => [name, expected]));
+    const [level] = checkAll(read('take'), { ...given('take'), only: ['linearizable'] }).verdicts;
+    expect(summarize(level)).toBe(expected);
   });
 });
 

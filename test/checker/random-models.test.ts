@@ -136,7 +136,7 @@ describe('random user-defined models', () => {
         if (!isLinearizable) violations++;
       }
       expect(violations).toBeGreaterThan(seeds.length / 5);
-      expect(violations).toBeLessThan((4 * seeds) / 5);
+      expect(violations).toBeLessThan((4 * seeds.length) / 5);
     },
     600_000,
   );

@@ -6,17 +6,27 @@ import { ROOT } from './command.mjs';
 import { listFiles } from './inputs.mjs';
 
 const RELATIVE_IMPORT = /\b(?:from |import[ (])'(\.[^']+\.[cm]?[jt]s)'/g;
-const FAST_CHECK_IMPORT = /^import .* from '(?:fast-check|@fast-check\/vitest)';$/m;
+const FAST_CHECK_IMPORT = / from '(?:fast-check|@fast-check\/vitest)';/;
+
+const parsed = new Map();
+
+/** Returns null for a missing file: a test may contain a program, whose imports name no file here. */
+function parseFile(file) {
+  if (!existsSync(join(ROOT, file))) return null;
+  const text = readFileSync(join(ROOT, file), 'utf8');
+  const imports = [...text.matchAll(RELATIVE_IMPORT)].map(([, path]) =>
+    posix.join(file, '..', path),
+  );
+  return { text, helpers: imports.filter((helper) => helper.startsWith('test/')) };
+}
 
 /** Returns the text of a file and of all that it imports from `test`, by path. */
 export function readWithHelpers(file, sources = new Map()) {
-  // A test may contain the text of a program, whose imports name no file here.
-  if (sources.has(file) || !existsSync(join(ROOT, file))) return sources;
-  sources.set(file, readFileSync(join(ROOT, file), 'utf8'));
-  for (const [, specifier] of sources.get(file).matchAll(RELATIVE_IMPORT)) {
-    const helper = posix.join(file, '..', specifier);
-    if (helper.startsWith('test/')) readWithHelpers(helper, sources);
-  }
+  if (!parsed.has(file)) parsed.set(file, parseFile(file));
+  if (sources.has(file) || parsed.get(file) === null) return sources;
+  const { text, helpers } = parsed.get(file);
+  sources.set(file, text);
+  for (const helper of helpers) readWithHelpers(helper, sources);
   return sources;
 }
 
