@@ -20,7 +20,7 @@ export type Reason = (typeof REASONS)[number];
  * Returns the simulated server's replies while it rejects writes. All short TTLs have expired by
  * then.
  */
-export function getSimulatedRejections(reason: Reason, index: number): readonly string[] {
+function getSimulatedRejections(reason: Reason, index: number): readonly string[] {
   let isLimited = false;
   const limits: Limits = {
     writeError: () => (isLimited && reason === 'snapshot' ? SNAPSHOT_FAILING : null),
@@ -50,7 +50,7 @@ export function counted(index: number): Block {
 }
 
 /** Returns the simulated server's change counter after each command. */
-export function changesAfter(index: number): readonly string[] {
+function changesAfter(index: number): readonly string[] {
   let changes = 0;
   const store = new RedisStore((effect, before) => {
     changes += countChanges(effect, before);
@@ -82,7 +82,7 @@ export const CHOOSING_POLICIES = [
  * Returns the keys that the simulated server evicts, in order, and the result of a write when none
  * can be evicted.
  */
-export function evictedBySimulated(policy: EvictionPolicy): readonly string[] {
+function evictedBySimulated(policy: EvictionPolicy): readonly string[] {
   let nowMs = START_MS;
   const gone: string[] = [];
   const options = { maxBytes: 1_000_000, policy };

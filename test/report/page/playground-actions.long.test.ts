@@ -1,25 +1,14 @@
-import { readFileSync } from 'node:fs';
-
 import { expect, test } from 'vitest';
 
-import { CONSISTENCIES } from '../../../src/checker/index.ts';
-import { JOBS } from '../../../src/report/page/playground/engine/jobs.ts';
 import {
   findRowAt,
   listCuts,
   listFlights,
   listHolds,
 } from '../../../src/report/page/model/moment.ts';
-import {
-  compileScenario,
-  compileSource,
-  PROTOCOLS,
-  runScenario,
-} from '../../../src/scenario/index.ts';
 import { listScenarioFiles } from '../../../src/search/index.ts';
-import { Kind, RandomStream } from '../../../src/sim/index.ts';
 import { expectSoundActions, OVER_LIMIT } from './sound-actions.ts';
-import { act, actRandomly, open, openBundled } from './playground/random-actions.ts';
+import { act, open, openBundled } from './playground/random-actions.ts';
 import { findCursorAt } from '../../../src/report/page/model/cursor.ts';
 
 const FILES = listScenarioFiles();

@@ -1,5 +1,3 @@
-import { readFileSync } from 'node:fs';
-
 import { expect, test } from 'vitest';
 
 import { buildHeadline } from '../../../src/report/page/model/headline.ts';
@@ -8,13 +6,11 @@ import { formatDataLink, parseLink } from '../../../src/report/page/playground/l
 import {
   compileScenario,
   EXPECTATIONS_MET,
-  FAULTS_TOOK_EFFECT,
   getOutcome,
   PROTOCOLS,
   runScenario,
 } from '../../../src/scenario/index.ts';
-import { listScenarioFiles } from '../../../src/search/index.ts';
-import { expectKeptChecks, getHead, listVerdicts } from './sound-actions.ts';
+import { expectKeptChecks, getHead } from './sound-actions.ts';
 import { act, open, openBundled } from './playground/random-actions.ts';
 
 /** These depend on their declarations, for a check or for the rest of the run. */

@@ -18,7 +18,7 @@ import { act, actRandomly, open, openBundled } from './playground/random-actions
 export const OVER_LIMIT = 'read-heavy-with-cache';
 
 export const getHead = ({ run }) => run.model.data.head;
-export const listVerdicts = (scenario): string[] =>
+const listVerdicts = (scenario): string[] =>
   getHead(scenario).properties.flatMap(({ name, verdict, notJudged }) =>
     notJudged === undefined ? `${name} ${verdict}` : [],
   );

@@ -16,7 +16,7 @@ export type Respond = (request: {
   monitor: Monitor;
 }) => object | null | undefined;
 
-export interface Monitor {
+interface Monitor {
   nowUs(): number;
   /** Reports a violation of this invariant. */
   violate(invariant: string, more?: object): void;
