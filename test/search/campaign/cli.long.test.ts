@@ -73,8 +73,8 @@ afterAll(() => {
   shop.remove();
 });
 
-/** With `--swarm`, seed 24 is the first that shows the bug. */
-const SWARM_SEEDS = '22..25';
+/** With `--swarm`, seed 41 is the first that shows the bug. */
+const SWARM_SEEDS = '39..42';
 
 const fuzz = (...args: readonly string[]) => shop.cli(['fuzz', ...args]);
 const json = (text: string) => FUZZ_JSON.parse(JSON.parse(text));

@@ -17,7 +17,6 @@ import { TransactionModel } from '../../../../src/report/page/pictures/transacti
 import { listPastSteps } from '../../../../src/report/page/pictures/transactions/visible-steps.ts';
 import { applyRandomActions, open, openBundled } from './random-actions.ts';
 import { findCursorAt } from '../../../../src/report/page/model/cursor.ts';
-import { listSeeds } from '../../../support/seeds.ts';
 
 afterEach(() => {
   vi.restoreAllMocks();
@@ -27,7 +26,7 @@ afterEach(() => {
 function* listRandomRuns(name: string) {
   for (const { document } of [
     openBundled(name),
-    ...listSeeds({ gate: 1, soak: 2 }).flatMap((seed) => applyRandomActions(name, seed, 3)),
+    ...[1, 2].flatMap((seed) => applyRandomActions(name, seed, 3)),
   ]) {
     vi.clearAllMocks();
     yield open({ document }).run;
