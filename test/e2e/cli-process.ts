@@ -19,7 +19,7 @@ const BUILT = new URL('../../dist/cli/main.js', import.meta.url);
  */
 export class CliProcess {
   #child: ChildProcess | null = null;
-  /** What user code or Node.js printed. A command of its own would have it on stderr. */
+  /** The output of user code or Node.js. A command of its own would have it on stderr. */
   #otherOutput = '';
 
   /** Runs a command in the project's folder. A string is split into words as in a shell. */

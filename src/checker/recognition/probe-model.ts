@@ -3,7 +3,7 @@ import { getOrCreate } from '../../util/index.ts';
 import type { Call } from '../models/model.ts';
 import type { Specification } from '../models/specification.ts';
 
-/** What a model was seen to do for one operation. Each is true if some call showed it. */
+/** The behaviour of a model for one operation. Each is true if some call showed it. */
 export interface OperationTraits {
   changesState: boolean;
   /** Some result is impossible. */

@@ -8,7 +8,7 @@ export interface PorcupineRequest {
   readonly output: unknown;
   /** The value of a row that does not say whether it is the argument or the result. */
   readonly value?: unknown;
-  /** What a row says before the name of its operation is considered. */
+  /** The cells of a row, before the name of its operation is considered. */
   readonly cells?: { readonly value: unknown; readonly isNotFound: boolean } | undefined;
   readonly status: unknown;
   readonly error: unknown;
