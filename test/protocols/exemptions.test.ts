@@ -1,0 +1,120 @@
+// Each protocol excuses a violation only with its cause, and only the properties that it affects.
+import { describe, expect, it } from 'vitest';
+
+import { PROTOCOL_LOADERS } from '../../src/protocols/catalogue.ts';
+import { Disturbance } from '../../src/protocols/consensus/raft/ghost/disturbance.ts';
+import { electionBoundUs } from '../../src/protocols/kit/election-timeout.ts';
+import { VersionMonitor } from '../../src/protocols/replication/quorum/version-monitor.ts';
+
+const CAUSE = { violation: { brokenAssumption: 'a pause' } };
+
+describe.each(['saga', 'messaging', 'notification', 'redlock', 'zookeeper'])('%s', (name) => {
+  const excuse = (faults: string[], evidence?: object) =>
+    PROTOCOL_LOADERS[name]!().excuse!(null, 'p', faults, true, evidence);
+
+  it('excuses only a violation that names a broken assumption', () => {
+    const all = [CAUSE, { violation: {} }, { operations: [] }, undefined];
+    expect(all.map((evidence) => excuse(['pause'], evidence))).toEqual([
+      'a pause',
+      ...[null, null, null],
+    ]);
+    expect(excuse([], CAUSE)).toBe(name === 'notification' ? null : 'a pause');
+  });
+});
+
+it('RedLock lets its monitor explain a missed liveness bound', () => {
+  const monitor = { explainLiveness: ({ clients }) => (clients[0] === 3 ? 'an orphan' : null) };
+  const excuse = (client: number) =>
+    PROTOCOL_LOADERS['redlock']!().excuse!(monitor, 'liveness', [], false, {
+      missedBound: { clients: [client] },
+    });
+  expect([excuse(3), excuse(4)]).toEqual(['an orphan', null]);
+});
+
+describe('quorum replication', () => {
+  const { parseConfig, excuse } = PROTOCOL_LOADERS['replication']!();
+  const createMonitor = (config: object) =>
+    new VersionMonitor({
+      servers: [0, 1, 2],
+      config: parseConfig({ writes: 'quorum', antiEntropy: '0s', ...config }, 3),
+      nameOf: String,
+      report: () => null,
+      nowUs: () => 0,
+      injected: { hasHit: () => true },
+    });
+
+  it.each([
+    ['copies-agree', {}, ['kill'], false, true],
+    ['copies-agree', {}, [], true, true],
+    ['copies-agree', {}, [], false, false],
+    ['copies-agree', { antiEntropy: '1s' }, ['kill'], true, false],
+    ['linearizable', {}, ['kill'], true, false],
+    ['linearizable', { flush: 'never' }, ['kill'], true, false],
+  ])('%s with %j, the faults %j and loss (%s): %s', (name, config, faults, isLossy, isExcused) => {
+    expect(excuse!(createMonitor(config), name, faults, isLossy) !== null).toBe(isExcused);
+  });
+
+  it('excuses a violation that names a broken assumption', () => {
+    expect(excuse!(createMonitor({}), 'acknowledged-kept', [], false, CAUSE)).toBe('a pause');
+  });
+});
+
+describe('a server that Raft has removed', () => {
+  const membership = { voters: [0, 1, 2], oldVoters: null, learners: [] };
+  const create = (keys = {}) => {
+    const parsed = PROTOCOL_LOADERS['raft']!().parseConfig({}, 3);
+    const config = { ...parsed, preVote: false, stickyLeader: false, checkQuorum: false, ...keys };
+    const clock = { nowUs: 1000 };
+    const cluster = { leader: () => ({ membership, currentTerm: 5 }) };
+    const disturbance = new Disturbance({ name: String }, config, cluster, () => clock.nowUs);
+    const send = (id: number, currentTerm: number, type = 'RequestVote', more = {}) =>
+      disturbance.sending({ id, currentTerm }, { type, ...more });
+    return { disturbance, send, clock, config };
+  };
+
+  it.each([
+    [{}, [3, 6], true],
+    [{}, [3, 6, 'AppendEntriesReply'], true],
+    [{}, [3, 5], false],
+    [{}, [2, 6], false],
+    [{}, [3, 6, 'RequestVote', { leadershipTransfer: true }], false],
+    [{ preVote: true }, [3, 6], false],
+    [{ stickyLeader: true, checkQuorum: true }, [3, 6], false],
+    [{ stickyLeader: true }, [3, 6], true],
+    [{ checkQuorum: true }, [3, 6], true],
+  ])('with %j, the sender and term %j disturb term 5: %s', (keys, message, disturbs) => {
+    const { disturbance, send } = create(keys);
+    send(...message);
+    expect([disturbance.reason() !== null, disturbance.hasDeposed()]).toEqual([disturbs, false]);
+  });
+
+  it.each([
+    ['RequestVote', true],
+    ['AppendEntriesReply', false],
+  ])('is an excuse for four election timeouts, which %s extends: %s', (type, extendsExcuse) => {
+    const { disturbance, send, clock, config } = create();
+    send(3, 6);
+    clock.nowUs += 4 * config.electionTimeoutMaxUs;
+    expect(disturbance.reason()).not.toBeNull();
+    clock.nowUs += 1;
+    send(3, 5, type);
+    expect(disturbance.reason() !== null).toBe(extendsExcuse);
+  });
+
+  it('deposes the leader once a voter adopts its term, for the time of an election', () => {
+    const { disturbance, send, clock, config } = create();
+    for (const [id, term] of [
+      [3, 6],
+      [3, 6],
+      [0, 7],
+    ])
+      send(id, term);
+    expect(disturbance.hasDeposed()).toBe(false);
+    send(0, 6);
+    clock.nowUs += electionBoundUs(config);
+    expect(disturbance.hasDeposed()).toBe(true);
+    clock.nowUs += 1;
+    send(0, 6);
+    expect(disturbance.hasDeposed()).toBe(false);
+  });
+});
