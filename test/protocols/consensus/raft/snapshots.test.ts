@@ -49,6 +49,14 @@ describe('compaction (Raft §7)', () => {
     expect(server.raft.log.lastIndex).toBe(4);
   });
 
+  it('a late AppendEntries that starts in the snapshot adds only its new entries', () => {
+    const server = createSingleServer(3, { snapshotEvery: 3 });
+    fill(server, [1, 1, 1], 1, 3);
+    const entries = createEntries([1, 1, 1, 2]).slice(1);
+    server.step(1, append({ term: 2, prevLogIndex: 1, prevLogTerm: 1, entries }));
+    expect([server.raft.log.compactedIndex, server.terms()]).toEqual([3, [2]]);
+  });
+
   it('a fully compacted log still knows its last term', () => {
     const server = createSingleServer(3, { snapshotEvery: 3 });
     fill(server, [1, 1, 4], 4, 3);
@@ -58,6 +66,14 @@ describe('compaction (Raft §7)', () => {
 });
 
 describe('InstallSnapshot (Raft Figure 13)', () => {
+  it('is rejected if its term is stale', () => {
+    const server = createSingleServer(3);
+    fill(server, [2], 2);
+    server.step(2, createSnapshot(5, 1, { leaderId: 2 }));
+    expect(server.raft).toMatchObject({ currentTerm: 2, leaderId: 1, commitIndex: 0 });
+    expect(server.terms()).toEqual([2]);
+  });
+
   it('replaces a log that lacks the last included entry', () => {
     const server = createSingleServer(3);
     fill(server, [1, 1], 1);
