@@ -28,6 +28,12 @@ const [PASSING, FAILING] = [{}, { respond: violate }].map((one) => createStoreSu
 const run = (subject, options = {}) =>
   runCampaign({ subjects: [subject], seeds: parseSeeds('3'), workers: 0, ...options });
 
+function finish<Result>(steps: Generator<unknown, Result>): Result {
+  let step = steps.next();
+  while (step.done !== true) step = steps.next();
+  return step.value;
+}
+
 describe('a campaign', () => {
   it.each([
     ['3', false, 1],
@@ -150,10 +156,8 @@ describe('a seed', () => {
     let count = 0;
     const respond = ({ f }) => (f === 'read' ? { type: 'ok', value: decide(count++) } : undefined);
     const first = runStore({ respond }, SHORT);
-    const steps = findDivergence(first.scenario, first, true);
-    let step = steps.next();
-    while (step.done !== true) step = steps.next();
-    expect([step.value !== null, count]).toEqual([diverges, diverges ? 4 : 2]);
+    const divergence = finish(findDivergence(first.scenario, first, true));
+    expect([divergence !== null, count]).toEqual([diverges, diverges ? 4 : 2]);
   });
 });
 
@@ -238,3 +242,31 @@ describe('the goal of a suite level', () => {
     expect(measure(null, keys)?.isApplicable).toBe(isApplicable);
   });
 });
+
+it.each([
+  ['never', { verifyPercent: 0 }, 'passed', 1, false],
+  ['never', { verifyPercent: 0, figures: true }, 'passed', 2, false],
+  ['never', { verifyPercent: 100 }, 'passed', 3, false],
+  ['always', { verifyPercent: 0 }, 'failed', 3, false],
+  ['once', { verifyPercent: 0 }, 'passed', 2, true],
+])(
+  'a small run that fails %s, with %j, has %s after %i runs',
+  (when, plan, outcome, runs, diverges) => {
+    let count: number | null = null;
+    const respond = ({ f, monitor }): void => {
+      if (f !== 'read' || count === null) return;
+      count += 1;
+      if (when === 'always' || (when === 'once' && count === 1)) monitor.violate('first');
+    };
+    const subject = createStoreSubject(
+      { respond },
+      { ...SHORT, nemesis: { weights: { 'kill-one': 1 } } },
+    );
+    const runner = new SeedRunner(subject, { ...DEFAULT_PLAN, strategy: 'systematic', ...plan });
+    const [root] = runner.search.roots;
+    const trial = root.withFault(root.nextFaults.findLastIndex(({ step }) => step.node === 0));
+    count = 0;
+    const report = finish(runner.runTrial(trial));
+    expect([report.outcome, count, report.divergence !== null]).toEqual([outcome, runs, diverges]);
+  },
+);

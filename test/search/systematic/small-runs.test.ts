@@ -2,6 +2,7 @@
 import { describe, expect, it } from 'vitest';
 
 import { flag } from '../../../src/protocols/kit/config/config-rows.ts';
+import { isFollowedBySample } from '../../../src/search/campaign/small-run-batches.ts';
 import { SmallRuns } from '../../../src/search/systematic/small-runs.ts';
 import { createStoreSubject } from '../../scenario/checks/scripted-store.ts';
 
@@ -139,4 +140,20 @@ describe('the runs of a workload', () => {
   ])('with %j are %j', (keys, names) => {
     expect(derive(keys).map(({ name }) => name)).toEqual(names);
   });
+});
+
+it.each([
+  [{}, '30', true],
+  [{}, '60', true],
+  [{}, '31', false],
+  [{ tags: [] }, '30', false],
+  [{ nemesis: undefined }, '30', false],
+  [{ ties: 'shuffled' }, '30', false],
+  [{ pinned: ['workload'] }, '30', false],
+])('a suite with %j samples its small runs after seed %s: %s', (keys, seed, samples) => {
+  const { document, ...subject } = createStoreSubject({
+    search: { campaign: { smallRuns: SMALL_RUNS } },
+  });
+  const suite = { ...document, tags: ['swarm-suite'], nemesis: 'default', ...keys };
+  expect(isFollowedBySample({ ...subject, document: suite }, seed)).toBe(samples);
 });
