@@ -18,7 +18,7 @@ const DELIMITERS = Uint8Array.from({ length: 0x80 }, (_, code) =>
   Number(' \t\r\n,()[]{}";'.includes(String.fromCharCode(code))),
 );
 const isDelimiter = (code: number): boolean => code < 0x80 && DELIMITERS[code] === 1;
-const SYMBOLIC: Readonly<Record<string, number>> = { NaN, Inf: Infinity, '-Inf': -Infinity };
+const SYMBOLIC = new Map(Object.entries({ NaN, Inf: Infinity, '-Inf': -Infinity }));
 
 /**
  * A streaming parser for Jepsen's EDN. Keywords and symbols become strings, maps become objects,
@@ -218,7 +218,7 @@ export class EdnParser {
     if (next === '#') {
       this.#advance(1);
       const name = this.#token();
-      const value = SYMBOLIC[name];
+      const value = SYMBOLIC.get(name);
       return (
         value ??
         this.fail(`##${name} is not a number`, '##NaN, ##Inf or ##-Inf', 'Correct the value.')
@@ -261,7 +261,7 @@ export class EdnParser {
 
   #character(): string {
     this.#advance(1);
-    const token = this.#text[this.#offset] === undefined ? '' : this.#token(1);
+    const token = this.#token(1);
     return (
       decodeCharacter(token) ??
       this.fail(
