@@ -133,3 +133,90 @@ describe('the value table', () => {
     expect(() => new ValueTable().intern(() => 1)).toThrow(matchMessage('JSON'));
   });
 });
+
+describe('the state of a process in a builder', () => {
+  it.each([
+    [7, '7', 1],
+    ['7', 7, 1],
+    [7, '07', 2],
+    [0, '', 2],
+  ])('%j and %j are %d processes', (first, second, count) => {
+    const builder = new HistoryBuilder();
+    expect([builder.processIndex(first), builder.processIndex(second)]).toEqual([0, count - 1]);
+  });
+
+  it('follows its invocations and completions', () => {
+    const builder = new HistoryBuilder();
+    const p = builder.processIndex('a');
+    const getState = () => [
+      builder.isFree(p),
+      builder.openFunction('a'),
+      builder.openFunctionIndex(p),
+      builder.endedUnknown('a'),
+      builder.events,
+    ];
+    expect(getState()).toEqual([true, undefined, -1, false, 0]);
+    builder.invoke('a', 'read', undefined, null);
+    expect(getState()).toEqual([false, 'read', 0, false, 1]);
+    builder.complete('a', 'info');
+    expect(getState()).toEqual([true, undefined, -1, true, 1]);
+    builder.invoke('a', 'write', undefined, 1);
+    expect(getState()).toEqual([false, 'write', 1, false, 2]);
+    builder.complete('a', 'fail');
+    expect(getState()).toEqual([true, undefined, -1, false, 3]);
+  });
+});
+
+describe('the optional columns of a history', () => {
+  it('are absent unless they were recorded', () => {
+    const builder = new HistoryBuilder();
+    builder.invoke(0, 'read', undefined, null);
+    const { timeRestUs, final, place, gaps, undivided, precedesFrom } = builder.build().columns;
+    expect([timeRestUs, final, place, gaps, undivided, precedesFrom].filter(Boolean)).toEqual([]);
+  });
+
+  it('keep their entries when the builder grows', () => {
+    const builder = new HistoryBuilder();
+    const indices = Array.from({ length: 20 }, (_, index) => index);
+    for (const index of indices) {
+      builder.invoke(index, 'read', undefined, null);
+      builder.refineTime(index, false, 2 * index);
+      builder.refineTime(index, true, 2 * index + 1);
+    }
+    builder.markFinal(18);
+    builder.putAt(1, 0);
+    const { timeRestUs, final, place } = builder.build().columns;
+    expect([...timeRestUs!]).toEqual([...Array(40).keys()]);
+    expect([...final!]).toEqual(indices.map((index) => Number(index === 18)));
+    expect([...place!]).toEqual(indices.map((index) => (index === 1 ? 0 : NaN)));
+  });
+
+  it('list the first cause of each kind of missing input', () => {
+    const builder = new HistoryBuilder();
+    builder.addGap('clients', 'first', true);
+    builder.addGap('clients', 'second');
+    builder.addGap('real-time', 'third');
+    expect(builder.build().columns.gaps).toEqual([
+      { missing: 'clients', cause: 'first', isByName: true },
+      { missing: 'real-time', cause: 'third' },
+    ]);
+  });
+});
+
+it('a history does not change when its builder records more', () => {
+  const builder = new HistoryBuilder();
+  builder.invoke(0, 'read', undefined, null);
+  const before = builder.build();
+  builder.complete(0, 'ok', 1);
+  expect([before, builder.build()].map((one) => one.operation(0).status)).toEqual(['info', 'ok']);
+});
+
+it('a completion supplies a key only if the invocation had none', () => {
+  const builder = new HistoryBuilder();
+  for (const [process, key] of ['x', undefined].entries()) {
+    const index = builder.invoke(process, 'read', key, null);
+    expect(builder.lacksKey(process)).toBe(key === undefined);
+    builder.supplyKey(index, 'y');
+  }
+  expect(builder.build().operations()).toMatchObject([{ key: 'x' }, { key: 'y' }]);
+});
