@@ -240,6 +240,7 @@ function findFlipFlop(reads: readonly Operation[], facts: CoreContext): Anomaly 
   );
   const [first, again] = reads.filter((read) => read !== other);
   if (other === undefined || first === undefined || again === undefined) return undefined;
+  if (!same(first.output, again.output)) return undefined;
   if (!before(first, again) || facts.findWriters(again).length > 1) return undefined;
   return anomaly(
     'flip-flop',
