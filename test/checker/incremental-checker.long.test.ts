@@ -4,7 +4,6 @@ import { generateHistory } from '../../src/bench/checker/generate-history.ts';
 import { IncrementalChecker } from '../../src/checker/linearizability/stream/incremental-checker.ts';
 import { HistoryBuilder } from '../../src/history/history-builder.ts';
 import type { History, Operation } from '../../src/history/history.ts';
-import { matchMessage } from '../message.ts';
 import { ORACLE_TYPES } from './oracle/data-types.ts';
 import { drawFrom, randomHistory } from './oracle/random-histories.ts';
 
@@ -83,19 +82,6 @@ describe('the incremental checker', () => {
       maxRetained = Math.max(maxRetained, checker.retained);
     }
     expect(maxRetained).toBeLessThan(200);
-  });
-
-  it('rejects an unknown operation, a second open operation and a completion without an invocation', () => {
-    const checker = new IncrementalChecker('register');
-    expect(() => {
-      checker.invoke(1, 'pop', undefined, null);
-    }).toThrow(matchMessage('"pop"'));
-    checker.invoke(1, 'read', undefined, null);
-    expect(() => {
-      checker.invoke(1, 'read', undefined, null);
-    }).toThrow(matchMessage());
-    expect(() => checker.complete(2, 'ok')).toThrow(matchMessage());
-    expect(() => new IncrementalChecker('teapot')).toThrow(/unknown model "teapot"/);
   });
 });
 

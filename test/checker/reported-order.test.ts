@@ -5,6 +5,9 @@ import { checkAll } from '../../src/checker/consistency/lattice/check-all.ts';
 import type { ModelVerdict } from '../../src/checker/consistency/lattice/model-verdict.ts';
 import { HistoryBuilder } from '../../src/history/history-builder.ts';
 import { matchMessage } from '../message.ts';
+import { countCases } from '../support/seeds.ts';
+
+const RUNS = countCases({ gate: 150, soak: 1000 });
 
 /**
  * Checks sequential consistency of consecutive operations on a store with lagging replicas.
@@ -71,7 +74,7 @@ it('a reported order never changes the verdict', () => {
         expect(verdict).toBe(checkSteps(steps, []).verdict);
       },
     ),
-    { numRuns: 1000 },
+    { numRuns: RUNS },
   );
-  expect(proofs).toBeGreaterThan(20);
+  expect(proofs).toBeGreaterThan(RUNS / 50);
 });

@@ -5,6 +5,9 @@ import { checkAll } from '../../../../src/checker/consistency/lattice/check-all.
 import { HistoryBuilder } from '../../../../src/history/history-builder.ts';
 import type { History } from '../../../../src/history/history.ts';
 import { matchMessage } from '../../../message.ts';
+import { countCases } from '../../../support/seeds.ts';
+
+const RUNS = countCases({ gate: 40, soak: 400 });
 
 type Step = readonly [client: number, f: string, input: unknown, output?: unknown];
 
@@ -82,8 +85,8 @@ describe('a violation of sequential consistency has a small counterexample', () 
         );
         expect(checkSteps(part, 'queue').verdict).toBe('violated');
       }),
-      { numRuns: 400 },
+      { numRuns: RUNS },
     );
-    expect(violated).toBeGreaterThan(50);
+    expect(violated).toBeGreaterThan(RUNS / 8);
   });
 });

@@ -1,0 +1,9 @@
+import { countCases } from '../../../support/seeds.ts';
+import { agree, CHEAP } from './compare-memory-models.ts';
+
+const COMPARISONS = countCases({ gate: 60, soak: 1_500 });
+
+agree('unique values, up to 8 steps', CHEAP, 8, true, COMPARISONS);
+agree('repeated values, up to 7 steps', CHEAP, 7, false, COMPARISONS);
+agree('causal models, repeated values, up to 5 steps', ['CC', 'CCv', 'CM'], 5, false, COMPARISONS);
+agree('PRAM in several rounds, unique values, up to 14 steps', ['PRAM'], 14, true, 2 * COMPARISONS);

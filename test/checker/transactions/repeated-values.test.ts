@@ -1,0 +1,3 @@
+import { testRepeatedValues } from './compare-repeated-values.ts';
+
+testRepeatedValues(12);
