@@ -2,7 +2,7 @@ import { join } from 'node:path';
 
 export const MEMBERS = ['db1', 'db2', 'db3'];
 export const FAILOVER_PROGRAM = join(import.meta.dirname, 'programs/mongodb-failover.cjs');
-/** What the program prints, on real and on simulated members. */
+/** The output of the program, on real and on simulated members. */
 export const FAILOVER_LINES = [
   'w 1: 1',
   'w 2: 1',

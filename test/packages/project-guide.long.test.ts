@@ -7,7 +7,8 @@ import { BIN, requireBuild } from '../e2e/cli.ts';
 
 const ROOT = join(import.meta.dirname, '../..');
 const GUIDE = readFileSync(join(ROOT, 'docs/guides/projects.md'), 'utf8');
-const MAX_SEEDS = 9;
+/** This seed shows both bugs. With `auto`, it would be a whole search that had no experiment. */
+const ONE_SEED = '--seeds 1 --strategy random --workers 0 --no-shrink';
 
 const listBlocks = (language: string): string[] =>
   [...GUIDE.matchAll(new RegExp(`\`\`\`${language}\\n([^]*?)\`\`\``, 'g'))].map(([, block]) =>
@@ -39,24 +40,14 @@ it('the project guide finds both bugs of the shop, and its patches fix them', ()
     .filter((line) => !/^npm install| (show|report) /.test(line));
   const headings = listBlocks('text').flatMap((block) => /^✗.*/.exec(block) ?? []);
   expect(headings).toHaveLength(2);
-  // Seeds are tried one at a time to save time. The last search repeats the last failing one.
-  let seed = 1;
   for (const command of commands) {
     if (!command.endsWith(' fuzz')) {
       const { status, stdout, stderr } = run(command);
       expect(status, `${command}\n${stdout}${stderr}`).toBe(command.includes('replay') ? 1 : 0);
       continue;
     }
-    const heading = headings.shift();
-    // With `auto`, seed 1 alone would be a whole search that had no experiment.
-    const getOptions = () => `--seeds ${seed}..${seed}${seed === 1 ? ' --strategy random' : ''}`;
-    const fuzz = () => run(`${command} ${getOptions()} --workers 0 --no-shrink`);
-    let result = fuzz();
-    while (heading !== undefined && !result.stdout.includes(heading) && seed < MAX_SEEDS) {
-      seed += 1;
-      result = fuzz();
-    }
-    expect(result.stdout, result.stderr).toContain(heading ?? '1 passed, 0 failed');
+    const { stdout, stderr } = run(`${command} ${ONE_SEED}`);
+    expect(stdout, stderr).toContain(headings.shift() ?? '1 passed, 0 failed');
   }
   expect(headings).toEqual([]);
   // The CI guide continues with this command.

@@ -12,7 +12,6 @@ const FIRST_FILES = [
   'packages/races',
   'campaign/heap',
   'e2e/guides',
-  'benchmarks/bugs',
   'runners/first-test',
   'packages/packages',
   'hidden-writes',

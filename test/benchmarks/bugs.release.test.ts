@@ -16,7 +16,7 @@ describe.skipIf(process.platform !== 'linux')('the bug benchmark', () => {
   let cache: string;
   beforeAll(() => {
     requireBuild();
-    // `.ci/run` hides these from other tests, but npm may need them to reach the registry.
+    // The release check hides these from other tests, but npm may need them to reach the registry.
     const certificates = process.env['SPLITBRAIN_TEST_CA_CERTS'];
     if (certificates) vi.stubEnv('NODE_EXTRA_CA_CERTS', certificates);
     cache = mkdtempSync(join(tmpdir(), 'bench-cache-'));
