@@ -8,7 +8,9 @@ export const ISOLATED = [
   'test/services/runtime/watchdog.long.test.ts',
   // A thread remembers the shell's variables that Compose files have read, and saves them with runs.
   'test/project/compose/{files,simulation}.long.test.ts',
-  // These load simulations in their own process, and a later file's workers would load them too.
+  // Its replacements of the globals stay installed until the process ends.
+  'test/sim/guard/guard-in-place.long.test.ts',
+  // These load so many packages that garbage collection would slow down the later files.
   'test/experiments/**/*.long.test.ts',
   'test/renaming/*.long.test.ts',
   'test/packages/{correct,lock,postgres,races}.long.test.ts',
@@ -46,6 +48,7 @@ export default mergeConfig(shared, {
           name: 'all',
           include: ['test/**/*.long.test.ts'],
           exclude: [...ISOLATED, ...MOCKING],
+          setupFiles: ['test/support/unload-user-code.ts'],
         },
       },
       MOCKING_PROJECT,

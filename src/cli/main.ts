@@ -28,11 +28,17 @@ export async function main(args: readonly string[]): Promise<void> {
 
 /**
  * Runs a command in this process, for tests. Calls must not overlap, and any user module that a
- * command loads stays loaded.
+ * command loads stays loaded until {@link unloadUserCode}.
  */
 export async function runInProcess(args: readonly string[]): Promise<Captured> {
   const { captureOutput: captureOutput } = await import('./io/output.ts');
   return captureOutput(() => run(args));
+}
+
+/** Makes later commands, and their workers, forget the user modules that earlier ones loaded. */
+export async function unloadUserCode(): Promise<void> {
+  (await import('../search/pool/loaded-modules.ts')).forgetUserModules();
+  (await import('../scenario/model/registry.ts')).removeUserProtocols();
 }
 
 async function run(args: readonly string[]): Promise<number> {

@@ -49,9 +49,17 @@ function setEnvironment(env: NodeJS.ProcessEnv): void {
 /** `runInProcess` of `src/cli/main.ts`. */
 type CommandLine = (args: readonly string[]) => Promise<CliResult>;
 
+let build: { runInProcess: CommandLine; unloadUserCode(): Promise<void> } | undefined;
+
 /** Loads the build with Node.js itself, because vitest would transform it into slower code. */
 const built: CommandLine = (args) =>
-  (createRequire(import.meta.url)(BUILT) as { runInProcess: CommandLine }).runInProcess(args);
+  (build ??= createRequire(import.meta.url)(BUILT))!.runInProcess(args);
+
+/** Unloads the user modules of the build and of the source. */
+export async function unloadUserCode(): Promise<void> {
+  await build?.unloadUserCode();
+  await (await import('../../src/cli/main.ts')).unloadUserCode();
+}
 
 /**
  * The source starts no worker threads, each of which would load and compile the code again. That

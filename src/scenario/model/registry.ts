@@ -24,6 +24,11 @@ export function addProtocol(protocol: ProtocolDefinition, file: string): boolean
   return true;
 }
 
+export function removeUserProtocols(): void {
+  for (const name of files.keys()) Reflect.deleteProperty(all, name);
+  files.clear();
+}
+
 /** Returns true for an unmodified built-in protocol. */
 export function isBuiltIn(protocol: ProtocolDefinition): boolean {
   return PROTOCOLS[protocol.name] === protocol && !files.has(protocol.name);

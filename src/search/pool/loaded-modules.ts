@@ -41,6 +41,10 @@ export function registerUserModule(userModule: UserModule): void {
   loaded.set(userModule.file, userModule);
 }
 
+export function forgetUserModules(): void {
+  loaded.clear();
+}
+
 /**
  * Resolves the part after the colon in `file:name` to a scenario or a planted bug. Scenario names
  * take precedence over exports, because printed commands and stored runs use them.
