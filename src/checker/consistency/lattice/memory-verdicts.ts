@@ -2,6 +2,7 @@ import { inline, joinFacts } from '../../../util/index.ts';
 import { formatKey, type History } from '../../../history/index.ts';
 import { restrict, type Memory } from '../causal/memory.ts';
 import { toMemory, type MemoryConversion } from '../causal/memory-of-history.ts';
+import { hasUnexplainedRead } from '../causal/possible-writers.ts';
 import { resolveReads, dropAmbiguousReads, type Execution } from '../causal/reads-from.ts';
 import type { Violation } from '../causal/violation.ts';
 import { compileRegisters } from '../../linearizability/compile/compile-registers.ts';
@@ -18,6 +19,7 @@ import {
 import type { SequentialOutcome } from '../sequential/sequential-outcome.ts';
 import type { Consistency } from './consistency.ts';
 import { MemoryExplainer } from './explain-memory.ts';
+import { listKeyGroups, shareBudget } from './key-groups.ts';
 import type { MemoryBudget } from '../../work-budgets.ts';
 import {
   checkExecution,
@@ -27,6 +29,7 @@ import {
 } from './check-memory-models.ts';
 import {
   shrinkMemoryViolation,
+  shrinkRepeatedly,
   restrictToViolation,
   type MemoryCore,
 } from './minimal-memory-core.ts';
@@ -48,6 +51,10 @@ const POLYNOMIAL: ReadonlyMap<Consistency, MemoryModel> = new Map([
 
 const CORE_SEARCH_STATES = 5_000;
 const CORE_PAIRING_WORK = 50_000;
+const MAX_EXACT_CORE_STEPS = 12;
+/** The models that forbid a read whose possible writers are all overwritten or later. */
+const CAUSAL: readonly MemoryModel[] = ['CC', 'CCv', 'CM'];
+const UNEXPLAINED_READ = 'ruling out the possible writers of each read';
 
 /**
  * Checks a register or key-value history against the requested consistency models, except
@@ -62,6 +69,8 @@ export class MemoryVerdicts {
   readonly #independently: boolean;
   /** Undefined if a read has several possible writers. */
   readonly #execution: Execution | undefined;
+  #unexplained: Memory | null | undefined;
+  #isSequential: boolean | undefined;
 
   /**
    * Returns a string with the reason if the history does not consist of register operations.
@@ -107,25 +116,99 @@ export class MemoryVerdicts {
     report: (verdict: ModelVerdict) => ModelVerdict,
   ): ModelVerdict[] {
     const models = requested.flatMap((name) => POLYNOMIAL.get(name) ?? []);
-    const outcomes = this.#checkModels(models);
+    const outcomes = this.#checkModels(
+      models,
+      Math.min(this.#budget.pairingWork, CORE_PAIRING_WORK),
+    );
     return requested.flatMap((name): ModelVerdict[] => {
       const model = POLYNOMIAL.get(name);
-      if (model !== undefined) return [report(this.#toVerdict(name, model, outcomes.get(model)!))];
+      if (model !== undefined) return [report(this.#decide(name, model, outcomes.get(model)!))];
       if (name === 'sequential') return [report(this.#checkSequential(outcomes))];
       if (name === 'quiescent-convergence') return [report(this.#checkConvergence(quietFrom))];
       return [];
     });
   }
 
-  #checkModels(models: readonly MemoryModel[]): Map<MemoryModel, MemoryOutcome> {
+  #checkModels(
+    models: readonly MemoryModel[],
+    pairingWork: number,
+  ): Map<MemoryModel, MemoryOutcome> {
     if (models.length === 0) return new Map();
     const budget = this.#budget;
     return this.#execution === undefined
-      ? checkMemoryModels(this.memory, models, budget.pairingWork, this.#independently, budget)
+      ? checkMemoryModels(this.memory, models, pairingWork, this.#independently, budget)
       : checkExecution(this.#execution, models, this.#independently, budget);
   }
 
-  #toVerdict(name: Consistency, model: MemoryModel, outcome: MemoryOutcome): ModelVerdict {
+  /** If a short search among repeated values did not finish, tries cheaper methods before a long one. */
+  #decide(name: Consistency, model: MemoryModel, quick: MemoryOutcome): ModelVerdict {
+    if (quick.verdict !== 'inconclusive' || quick.ambiguousStep === undefined)
+      return this.#toVerdict(name, model, quick);
+    return (
+      (CAUSAL.includes(model)
+        ? this.#findUnexplainedRead(
+            name,
+            (memory) => checkCore(memory, model).verdict === 'violated',
+          )
+        : undefined) ??
+      this.#inferFromSequential(name) ??
+      this.#checkKeysAlone(name, model) ??
+      this.#toVerdict(name, model, this.#checkModels([model], this.#budget.pairingWork).get(model)!)
+    );
+  }
+
+  /** `violates` is the exact check of the level. */
+  #findUnexplainedRead(
+    name: Consistency,
+    violates: (memory: Memory) => boolean,
+  ): ModelVerdict | undefined {
+    const isUnexplained = (memory: Memory): boolean =>
+      hasUnexplainedRead(memory, this.#budget.saturationWork);
+    if (this.#unexplained === undefined)
+      this.#unexplained = isUnexplained(this.memory)
+        ? shrinkRepeatedly(this.memory, isUnexplained)
+        : null;
+    const suspects = this.#unexplained;
+    if (suspects === null) return undefined;
+    const core =
+      suspects.steps <= MAX_EXACT_CORE_STEPS
+        ? shrinkMemoryViolation(suspects, violates)
+        : { operations: Array.from(suspects.operation).sort((a, b) => a - b), minimal: false };
+    return this.#explainCore(name, UNEXPLAINED_READ, core, (memory) =>
+      getProof(checkCore(memory, 'CC')),
+    );
+  }
+
+  #inferFromSequential(name: Consistency): ModelVerdict | undefined {
+    if (this.#independently || this.#reading.failedComparisons.length > 0) return undefined;
+    const searchStates = Math.min(this.#budget.searchStates, CORE_SEARCH_STATES);
+    this.#isSequential ??=
+      checkSequentialMemory(this.memory, { ...this.#budget, searchStates }).verdict === 'holds';
+    return this.#isSequential
+      ? this.#factory.holds(name, 'implication from sequential')
+      : undefined;
+  }
+
+  #checkKeysAlone(name: Consistency, model: MemoryModel): ModelVerdict | undefined {
+    const { memory } = this;
+    const sizes = new Array<number>(memory.keys).fill(0);
+    for (const key of memory.key) sizes[key]! += 1;
+    const groups = listKeyGroups(sizes);
+    const work = shareBudget(this.#budget.pairingWork, groups.length);
+    for (const group of groups) {
+      const part = restrict(memory, (step) => group.has(memory.key[step]!));
+      const outcome = checkMemoryModels(part, [model], work, false, this.#budget).get(model)!;
+      if (outcome.verdict === 'violated') return this.#toVerdict(name, model, outcome, part);
+    }
+    return undefined;
+  }
+
+  #toVerdict(
+    name: Consistency,
+    model: MemoryModel,
+    outcome: MemoryOutcome,
+    checked: Memory = this.memory,
+  ): ModelVerdict {
     const repeated = outcome.tried > 1;
     const procedure = repeated
       ? `${describeProcedure(model)}, for each of ${outcome.tried} possible reads-from relations (a value was written twice)`
@@ -158,7 +241,7 @@ export class MemoryVerdicts {
       case 'violated': {
         const suspects =
           repeated || outcome.violation === undefined
-            ? this.memory
+            ? checked
             : restrictToViolation(outcome.execution, outcome.violation);
         const violates = (memory: Memory): boolean =>
           checkCore(memory, model).verdict === 'violated';
@@ -204,7 +287,7 @@ export class MemoryVerdicts {
     outcomes: ReadonlyMap<MemoryModel, MemoryOutcome>,
   ): SequentialOutcome | undefined {
     if (this.#independently) return undefined;
-    for (const model of ['CC', 'CCv', 'CM'] as const) {
+    for (const model of CAUSAL) {
       const proof = getProof(outcomes.get(model));
       if (proof !== undefined)
         return { verdict: 'violated', procedure: describeProcedure(model), proof };
@@ -236,12 +319,18 @@ export class MemoryVerdicts {
    */
   #searchValues(): ModelVerdict {
     const registers = compileRegisters(this.#history, plainStoreDefinition, this.#history.dialect);
+    const budget = { ...this.#budget, searchStates: CORE_SEARCH_STATES };
     return checkSequential({
       history: this.#history,
       model: this.#model,
       tasks: compileRegisterTasks(this.#history, registers, new Set(registers.object)),
       budget: this.#budget,
       factory: this.#factory,
+      findViolation: () =>
+        this.#findUnexplainedRead(
+          'sequential',
+          (memory) => checkSequentialMemory(memory, budget).verdict === 'violated',
+        ),
     });
   }
 

@@ -2,6 +2,8 @@ import { NO_VALUE, restrict, type Memory } from '../causal/memory.ts';
 import type { Execution } from '../causal/reads-from.ts';
 import { listSteps, type Violation } from '../causal/violation.ts';
 
+const MAX_KEPT_SHARE = 0.9;
+
 export interface MemoryCore {
   readonly operations: readonly number[];
   readonly minimal: boolean;
@@ -45,6 +47,16 @@ export function shrinkMemoryViolation(
     minimal = left > 0;
   }
   return { operations: Array.from(current.operation).sort((a, b) => a - b), minimal };
+}
+
+/** For a cheap check: starts again while that helps, because removed reads free their writes. */
+export function shrinkRepeatedly(memory: Memory, violates: (memory: Memory) => boolean): Memory {
+  const { operations, minimal } = shrinkMemoryViolation(memory, violates);
+  const kept = new Set(operations);
+  const smaller = restrict(memory, (step) => kept.has(memory.operation[step]!));
+  return minimal || smaller.steps > MAX_KEPT_SHARE * memory.steps
+    ? smaller
+    : shrinkRepeatedly(smaller, violates);
 }
 
 /**

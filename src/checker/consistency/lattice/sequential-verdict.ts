@@ -9,13 +9,17 @@ import {
   type SequentialBudget,
 } from '../sequential/sequential-consistency.ts';
 import { findSequentialCore, type SequentialCore } from '../sequential/sequential-core.ts';
+import type { SequentialOutcome } from '../sequential/sequential-outcome.ts';
 import { createModelProblem } from '../sequential/sequential-problems.ts';
 import { explainSequential } from './explain-sequential.ts';
+import { listKeyGroups, shareBudget } from './key-groups.ts';
 import type { ModelVerdict } from './model-verdict.ts';
 import { createNoOrderAnomaly, type VerdictFactory } from './verdict-factory.ts';
 
 const MAX_CONFIGURATIONS = 100_000;
 const CONFIGURATIONS_PER_STATE = 20;
+/** Most searches end within this many states. */
+const QUICK_SEARCH_STATES = 5_000;
 
 export interface SequentialInput {
   readonly history: History;
@@ -23,6 +27,8 @@ export interface SequentialInput {
   readonly tasks: readonly ObjectTask[];
   readonly budget: SequentialBudget;
   readonly factory: VerdictFactory;
+  /** A cheap method for this data type, which is tried before any long search. */
+  readonly findViolation?: () => ModelVerdict | undefined;
 }
 
 /**
@@ -50,20 +56,48 @@ export function checkSequential(input: SequentialInput): ModelVerdict {
   };
   const few = findSequentialCore(history, problem, kind, (operation) => suspects.has(operation));
   if (few !== undefined) return violated('search over the counterexample to linearizability', few);
-  const outcome = checkSequentialObjects(history, tasks, budget);
+  const search = (objects: readonly ObjectTask[], searchStates: number): SequentialOutcome =>
+    checkSequentialObjects(history, objects, { ...budget, searchStates });
+  let searched = tasks;
+  let outcome = search(tasks, Math.min(budget.searchStates, QUICK_SEARCH_STATES));
+  if (outcome.verdict === 'inconclusive') {
+    const found = input.findViolation?.();
+    if (found !== undefined) return found;
+    const part = findViolatedObjects(tasks, budget.searchStates, search);
+    if (part !== undefined) {
+      searched = part;
+      outcome = {
+        verdict: 'violated',
+        procedure: 'a search over some keys alone',
+        proof: undefined,
+      };
+    } else if (budget.searchStates > QUICK_SEARCH_STATES)
+      outcome = search(tasks, budget.searchStates);
+  }
   switch (outcome.verdict) {
     case 'holds':
       return factory.holds('sequential', outcome.procedure, outcome.order);
     case 'inconclusive':
       return factory.inconclusive('sequential', outcome.procedure, outcome.reason);
     case 'violated': {
-      const core = findSequentialCore(history, problem, kind, () => true);
+      const core = findSequentialCore(
+        history,
+        createModelProblem(history, searched),
+        kind,
+        () => true,
+      );
       if (core !== undefined) return violated(outcome.procedure, core);
+      const operations =
+        searched === tasks ? [] : searched.flatMap(({ op }) => [...op]).sort((a, b) => a - b);
       return factory.violated(
         'sequential',
         outcome.procedure,
-        { operations: [], minimal: false },
-        createNoOrderAnomaly(fact`all ${history.length} operations explains every result`),
+        { operations, minimal: false },
+        createNoOrderAnomaly(
+          searched === tasks
+            ? fact`all ${history.length} operations explains every result`
+            : fact`these ${operations.length} operations explains all their results`,
+        ),
         [
           because(
             'all tried',
@@ -73,4 +107,19 @@ export function checkSequential(input: SequentialInput): ModelVerdict {
       );
     }
   }
+}
+
+/** Returns a few objects whose operations alone have no sequential order. */
+function findViolatedObjects(
+  tasks: readonly ObjectTask[],
+  searchStates: number,
+  search: (objects: readonly ObjectTask[], searchStates: number) => SequentialOutcome,
+): readonly ObjectTask[] | undefined {
+  const groups = listKeyGroups(tasks.map(({ op }) => op.length));
+  for (const group of groups) {
+    const objects = Array.from(group, (object) => tasks[object]!);
+    if (search(objects, shareBudget(searchStates, groups.length)).verdict === 'violated')
+      return objects;
+  }
+  return undefined;
 }
