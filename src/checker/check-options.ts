@@ -1,3 +1,4 @@
+import type { FieldMapping } from '../history/index.ts';
 import type { ConsistencyName } from './consistency/lattice/consistency.ts';
 import type { Model } from './models/model.ts';
 import type { Budget } from './linearizability/search/budget.ts';
@@ -28,6 +29,11 @@ export interface CheckOptions {
    * from the values.
    */
   readonly independent?: boolean;
+  /**
+   * Gives the fields of an array of events a role, or declares them irrelevant:
+   * `{ register: 'key', traceId: 'ignore' }`. For a file, pass it to `readHistory()`.
+   */
+  readonly fields?: FieldMapping;
   /** Allows negative balances in the `bank` workload. */
   readonly allowNegative?: boolean | undefined;
   readonly budget?: Partial<Budget>;

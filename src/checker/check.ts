@@ -15,17 +15,17 @@ import {
   type Consistency,
 } from './consistency/lattice/consistency.ts';
 import { toModelVerdict, toVerdict } from './consistency/lattice/convert-verdict.ts';
-import { describeMissingInput } from './consistency/lattice/missing-input.ts';
+import { describeMissingInput, markUncheckedInput } from './consistency/lattice/missing-input.ts';
 import type { ModelVerdict } from './consistency/lattice/model-verdict.ts';
-import { markIgnoredNilRead } from './recognition/ignored-nil-reads.ts';
 import { readForOwnModel } from './recognition/own-model.ts';
+import { warnOfUnusedInput } from './recognition/unused-input.ts';
 import { validateOptionNames, warnOfUnusedOptions } from './validate-options.ts';
 import type { Verdict } from './verdict/verdict.ts';
 import { scaleBudgets } from './work-budgets.ts';
 
 const OPTION_NAMES: readonly (keyof CheckOptions)[] = [
   ...(['consistency', 'model', 'initial', 'nilRead', 'casFail'] as const),
-  ...(['independent', 'allowNegative', 'budget', 'witness'] as const),
+  ...(['independent', 'allowNegative', 'budget', 'witness', 'fields'] as const),
 ];
 
 /**
@@ -45,7 +45,7 @@ export function check(
   options: CheckOptions = {},
 ): Verdict {
   validateOptionNames('check', options, OPTION_NAMES);
-  const recorded = readForOwnModel(expectHistory(history, 'check'), options);
+  const recorded = readForOwnModel(expectHistory(history, 'check', options.fields), options);
   const level =
     options.consistency === undefined
       ? undefined
@@ -56,7 +56,12 @@ export function check(
     const settled = checkLevel(recorded, verdict.consistency, options, toModelVerdict(verdict));
     if (settled.verdict === 'violated') return settled;
   }
-  return warnOfUnusedOptions(requireInput(recorded, verdict, options), verdict.model, options);
+  const described = warnOfUnusedInput(
+    requireInput(recorded, verdict, options),
+    recorded,
+    typeof options.model === 'object',
+  );
+  return warnOfUnusedOptions(described, verdict.model, options);
 }
 
 function checkLevel(
@@ -67,7 +72,7 @@ function checkLevel(
 ): Verdict {
   const configurations = options.budget?.configurations;
   const query = {
-    ...omit(options, 'consistency', 'budget'),
+    ...omit(options, 'consistency', 'budget', 'fields'),
     ...(configurations !== undefined && scaleBudgets(configurations)),
     only: [level],
   };
@@ -79,7 +84,7 @@ function checkLevel(
 function requireInput(history: History, verdict: Verdict, options: CheckOptions): Verdict {
   const missing =
     verdict.verdict === 'holds'
-      ? describeMissingInput(markIgnoredNilRead(history, options), verdict.consistency)
+      ? describeMissingInput(markUncheckedInput(history, options), verdict.consistency)
       : undefined;
   if (missing === undefined) return verdict;
   const summary = `${verdict.consistency} is inconclusive: ${missing}`;

@@ -222,6 +222,11 @@ function addCheck(program: Command, setExit: SetExit): void {
       'input format: auto, jsonl, json, edn, jepsen-text, porcupine, porcupine-json or kv',
       'auto',
     )
+    .option(
+      '--field <name=role>',
+      'give a field or column a role: client, op, key, value, input, output, status, error, start, end, time or ignore (repeatable)',
+      (value: string, earlier: readonly string[] = []) => [...earlier, value],
+    )
     .option('--initial <value>', 'the state before the first operation, as JSON')
     .addOption(
       new Option(
@@ -255,6 +260,7 @@ Examples:
   $ splitbrain check history.jsonl --model cas-register
   $ splitbrain check etcd_000.log                       # detects the format and the model
   $ splitbrain check knossos.edn --model cas-register --initial 0
+  $ splitbrain check log.csv --field register=key --field trace=ignore
   $ splitbrain check *.jsonl.gz --model kv --json
   $ splitbrain check history.jsonl --model ./account.ts # a user-defined model
 

@@ -38,6 +38,14 @@ export interface HistoryGap {
   readonly isByName?: true;
 }
 
+/** What a reader found out about the fields of its input. */
+export interface FieldUse {
+  /** One sentence about the fields that were not used, and one for each mapping without effect. */
+  readonly warnings: readonly string[];
+  /** Whether the user named the field of results, so that no result is an echo of its argument. */
+  readonly hasMappedResults: boolean;
+}
+
 /** An operation with a value that may be its argument or its result. All three are value codes. */
 export interface UndividedValue {
   /** The argument and the result that the record states, or `ABSENT`. */
@@ -87,6 +95,8 @@ export interface HistoryColumns {
   readonly precedesFrom?: Int32Array | undefined;
   /** Input that the source lacked or the reader left out. A level that needs it must not pass. */
   readonly gaps?: readonly HistoryGap[] | undefined;
+  /** Undefined if the history was built directly, as in a simulated run. */
+  readonly fields?: FieldUse | undefined;
   /** The operations that the reader interpreted by their name, as they were recorded. */
   readonly undivided?: readonly (UndividedValue | undefined)[] | undefined;
   /** The invocation time in microseconds, or NaN if it is unknown. */

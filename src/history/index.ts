@@ -1,6 +1,7 @@
 // Client operations and their file formats.
 
 export { canonicalJson, isSameJson } from './canonical-json.ts';
+export { validateMapping, type FieldMapping } from './fields/field-roles.ts';
 export { HISTORY_FORMATS, type HistoryFormat } from './formats/detect-format.ts';
 export { expectHistory, readEvents, type HistoryEvent } from './formats/event-array.ts';
 export { parseExactNumber } from './formats/exact-number.ts';

@@ -52,6 +52,18 @@ export const counter: Model<Numeric> = {
   },
 };
 
+/** A counter whose updates never echo their argument, so that every result is a count. */
+export const reportingCounter: Model<Numeric> = {
+  ...counter,
+  commutes: (call) => counter.commutes!(call) && !isNumeric(call.output),
+  step(state, call) {
+    const after = counter.step(state, call);
+    return after !== undefined && numericsMatch(toNumeric(call.output) ?? after, after)
+      ? after
+      : undefined;
+  },
+};
+
 /**
  * A set that starts empty, with `add`, `remove`, `contains` (returns a boolean) and `read` (returns
  * all elements in any order).

@@ -1,7 +1,7 @@
 import { canonicalJson, isNumeric, OK, type History } from '../../history/index.ts';
 import { parseNumberFields } from '../recognition/number-fields.ts';
 import { selectVariant } from './catalogue.ts';
-import { counter } from './containers.ts';
+import { counter, reportingCounter } from './containers.ts';
 import { appendStore } from './kv-store.ts';
 import { listEntries, log, type LogState } from './log.ts';
 import type { Model } from './model.ts';
@@ -41,12 +41,16 @@ export function prepareModel(recorded: History, requested: Model): PreparedModel
     const model = preload(base, initial);
     return { history, model, searched: Specification.trust(model) };
   }
-  if (base !== counter || hasSmallIntegers(history))
+  const reports = history.columns.fields?.hasMappedResults === true;
+  if (base !== counter || (!reports && hasSmallIntegers(history)))
     return { history, model: base, searched: base };
   return {
     history,
     model: base,
-    searched: Specification.trust({ ...counter, describeState: String }),
+    searched: Specification.trust({
+      ...(reports ? reportingCounter : counter),
+      describeState: String,
+    }),
   };
 }
 

@@ -1,9 +1,10 @@
-import { ABSENT, NEVER, NULL_VALUE, OK, History } from '../../history/index.ts';
+import { ABSENT, isNumeric, NEVER, NULL_VALUE, OK, History } from '../../history/index.ts';
 import type { CheckOptions } from '../check-options.ts';
 import { READS } from './independent-keys.ts';
 import { readValues, type NormalizedHistory } from './read-values.ts';
 
 const WRITES: readonly string[] = ['write', 'put', 'w', 'set'];
+const COUNTS: readonly string[] = ['add', 'increment', 'inc', 'decrement', 'dec'];
 
 /**
  * Lists the assumptions that the verdict depends on. `history` must already have the dialect in
@@ -28,7 +29,8 @@ export function markIgnoredNilRead(
   const { columns, dialect } = history;
   if (nilRead !== undefined || dialect.nilRead !== 'unknown' || typeof model === 'object')
     return history;
-  if (!columns.functions.some((f) => WRITES.includes(f.toLowerCase()))) return history;
+  if (!columns.functions.some((f) => [...WRITES, ...COUNTS].includes(f.toLowerCase())))
+    return history;
   const ignored = findIgnoredNilRead(readValues(history, independent).history);
   if (ignored === undefined) return history;
   const cause = `the nil that #${ignored.read} read was ignored (choose --nil-read value or --nil-read unknown)`;
@@ -42,20 +44,19 @@ export function markIgnoredNilRead(
  * Finds the first ignored read of nil that started after a write had completed. Nil is not
  * suspicious before the first write, or in a history that writes nil or deletes.
  */
-function findIgnoredNilRead({
-  columns,
-  dialect,
-  length,
-}: History): { write: number; read: number } | undefined {
+function findIgnoredNilRead(history: History): { write: number; read: number } | undefined {
+  const { columns, dialect, length } = history;
   if (dialect.nilRead !== 'unknown') return undefined;
-  const kinds = columns.functions.map((f) => (READS.includes(f) ? 1 : WRITES.includes(f) ? 2 : 0));
+  const isCounter = readsCounts(history);
+  const writes = isCounter ? COUNTS : WRITES;
+  const kinds = columns.functions.map((f) => (READS.includes(f) ? 1 : writes.includes(f) ? 2 : 0));
   if (!columns.functions.every((f, index) => kinds[index] !== 0 || f === 'cas')) return undefined;
   /** For each key, the write that completed first. */
   const written = new Map<number, number>();
   for (let index = 0; index < length; index++) {
     if (kinds[columns.f[index]!] !== 2) continue;
     const value = columns.input[index]!;
-    if (value === NULL_VALUE || value === ABSENT) return undefined;
+    if (!isCounter && (value === NULL_VALUE || value === ABSENT)) return undefined;
     if (columns.status[index] !== OK) continue;
     const key = columns.key[index]!;
     const ended = columns.complete[index]!;
@@ -71,4 +72,14 @@ function findIgnoredNilRead({
       return { write, read };
   }
   return undefined;
+}
+
+/** Tells a counter from a set, which also has `add`. */
+function readsCounts({ columns, values }: History): boolean {
+  const { functions, f, output } = columns;
+  return (
+    functions.some((name) => COUNTS.includes(name)) &&
+    functions.every((name) => COUNTS.includes(name) || READS.includes(name)) &&
+    output.some((code, at) => READS.includes(functions[f[at]!]!) && isNumeric(values.decode(code)))
+  );
 }

@@ -1,6 +1,7 @@
-import { History, OK, toNumeric } from '../../history/index.ts';
+import { ABSENT, History, NULL_VALUE, OK, toNumeric } from '../../history/index.ts';
 import { throwInvalidValue } from '../linearizability/compile/validate-operations.ts';
 import type { Model } from '../models/model.ts';
+import { READS } from './independent-keys.ts';
 
 interface NumberFields {
   readonly inputs: readonly string[];
@@ -42,6 +43,9 @@ export function parseNumberFields(history: History, model: Model): History {
   );
   const output = columns.output.map((code, index) => {
     if (!fields.outputs.includes(nameOf(index))) return code;
+    // Stores return nil for a counter that nothing was added to.
+    if (model.name === 'counter' && code === NULL_VALUE && READS.includes(nameOf(index)))
+      return dialect.nilRead === 'unknown' ? ABSENT : values.intern(0);
     const isLength = nameOf(index) === 'length' && columns.status[index] === OK;
     if (isLength && toNumeric(values.decode(code) ?? 0) === undefined)
       throwInvalidValue(history, index, 'a number as the result of length');

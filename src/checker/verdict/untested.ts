@@ -2,6 +2,7 @@ import {
   ABSENT,
   canonicalJson,
   isNumeric,
+  isSameJson,
   OK,
   type Dialect,
   type History,
@@ -15,12 +16,14 @@ import { isQuery, probeModel } from '../recognition/probe-model.ts';
 
 /**
  * The reason why a history did not exercise its model. `nothing-to-compare` means that nothing
- * failed, but the clients did too little.
+ * failed, but the clients did too little. `values-unchanged` means that every write stored the
+ * initial value, as happens when the values were not recorded.
  */
 export type VacuousCause =
   | 'operations-failed'
   | 'reads-failed'
   | 'writes-failed'
+  | 'values-unchanged'
   | 'nothing-to-compare';
 
 /**
@@ -53,11 +56,38 @@ interface Contribution {
 
 /** Finds what a history left untested. Call it only for a history that satisfies the model. */
 export function findUntested(history: History, model: Model | 'transactions'): Untested {
-  const untested = findUnexercised(history, model);
+  const found = findUnexercised(history, model);
+  const untested =
+    found.vacuous === undefined && writesOnlyInitial(history, model)
+      ? vacuous(
+          'values-unchanged',
+          `every write stored the initial value ${canonicalJson(history.dialect.initial)}, so no read could have been wrong`,
+        )
+      : found;
   const unchecked = isOwnModel(model) ? listUncheckedResults(history, model) : [];
   if (unchecked.length === 0) return untested;
   const note = `Warning: no ${unchecked.join(' or ')} has a result, so the model accepted any. Record the results to check them.`;
   return { ...untested, notes: [...(untested.notes ?? []), note] };
+}
+
+/** A simulated run records its values itself, so only a history that was read can lack them. */
+function writesOnlyInitial(history: History, model: Model | 'transactions'): boolean {
+  const isTransactional = model === 'transactions' || model.name === 'multi-register';
+  if (history.columns.fields === undefined || isCustom(model)) return false;
+  if (!isTransactional && !isRegisterModel(model)) return false;
+  const isInitial = (value: unknown): boolean => isSameJson(value ?? null, history.dialect.initial);
+  let writes = 0;
+  for (let index = 0; index < history.length; index++) {
+    const { f, input } = history.operation(index);
+    if (READS.includes(f)) continue;
+    const steps = isTransactional ? listSteps(input) : [[f, null, f === 'delete' ? null : input]];
+    for (const [kind, , value] of steps) {
+      if (/^:?r(?:ead)?$/i.test(String(kind))) continue;
+      if (kind === 'append' || !isInitial(value)) return false;
+      writes++;
+    }
+  }
+  return writes > 0;
 }
 
 /** Lists the operations that succeeded, but never with the result that the model would check. */

@@ -50,7 +50,7 @@ const COUNTER = {
   initial: { expected: 'a number', accepts: isNumeric },
   validate(op: Operation): string | undefined {
     if (READS.includes(op.f))
-      return isOk(op) && !isNumeric(op.output)
+      return isOk(op) && op.output !== null && !isNumeric(op.output)
         ? 'a number as the result of a counter read'
         : undefined;
     return isNumeric(op.input ?? 1)
@@ -67,9 +67,15 @@ interface Counter {
   readonly untested: Untested | undefined;
 }
 
-function parseCounter(operations: readonly Operation[], { initial }: WorkloadOptions): Counter {
+function parseCounter(
+  operations: readonly Operation[],
+  { initial, nilRead }: WorkloadOptions,
+): Counter {
   const start = toNumeric(initial) ?? 0;
-  const reads = operations.filter((op) => READS.includes(op.f) && isOk(op));
+  // Stores return nil for a counter that nothing was added to.
+  const reads = operations
+    .filter((op) => READS.includes(op.f) && isOk(op) && (op.output !== null || nilRead === 'value'))
+    .map((op) => (op.output === null ? { ...op, output: 0 } : op));
   const attempts = operations.filter((op) => !READS.includes(op.f));
   const hasChanged = attempts.some(isOk) || reads.some((op) => !numericsMatch(getCount(op), start));
   return {

@@ -20,6 +20,8 @@ import {
   HistoryError,
   JsonParser,
   readHistory,
+  validateMapping,
+  type FieldMapping,
   type History,
   type HistoryFormat,
 } from '../../history/index.ts';
@@ -36,6 +38,7 @@ export interface CheckCommandOptions {
   readonly consistency?: readonly string[];
   readonly model?: string;
   readonly format: string;
+  readonly field?: readonly string[];
   readonly initial?: string;
   readonly nilRead?: 'value' | 'unknown';
   readonly casFail?: 'no-effect' | 'compare-failed' | 'compare-if-reported' | 'compare-if-said';
@@ -82,6 +85,7 @@ export async function checkFiles(
 ): Promise<number> {
   if (!(FORMATS as readonly string[]).includes(options.format))
     throw new CommandError(`--format ${options.format}: expected one of ${FORMATS.join(', ')}`);
+  const fields = parseFields(options.field ?? []);
   const requested = { ...options, model: await resolveModel(options.model) };
   const checked: { file: string; verdict: AnyVerdict }[] = [];
   /** The file that was being checked when a signal arrived. */
@@ -100,6 +104,7 @@ export async function checkFiles(
         format: options.format as HistoryFormat | 'auto',
         order: options.order,
         independent: options.independent ?? false,
+        fields,
         signal: signals.signal,
       });
       const found = await Promise.race([read, interrupted]);
@@ -168,7 +173,9 @@ function asInItsRun(history: History, file: string): History {
 /** Puts the parser's assumptions first in the evidence, because the verdict depends on them. */
 function withNotes(verdict: AnyVerdict, notes: readonly string[]): AnyVerdict {
   if (notes.length === 0) return verdict;
-  return Object.assign({}, verdict, { evidence: [...notes, ...(verdict.evidence ?? [])] });
+  return Object.assign({}, verdict, {
+    evidence: [...new Set([...notes, ...(verdict.evidence ?? [])])],
+  });
 }
 
 /** Names the `--initial` that would explain a violation. The verdict itself does not change. */
@@ -285,6 +292,25 @@ function parseConsistency(name: string): readonly Consistency[] {
       `--consistency ${name}: expected all, or one of ${CONSISTENCIES.join(', ')}`,
     );
   return [known];
+}
+
+function parseFields(pairs: readonly string[]): FieldMapping {
+  const roles = new Map<string, string>();
+  for (const pair of pairs) {
+    const [, name, role] = /^(.+)=([^=]+)$/.exec(pair) ?? [];
+    if (name === undefined || role === undefined)
+      throw new CommandError(
+        `--field ${pair}: expected NAME=ROLE, such as register=key or trace=ignore`,
+      );
+    if ((roles.get(name) ?? role) !== role)
+      throw new CommandError(
+        `--field ${pair}: ${name} already has the role ${roles.get(name)!}; remove one of the two`,
+      );
+    roles.set(name, role);
+  }
+  const fields: unknown = Object.fromEntries(roles);
+  validateMapping(fields);
+  return fields;
 }
 
 function parseInitial(text: string): unknown {

@@ -1,8 +1,9 @@
 import type { Buffer } from 'node:buffer';
 import { startsWithCsvHeader } from './csv/csv-rows.ts';
+import type { FieldReader } from '../fields/field-reader.ts';
+import { normalizeFieldNames } from '../fields/field-roles.ts';
 import { HistoryError } from '../history-error.ts';
 import { JsonElements, type JsonElement } from './json/json-elements.ts';
-import { lowerCaseKeys } from './json/json-event.ts';
 import { JsonParser } from './json/json-parser.ts';
 import { isTimedOperation } from './timed-operation.ts';
 
@@ -48,31 +49,38 @@ const TEXT_LINE = /^\s*(?:\d+|:\w[\w-]*)\s+:(?:invoke|ok|fail|info)\s+\S/m;
  * Detects the format from the first bytes of a file.
  * @throws HistoryError if no format matches.
  */
-export function detectFormat(head: Buffer, file: string | undefined): HistoryFormat {
+export function detectFormat(
+  head: Buffer,
+  file: string | undefined,
+  reader: FieldReader,
+): HistoryFormat {
   const text = head.toString('utf8');
   if (/^INFO\s+jepsen\.util\s+-/m.test(text)) return 'porcupine';
   const start = text.replace(BEFORE, '');
   if (start === '') return 'jsonl';
   const json = text.replace(BEFORE_JSON, '');
-  if (JSON_START.test(json)) return detectJsonFormat(json);
+  if (JSON_START.test(json)) return detectJsonFormat(json, reader);
   if (/^\{\s*:/.test(start)) return isKeyValueLog(start) ? 'kv' : 'edn';
   if (/^[[({#]/.test(start)) return 'edn';
-  if (startsWithCsvHeader(text)) return 'porcupine-json';
+  if (startsWithCsvHeader(text, reader)) return 'porcupine-json';
   if (LOG_LINE.test(start) || TEXT_LINE.test(start)) return 'jepsen-text';
   throw new HistoryError(
     { file, line: 1, column: 1 },
     `unrecognized format: the file starts with ${JSON.stringify(start.slice(0, 24))}`,
     'JSON Lines ({"process": ...}), a JSON array, Jepsen EDN ([{:process ...), history.txt, jepsen.log, or CSV with a header such as: client, op, key, value, start, end',
-    'If this is a history, set its format with --format.',
+    'If this is a history, set its format with --format. If it is CSV with other column names, map them, as in --field began=start.',
   );
 }
 
-function detectJsonFormat(start: string): HistoryFormat {
+function detectJsonFormat(start: string, reader: FieldReader): HistoryFormat {
   const first = findFirstElement(start);
   if (/^\{\s*"operations"/.test(start) && !/"process"/.test(first?.text ?? ''))
     return 'porcupine-json';
-  if (/"(?:Call|Return|ClientId)"\s*:/i.test(first?.text ?? start)) return 'porcupine-json';
-  if (first !== undefined && isWholeOperation(first.text)) return 'porcupine-json';
+  // An event may have a field with one of Porcupine's names.
+  const isEvent = /"type"\s*:\s*":?invoke"/i.test(first?.text ?? '');
+  if (!isEvent && /"(?:Call|Return|ClientId)"\s*:/i.test(first?.text ?? start))
+    return 'porcupine-json';
+  if (first !== undefined && isWholeOperation(first.text, reader)) return 'porcupine-json';
   // The format is JSON Lines if the first object fits on the first line.
   const isLine = start.startsWith('{') && first?.line === 1 && first.column === 1;
   const lines = first === undefined ? start.trimEnd() : first.text;
@@ -85,10 +93,12 @@ function detectJsonFormat(start: string): HistoryFormat {
  * Whether a JSON object is a whole operation with start and end times, as opposed to a single
  * event.
  */
-function isWholeOperation(text: string): boolean {
+function isWholeOperation(text: string, reader: FieldReader): boolean {
   try {
     const fields = new JsonParser(text, undefined, 1).parse();
-    return isTimedOperation(lowerCaseKeys(fields as Readonly<Record<string, unknown>>));
+    return isTimedOperation(
+      reader.map(normalizeFieldNames(fields as Readonly<Record<string, unknown>>), String, {}),
+    );
   } catch {
     return false;
   }

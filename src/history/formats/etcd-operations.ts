@@ -1,5 +1,6 @@
 import { HistoryError, type SourcePlace } from '../history-error.ts';
 import type { PorcupineOperation, PorcupineRequest } from './porcupine-operation.ts';
+import type { Fields } from './timed-operation.ts';
 
 /**
  * The fields of etcd's robustness model (tests/robustness/model/types.go) that describe reads and
@@ -22,7 +23,10 @@ interface EtcdValue {
   readonly Hash?: number;
 }
 interface EtcdResult {
-  readonly KVs?: readonly { readonly Key: string; readonly Value?: EtcdValue }[] | null;
+  readonly KVs?:
+    | readonly { readonly Key: string; readonly Value?: EtcdValue; readonly ModRevision?: number }[]
+    | null;
+  readonly Deleted?: number;
 }
 interface EtcdRequest extends EtcdOperation {
   readonly Txn?: {
@@ -34,6 +38,7 @@ interface EtcdRequest extends EtcdOperation {
 interface EtcdResponse {
   readonly Error?: string;
   readonly Persisted?: boolean;
+  readonly Revision?: number;
   readonly Txn?: { readonly Failure?: boolean; readonly Results?: readonly EtcdResult[] | null };
   readonly Range?: EtcdResult;
 }
@@ -53,6 +58,18 @@ const TYPES: readonly unknown[] = [
 /** Whether an operation's input is a request from etcd's robustness tests. */
 export function isEtcdRequest(input: unknown): boolean {
   return TYPES.includes((input as { Type?: unknown } | null)?.Type) && !('f' in (input as object));
+}
+
+/** Returns the parts of a request and its response that {@link convertEtcdRequest} leaves out. */
+export function listUncheckedEtcdFields(input: unknown, output: unknown): Fields {
+  const { Txn, Range, Revision } = (output ?? {}) as EtcdResponse;
+  const results = Txn?.Results ?? [Range ?? {}];
+  return {
+    Conditions: (input as EtcdRequest).Txn?.Conditions,
+    Revision,
+    ModRevision: results.find(({ KVs }) => KVs?.[0] !== undefined)?.KVs![0]!.ModRevision,
+    Deleted: results.find(({ Deleted = 0 }) => Deleted > 0)?.Deleted,
+  };
 }
 
 /**

@@ -1,3 +1,6 @@
+import { readEventFields } from '../fields/event-fields.ts';
+import { FieldReader } from '../fields/field-reader.ts';
+import type { FieldMapping } from '../fields/field-roles.ts';
 import { HistoryBuilder } from '../history-builder.ts';
 import { HistoryError } from '../history-error.ts';
 import { DEFAULT_DIALECT, type History } from '../history.ts';
@@ -25,10 +28,18 @@ export interface HistoryEvent {
  * Returns the history that a checker was called with.
  * @throws HistoryError if the input is neither a history nor an array of events.
  */
-export function expectHistory(input: unknown, call: string): History {
-  if (Array.isArray(input)) return readEvents(input as readonly HistoryEvent[]);
+export function expectHistory(input: unknown, call: string, fields?: FieldMapping): History {
+  if (Array.isArray(input)) return readEvents(input as readonly HistoryEvent[], fields);
   // Not `instanceof`, because the history may come from another copy of this package.
-  if (typeof input === 'object' && input !== null && 'columns' in input) return input as History;
+  if (typeof input === 'object' && input !== null && 'columns' in input) {
+    if (fields === undefined) return input as History;
+    throw new HistoryError(
+      {},
+      `${call}() got the option fields for a history that was already read`,
+      'an array of events',
+      'Pass the option to readHistory() or parseHistory() instead.',
+    );
+  }
   throw new HistoryError(
     {},
     `${call}() got ${input === null ? 'null' : typeof input}`,
@@ -37,7 +48,8 @@ export function expectHistory(input: unknown, call: string): History {
   );
 }
 
-export function readEvents(events: readonly HistoryEvent[]): History {
+export function readEvents(events: readonly HistoryEvent[], fields?: FieldMapping): History {
+  const reader = new FieldReader(fields);
   const builder = new HistoryBuilder();
   events.forEach((event, index) => {
     if (typeof event !== 'object' || (event as HistoryEvent | null) === null)
@@ -54,12 +66,15 @@ export function readEvents(events: readonly HistoryEvent[]): History {
         'an event { process, type, f, key, value }',
         'Convert whole operations first: parseHistory(JSON.stringify(operations)).history.',
       );
-    const { process, type, f, key, value, time = NaN, error, lane } = event;
+    const line = index + 1;
+    const read = readEventFields({ ...event }, reader, builder, { line });
+    const { process, type, f, key, value, time = NaN, error, lane, after } = read;
+    const final = read['final?'] ?? read['final'];
     recordEvent(
       builder,
-      { process, type, f, key, value, timeUs: time, error, lane, line: index + 1 },
+      { process, type, f, key, value, timeUs: time as number, error, lane, after, final, line },
       {},
     );
   });
-  return resolveMissingValues(builder.build({ dialect: DEFAULT_DIALECT }));
+  return resolveMissingValues(reader.finish(builder.build({ dialect: DEFAULT_DIALECT })));
 }

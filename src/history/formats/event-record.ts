@@ -1,3 +1,4 @@
+import type { FieldReader } from '../fields/field-reader.ts';
 import type { HistoryBuilder } from '../history-builder.ts';
 import { HistoryError } from '../history-error.ts';
 import { canonicalJson } from '../canonical-json.ts';
@@ -40,6 +41,10 @@ export interface EventOptions {
   readonly assume?: boolean | undefined;
 }
 
+export interface ReaderOptions extends EventOptions {
+  readonly fields: FieldReader;
+}
+
 const TYPES: readonly unknown[] = ['invoke', 'ok', 'fail', 'info'];
 const NEMESIS = 'nemesis';
 
@@ -74,7 +79,9 @@ export function recordEvent(
         ? 'the event has no type'
         : `${canonicalJson(type)} is not a valid event type`,
       'a "type" of "invoke", "ok", "fail" or "info"',
-      'Correct the type of this event.',
+      type === undefined
+        ? 'Add the type, map its field with --field NAME=status, or write whole operations: {"client": 0, "op": "read", "value": 1, "start": 10, "end": 20}.'
+        : 'Correct the type of this event.',
     );
   if (typeof event.lane === 'number') {
     recordLaneEvent(builder, event, process, options);

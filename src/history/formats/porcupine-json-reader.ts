@@ -1,20 +1,24 @@
 import type { Buffer } from 'node:buffer';
 import { isRecord } from '../../util/index.ts';
-import { canonicalJson } from '../canonical-json.ts';
 import { startsWithCsvHeader, CsvRows } from './csv/csv-rows.ts';
-import { completeEtcdOperations, convertEtcdRequest, isEtcdRequest } from './etcd-operations.ts';
-import type { EventOptions } from './event-record.ts';
+import {
+  completeEtcdOperations,
+  convertEtcdRequest,
+  isEtcdRequest,
+  listUncheckedEtcdFields,
+} from './etcd-operations.ts';
+import type { ReaderOptions } from './event-record.ts';
+import { normalizeFieldNames, spellAsIn, type Spell } from '../fields/field-roles.ts';
 import type { Dialect } from '../history.ts';
 import type { HistoryBuilder } from '../history-builder.ts';
 import { HistoryError } from '../history-error.ts';
-import { returnsValue } from '../interpret/divide-value.ts';
 import { recordOperations, sortByStart } from '../interpret/whole-operations.ts';
 import { JsonElements } from './json/json-elements.ts';
-import { normalizeFieldName, lowerCaseKeys } from './json/json-event.ts';
 import { JsonParser } from './json/json-parser.ts';
 import { parseTimestamp as timeOf, toNanoseconds } from './timestamp.ts';
 import { compareNumerics, toNumeric, type Numeric } from '../numeric.ts';
-import type { PorcupineOperation, PorcupineRequest } from './porcupine-operation.ts';
+import type { PorcupineOperation } from './porcupine-operation.ts';
+import { formatField, isGoStruct, parseStruct } from './porcupine-struct.ts';
 import type { EventTimes } from './positions-by-time.ts';
 import { RowReader } from './csv/row-reader.ts';
 import { isTimedOperation, findTimeFields, type Fields } from './timed-operation.ts';
@@ -37,6 +41,9 @@ const STRUCT_FIELDS: readonly string[] = [
   'metadata',
 ];
 
+/** The fields that `splitbrain export` writes into `Metadata`. */
+const METADATA_FIELDS: readonly string[] = ['process', 'client', 'callus', 'returnus'];
+
 /**
  * Reads whole operations in the JSON form of Porcupine's Go struct (`ClientId`, `Input`, `Call`,
  * `Output`, `Return`), or with equivalent fields or CSV columns (see `isTimedOperation`). At equal
@@ -50,19 +57,20 @@ export class PorcupineJsonReader {
   /** The initial state that the operations imply. */
   dialect: Partial<Dialect> = {};
   readonly #builder: HistoryBuilder;
-  readonly #options: EventOptions;
+  readonly #options: ReaderOptions;
   #elements: JsonElements | CsvRows | undefined;
   readonly #operations: PorcupineOperation[] = [];
-  readonly #rows = new RowReader();
+  readonly #rows: RowReader;
   /** Whether the first operation has dates for times. Dates and numbers cannot be compared. */
   #hasDates: boolean | undefined;
   #isEtcd = true;
   /** Whether every record is a Porcupine struct whose `ClientId` has Go's default of 0. */
   #hasDefaultIds = true;
 
-  constructor(builder: HistoryBuilder, options: EventOptions) {
+  constructor(builder: HistoryBuilder, options: ReaderOptions) {
     this.#builder = builder;
     this.#options = options;
+    this.#rows = new RowReader(options.fields);
   }
 
   get line(): number {
@@ -78,6 +86,11 @@ export class PorcupineJsonReader {
   end(): void {
     this.#elements?.end();
     this.notes.push(...this.#rows.finish());
+    // `splitbrain export` lists the faults under `annotations`.
+    if (this.#elements instanceof JsonElements)
+      this.#options.fields.noteWrapper(
+        this.#elements.wrapperFields.filter((name) => name !== 'annotations'),
+      );
     if (this.#elements instanceof CsvRows) this.notes.push(...this.#elements.warnings);
     let operations = this.#isEtcd ? completeEtcdOperations(this.#operations) : this.#operations;
     // Porcupine uses `ClientId` only for display, and recorders often do not set it.
@@ -96,34 +109,29 @@ export class PorcupineJsonReader {
 
   /** Chooses the CSV or the JSON splitter from the first chunk. */
   #createSplitter(start: string): JsonElements | CsvRows {
-    const { file } = this.#options;
-    if (!/^\s*[[{]/.test(start) && startsWithCsvHeader(start)) {
-      const rows = new CsvRows(file, (row, { line, column }) => {
+    const { file, fields } = this.#options;
+    if (!/^\s*[[{]/.test(start) && startsWithCsvHeader(start, fields)) {
+      const rows = new CsvRows(file, fields, (row, { line, column }) => {
         this.#parseOperation(row, line, column, (name) => rows.getOriginalName(name));
       });
       return rows;
     }
     return new JsonElements(file, ({ text, line, column }) => {
       const parsed = tryNativeParse(text) ?? new JsonParser(text, file, line, column).parse();
-      const originalName = (name: string): string =>
-        Object.keys(parsed as Fields).find((key) => normalizeFieldName(key) === name) ?? name;
-      this.#parseOperation(lowerCaseKeys(parsed as Fields), line, column, originalName);
+      const record = parsed as Fields;
+      this.#parseOperation(normalizeFieldNames(record), line, column, spellAsIn(record));
     });
   }
 
   /** Parses one operation. `originalName` returns a field's name as the file spells it. */
-  #parseOperation(
-    named: Fields,
-    line: number,
-    column: number,
-    originalName: (name: string) => string,
-  ): void {
+  #parseOperation(record: Fields, line: number, column: number, originalName: Spell): void {
     const position = { file: this.#options.file, line, column };
+    const reader = this.#options.fields;
+    const named = reader.map(record, originalName, position);
     const row = isTimedOperation(named)
       ? this.#rows.parse(named, position, originalName)
       : undefined;
-    const fields = row?.fields ?? named;
-    if (row === undefined) this.#rows.noteIgnored(named, STRUCT_FIELDS, originalName);
+    const fields = row?.fields ?? withStructNames(named);
     const fail = (problem: string, expected: string): never => {
       const fix = 'Use the format that `splitbrain export --format porcupine` writes.';
       throw new HistoryError(position, problem, expected, fix);
@@ -160,7 +168,27 @@ export class PorcupineJsonReader {
       row ??
       (isEtcd
         ? convertEtcdRequest(fields['input'], fields['output'], position)
-        : parseRequest(fields, name, fail));
+        : parseStruct(fields, { name, position, reader, fail }));
+    if (row === undefined) {
+      const { f = 'txn', key, input, status } = request ?? {};
+      const operation = {
+        f: f.toLowerCase(),
+        position,
+        key,
+        value: input,
+        isRequest: true,
+        hasSucceeded: status === 'ok',
+      };
+      reader.noteUnused(fields, STRUCT_FIELDS, originalName, operation);
+      if (isRecord(fields['metadata']))
+        reader.noteRecord(fields['metadata'], METADATA_FIELDS, operation);
+      if (isEtcd)
+        reader.noteRecord(
+          listUncheckedEtcdFields(fields['input'], fields['output']),
+          [],
+          operation,
+        );
+    }
     if (request === null) {
       this.skipped++;
       return;
@@ -231,66 +259,13 @@ function tryNativeParse(text: string): unknown {
   }
 }
 
-function parseRequest(
-  fields: Fields,
-  operation: string,
-  fail: (problem: string, expected: string) => never,
-): PorcupineRequest {
-  const input = isRecord(fields['input']) ? normalizeNames(fields['input']) : {};
-  const code = input['f'] ?? input['op'];
-  const f = typeof code === 'number' && 'key' in input ? STORE_CODES[code] : code;
-  if (typeof f !== 'string')
-    fail(
-      `${operation} has the Input ${formatField(fields['input'])}`,
-      'an operation name in "f": {"f": "read", "key": "x"}',
-    );
-  // The Output may also be a plain value, or null for a write that returns nothing.
-  const result = fields['output'];
-  const output = isRecord(result)
-    ? normalizeNames(result)
-    : { value: returnsValue(f.toLowerCase()) ? result : (result ?? undefined) };
-  const names = Object.keys(output);
-  if (
-    input['value'] === undefined &&
-    names.length > 0 &&
-    !names.some((name) => OUTPUT_FIELDS.has(name))
-  )
-    fail(`${operation} has the Output ${formatField(result)}`, '{"status": "ok", "value": 1}');
-  return {
-    f,
-    key: input['key'],
-    input: isGoStruct(fields['input']) && /^get$/i.test(f) ? undefined : input['value'],
-    output: output['value'],
-    status: output['status'] ?? 'ok',
-    error: output['error'] ?? undefined,
-  };
-}
-
-/**
- * The operation names by numeric code in Porcupine's key-value model, which is `KvInput` in the MIT
- * 6.5840 labs.
- */
-const STORE_CODES: readonly string[] = ['get', 'put', 'append'];
-
-/**
- * Whether the input is the Go struct of a string store, where all fields are present and a missing
- * key reads as "".
- */
-function isGoStruct(input: unknown): boolean {
-  return isRecord(input) && 'Key' in input && typeof input['Value'] === 'string';
-}
-
-/** The recognized fields of an Output. An object with none of them has an unsupported format. */
-const OUTPUT_FIELDS: ReadonlySet<string> = new Set(['value', 'status', 'error']);
-
-function normalizeNames(fields: Fields): Fields {
-  return 'f' in fields || 'status' in fields || 'value' in fields ? fields : lowerCaseKeys(fields);
+/** Gives mapped fields the names that they have in Porcupine's struct. */
+function withStructNames(fields: Fields): Fields {
+  const { client, start, end, ...rest } = fields;
+  if ((client ?? start ?? end) === undefined) return fields;
+  return { clientid: client, call: start, return: end, ...rest };
 }
 
 function normalizeReturnTime(time: Numeric | undefined): Numeric | undefined {
   return time !== undefined && compareNumerics(time, NEVER_RETURNS) >= 0 ? Infinity : time;
-}
-
-function formatField(value: unknown): string {
-  return value === undefined ? 'missing' : canonicalJson(value);
 }

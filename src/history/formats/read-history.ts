@@ -6,13 +6,14 @@
 import { Buffer } from 'node:buffer';
 import { statSync } from 'node:fs';
 import { open } from 'node:fs/promises';
-import { Readable } from 'node:stream';
-import { pipeline } from 'node:stream/promises';
+import { pipeline, Readable } from 'node:stream';
 import { createGunzip, gunzipSync } from 'node:zlib';
 import { EncodingError, isGzip, TextStream, toStoredCasFail } from '../../util/index.ts';
 import { detectFormat, type HistoryFormat } from './detect-format.ts';
 import { EdnReader } from './edn/edn-reader.ts';
-import type { EventOptions } from './event-record.ts';
+import type { ReaderOptions } from './event-record.ts';
+import { FieldReader } from '../fields/field-reader.ts';
+import type { FieldMapping } from '../fields/field-roles.ts';
 import { HistoryBuilder } from '../history-builder.ts';
 import { HistoryError } from '../history-error.ts';
 import type { Dialect, History } from '../history.ts';
@@ -56,6 +57,8 @@ export interface ReadOptions {
    * Overrides the format's defaults for the initial value, nil reads and failed compare-and-sets.
    */
   readonly dialect?: Partial<Dialect> | undefined;
+  /** Gives fields or columns a role, or declares them irrelevant: `{ register: 'key' }`. */
+  readonly fields?: FieldMapping | undefined;
   /** Stops reading the file when it is aborted. */
   readonly signal?: AbortSignal | undefined;
 }
@@ -105,7 +108,7 @@ interface FormatReader {
   readonly dialect?: Partial<Dialect>;
 }
 
-type ReaderClass = new (builder: HistoryBuilder, options: EventOptions) => FormatReader;
+type ReaderClass = new (builder: HistoryBuilder, options: ReaderOptions) => FormatReader;
 
 const READERS: Readonly<Record<HistoryFormat, ReaderClass>> = {
   jsonl: JsonlReader,
@@ -134,9 +137,9 @@ export async function readHistory(path: string, options: ReadOptions = {}): Prom
     if (first.done === true) return parser.finish();
     if (isGzip(first.value)) {
       const packed = Readable.from(copyChunks(first.value, chunks));
-      await pipeline(packed, createGunzip({ chunkSize: CHUNK_BYTES }), async (plain) => {
-        for await (const chunk of plain) parser.push(chunk as Buffer);
-      });
+      // The parser is outside the pipeline, which would replace its error with an AbortError.
+      const plain = pipeline(packed, createGunzip({ chunkSize: CHUNK_BYTES }), () => undefined);
+      for await (const chunk of plain) parser.push(chunk as Buffer);
     } else {
       parser.push(first.value);
       parser.reserveFor(statSync(path).size);
@@ -173,6 +176,7 @@ export function parseHistory(text: string | Uint8Array, options: ReadOptions = {
 class HistoryParser {
   readonly #options: ReadOptions;
   readonly #builder: HistoryBuilder;
+  readonly #fields: FieldReader;
   #bytes = 0;
   #head: Buffer = Buffer.alloc(0);
   #reader: FormatReader | undefined;
@@ -183,6 +187,7 @@ class HistoryParser {
 
   constructor(options: ReadOptions) {
     this.#options = options;
+    this.#fields = new FieldReader(options.fields);
     this.#builder = new HistoryBuilder(options.file);
   }
 
@@ -223,22 +228,33 @@ class HistoryParser {
     };
     const order = this.#options.order ?? 'line';
     const times = reader.times === undefined ? {} : { times: reader.times };
-    const history = this.#builder.build({ dialect, order, ...times, isLast: true });
+    const history = this.#fields.finish(
+      this.#builder.build({ dialect, order, ...times, isLast: true }),
+    );
     return {
       history: resolveMissingValues(history),
       format: this.#format,
       skipped: reader.skipped,
-      notes: [...this.#builder.assumptions.sentences(), ...(reader.notes ?? [])],
+      notes: [
+        ...this.#builder.assumptions.sentences(),
+        ...history.columns.fields!.warnings,
+        ...(reader.notes ?? []),
+      ],
     };
   }
 
   #start(): FormatReader {
     const requested = this.#options.format ?? 'auto';
     const { text: head, wrong } = this.#decodeHead();
-    this.#format = requested === 'auto' ? detectFormat(head, this.#options.file) : requested;
+    this.#format =
+      requested === 'auto' ? detectFormat(head, this.#options.file, this.#fields) : requested;
     if (this.#format === 'edn')
       this.#declared = parseDeclaredDialect(head.toString('utf8', 0, DECLARATION_BYTES));
-    this.#reader = new READERS[this.#format](this.#builder, { ...this.#options, assume: true });
+    this.#reader = new READERS[this.#format](this.#builder, {
+      ...this.#options,
+      fields: this.#fields,
+      assume: true,
+    });
     this.#reader.push(head);
     if (wrong !== undefined) throw this.#notText(wrong, this.#reader.line);
     return this.#reader;

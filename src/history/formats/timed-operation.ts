@@ -86,7 +86,7 @@ const findField = (fields: Fields, names: readonly string[]): string | undefined
 
 /**
  * Whether an object is a whole operation with a start time, as opposed to a single event. Its keys
- * must be normalized by `lowerCaseKeys`.
+ * must be normalized by `normalizeFieldNames`.
  */
 export function isTimedOperation(fields: Fields): boolean {
   const { type, input } = fields;

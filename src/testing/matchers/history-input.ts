@@ -1,9 +1,11 @@
 import { readFileSync } from 'node:fs';
 import {
+  expectHistory,
   History,
   HistoryError,
   parseHistory,
   readEvents,
+  type FieldMapping,
   type HistoryEvent,
 } from '../../history/index.ts';
 
@@ -19,9 +21,9 @@ export type HistoryInput = History | readonly HistoryEvent[] | string;
  * Converts a {@link HistoryInput} to a `History`.
  * @throws HistoryError if the input is not a history.
  */
-export function toHistory(input: unknown): History {
-  if (input instanceof History) return input;
-  if (typeof input === 'string') return fromFile(input);
+export function toHistory(input: unknown, fields?: FieldMapping): History {
+  if (input instanceof History) return expectHistory(input, 'expect', fields);
+  if (typeof input === 'string') return fromFile(input, fields);
   if (!Array.isArray(input))
     throw new HistoryError(
       {},
@@ -29,10 +31,10 @@ export function toHistory(input: unknown): History {
       'a History, an array of events, or the path of a history file',
       'Pass the result of readHistory(), the recorded events, or a path.',
     );
-  return readEvents(input as readonly HistoryEvent[]);
+  return readEvents(input as readonly HistoryEvent[], fields);
 }
 
-function fromFile(path: string): History {
+function fromFile(path: string, fields: FieldMapping | undefined): History {
   let bytes: Uint8Array;
   try {
     bytes = readFileSync(path);
@@ -44,5 +46,5 @@ function fromFile(path: string): History {
       'Check the path. It is relative to the working directory of the test runner.',
     );
   }
-  return parseHistory(bytes, { file: path }).history;
+  return parseHistory(bytes, { file: path, fields }).history;
 }

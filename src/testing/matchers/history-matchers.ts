@@ -17,6 +17,7 @@ import {
   type ModelVerdict,
   type Untested,
 } from '../../checker/index.ts';
+import { omit } from '../../util/index.ts';
 import { toHistory } from './history-input.ts';
 
 /** The value that a history matcher returns to the test runner. */
@@ -109,7 +110,10 @@ export const historyMatchers = {
       throw new Error(
         `unknown anomaly ${JSON.stringify(name)}; expected one of ${ANOMALIES.join(', ')}`,
       );
-    const report = checkAll(toHistory(received), { ...options, only: ['serializable'] });
+    const report = checkAll(toHistory(received, options.fields), {
+      ...omit(options, 'fields'),
+      only: ['serializable'],
+    });
     throwIfInconclusive(report.verdicts[0]!, report);
     const found = report.anomalies.find(
       (anomaly) => anomaly.name === wanted || anomaly.aliases.some((alias) => alias === wanted),
@@ -133,7 +137,10 @@ function matchConsistency(
   consistency: Consistency,
   options: MatcherOptions,
 ): MatcherResult {
-  const report = checkAll(toHistory(received), { ...options, only: [consistency] });
+  const report = checkAll(toHistory(received, options.fields), {
+    ...omit(options, 'fields'),
+    only: [consistency],
+  });
   const verdict = report.verdicts[0]!;
   throwIfInconclusive(verdict, report);
   throwIfNotExercised(consistency, verdict);
@@ -142,14 +149,14 @@ function matchConsistency(
     message: () =>
       verdict.verdict === 'holds'
         ? `expected a history that is not ${consistency}, but it is (${verdict.operations} operations, ${verdict.procedure})`
-        : `expected a history that is ${consistency}, but it is not:\n\n${verdict.explanation}`,
+        : `expected a history that is ${consistency}, but it is not:\n\n${explain(verdict)}`,
   };
 }
 
 function matchWorkload(received: unknown, model: string, options: MatcherOptions): MatcherResult {
-  const checked = check(toHistory(received), { ...options, model });
+  const checked = check(toHistory(received, options.fields), { ...omit(options, 'fields'), model });
   throwIfNotExercised(model, checked);
-  const { verdict, operations, procedure, summary, explanation } = checked;
+  const { verdict, operations, procedure, summary } = checked;
   if (verdict === 'inconclusive')
     throw new Error(`${model} is inconclusive for these ${operations} operations: ${summary}`);
   return {
@@ -157,8 +164,16 @@ function matchWorkload(received: unknown, model: string, options: MatcherOptions
     message: () =>
       verdict === 'holds'
         ? `expected a history that breaks the rules of ${model}, but it does not (${operations} operations, ${procedure})`
-        : `expected a history that follows the rules of ${model}, but it does not:\n\n${explanation}`,
+        : `expected a history that follows the rules of ${model}, but it does not:\n\n${explain(checked)}`,
   };
+}
+
+/** Adds the warnings, because an unused field may be the cause of a violation. */
+function explain({
+  explanation,
+  evidence = [],
+}: Pick<ModelVerdict, 'explanation' | 'evidence'>): string {
+  return [explanation, ...evidence.filter((line) => line.startsWith('Warning:'))].join('\n\n');
 }
 
 /**

@@ -48,9 +48,12 @@ describe('causal consistency of transactions', () => {
   it('is inconclusive if the search among repeated values exceeds its budget', () => {
     const lines = ['1 w:x:1', '2 w:x:1', '3 r:x:1'];
     expect(checkTransactions(lines).verdict).toBe('holds');
-    expect(checkTransactions(lines, { memoryBudget: { pairingWork: 1 } }).verdict).toBe(
+    const options = { memoryBudget: { pairingWork: 1 } };
+    expect(checkTransactions(lines, { ...options, independently: true }).verdict).toBe(
       'inconclusive',
     );
+    // A stronger level passes, which settles this one.
+    expect(checkTransactions(lines, options).verdict).toBe('holds');
   });
 
   it('names the levels that apply', () => {

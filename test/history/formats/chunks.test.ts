@@ -1,6 +1,7 @@
 // A file arrives in chunks of any size. Each reader must give the same result wherever they end.
 import { describe, expect, it } from 'vitest';
 
+import { FieldReader } from '../../../src/history/fields/field-reader.ts';
 import { EdnReader } from '../../../src/history/formats/edn/edn-reader.ts';
 import { JepsenTextReader } from '../../../src/history/formats/jepsen-text-reader.ts';
 import { JsonReader } from '../../../src/history/formats/json/json-reader.ts';
@@ -14,7 +15,7 @@ type Reader = typeof EdnReader | typeof JepsenTextReader | typeof JsonReader | t
 const read = (Format: Reader, chunks: readonly string[]) =>
   readOrLocate(() => {
     const builder = new HistoryBuilder();
-    const reader = new Format(builder, { assume: true });
+    const reader = new Format(builder, { assume: true, fields: new FieldReader() });
     for (const chunk of chunks) reader.push(Buffer.from(chunk));
     reader.end();
     const history = builder.build();
@@ -104,7 +105,7 @@ describe.each(CASES)('%s', (_, Format, cases) => {
   });
 
   it('knows the line at which the next chunk starts', () => {
-    const reader = new Format(new HistoryBuilder(), {});
+    const reader = new Format(new HistoryBuilder(), { fields: new FieldReader() });
     expect(reader.line).toBe(1);
     reader.push(Buffer.from('\n\n{'));
     expect(reader.line).toBe(3);

@@ -1,5 +1,6 @@
 import { expect, it } from 'vitest';
 
+import { FieldReader } from '../../../src/history/fields/field-reader.ts';
 import { CsvRows, startsWithCsvHeader } from '../../../src/history/formats/csv/csv-rows.ts';
 import { parseHistory } from '../../../src/history/formats/read-history.ts';
 import { listCuts, readOrLocate } from './outcome.ts';
@@ -8,7 +9,9 @@ import { listCuts, readOrLocate } from './outcome.ts';
 const split = (chunks: readonly string[]) =>
   readOrLocate(() => {
     const found: unknown[] = [];
-    const rows = new CsvRows(undefined, (fields, { line }) => found.push([line, fields['value']]));
+    const rows = new CsvRows(undefined, new FieldReader(), (fields, { line }) =>
+      found.push([line, fields['value']]),
+    );
     for (const chunk of chunks) rows.push(chunk);
     rows.end();
     return found;
@@ -61,7 +64,7 @@ it.each([
   ['op,start', false],
   ['op,value,end', false],
 ])('decides whether %j starts with a header', (text, expected) => {
-  expect(startsWithCsvHeader(text)).toBe(expected);
+  expect(startsWithCsvHeader(text, new FieldReader())).toBe(expected);
 });
 
 it.each([

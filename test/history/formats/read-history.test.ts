@@ -229,7 +229,7 @@ describe('a malformed history is rejected with the position and the fix', () => 
     [
       'a damaged log line',
       'INFO  jepsen.util - 0\t:invoke\t:read\tnil\nINFO  jepsen.util - 1\t:inv',
-      matchMessage('h:2:1', 'jepsen.util'),
+      matchMessage('h:2:1', 'truncated'),
     ],
     ['something else', 'hello', matchMessage('h:1:1', '"hello"')],
   ];

@@ -71,7 +71,7 @@ describe("Porcupine's operations", () => {
   });
 
   it('are rejected if their Output is not recognized', () => {
-    const text = '{"ClientId":1,"Input":{"op":"read"},"Call":3,"Output":{"result":1},"Return":4}';
+    const text = '{"ClientId":1,"Input":{"op":"read"},"Call":3,"Output":{"payload":1},"Return":4}';
     expect(() => parseHistory(text)).toThrow(
       matchMessage('line 1, column 1', 'operation 0', 'Output'),
     );

@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest';
 
 import { check } from '../../../src/checker/check.ts';
+import { FieldReader } from '../../../src/history/fields/field-reader.ts';
 import { CsvRows } from '../../../src/history/formats/csv/csv-rows.ts';
 import { parseHistory, type ReadResult } from '../../../src/history/formats/read-history.ts';
 import { matchMessage } from '../../message.ts';
@@ -30,15 +31,11 @@ describe('columns', () => {
       ['op,method,value,start,end', 'write,PUT,1,0,1'],
       matchMessage('"method"'),
     ],
-    [
-      'a column without a name',
-      ['op,,value,start,end', 'write,x,1,0,1'],
-      matchMessage('column "#2"'),
-    ],
+    ['a column without a name', ['op,,value,start,end', 'write,x,1,0,1'], matchMessage('"#2"')],
     [
       'an unknown JSON field',
       ['{"op":"write","Path":"a","value":1,"start":0,"end":1}'],
-      matchMessage('column "Path"'),
+      matchMessage('"Path"'),
     ],
     ['a short row', [`${HEAD},status`, '1,write,x,1,0,1'], matchMessage('line 2', '"status"')],
     ['an empty amount', [HEAD, '1,add,x,5,0,1', '1,add,x,,2,3'], matchMessage('line 3', '"value"')],
@@ -138,7 +135,9 @@ describe('cells', () => {
     const text = 'op,value,start\r\nwrite,"a""\r\nb",1\r\nread,,2\r\n';
     for (let cut = 0; cut <= text.length; cut++) {
       const found: unknown[] = [];
-      const rows = new CsvRows(undefined, (fields) => found.push(fields['value']));
+      const rows = new CsvRows(undefined, new FieldReader(), (fields) =>
+        found.push(fields['value']),
+      );
       rows.push(text.slice(0, cut));
       rows.push(text.slice(cut));
       rows.end();

@@ -3,7 +3,12 @@
 // transaction-verdicts.ts). implications.ts then propagates verdicts along the hierarchy in
 // consistency.ts, and throws if two of them contradict each other.
 
-import { expectHistory, type History, type HistoryEvent } from '../../../history/index.ts';
+import {
+  expectHistory,
+  type FieldMapping,
+  type History,
+  type HistoryEvent,
+} from '../../../history/index.ts';
 import { CheckError } from '../../check-error.ts';
 import { checkModel } from '../../check-model.ts';
 import { compileModelTasks } from '../../linearizability/compile/search-tasks.ts';
@@ -21,7 +26,8 @@ import { isRegisterModel } from '../../models/register.ts';
 import { chooseModel } from '../../recognition/choose-model.ts';
 import { readForOwnModel } from '../../recognition/own-model.ts';
 import { readValues } from '../../recognition/read-values.ts';
-import { listAssumptions, markIgnoredNilRead } from '../../recognition/ignored-nil-reads.ts';
+import { listAssumptions } from '../../recognition/ignored-nil-reads.ts';
+import { warnOfUnusedInput } from '../../recognition/unused-input.ts';
 import { requireTransactionSupport } from '../../recognition/suggest-model.ts';
 import type { Budget } from '../../linearizability/search/budget.ts';
 import type { Anomaly } from '../../transactions/anomaly.ts';
@@ -43,7 +49,7 @@ import {
 } from './consistency.ts';
 import { toModelVerdict } from './convert-verdict.ts';
 import { applyImplications, isUndecided, listWeakerLevels } from './implications.ts';
-import { describeMissingInput } from './missing-input.ts';
+import { describeMissingInput, markUncheckedInput } from './missing-input.ts';
 import { DEFAULT_MEMORY_BUDGET, type MemoryBudget } from '../../work-budgets.ts';
 import { toStoredCasFail } from '../../../util/index.ts';
 import { MemoryVerdicts } from './memory-verdicts.ts';
@@ -74,6 +80,11 @@ export interface CheckAllOptions {
    * from the values.
    */
   readonly independent?: boolean;
+  /**
+   * Gives the fields of an array of events a role, or declares them irrelevant:
+   * `{ register: 'key', traceId: 'ignore' }`. For a file, pass it to `readHistory()`.
+   */
+  readonly fields?: FieldMapping;
   /**
    * The event position from which all replicas have received every write. Used by the
    * `quiescent-convergence` check.
@@ -109,6 +120,7 @@ const OPTION_NAMES: readonly (keyof CheckAllOptions)[] = [
     'independently',
     'transactionWork',
     'onVerdict',
+    'fields',
   ] as const),
 ];
 
@@ -145,7 +157,7 @@ export function checkAll(
   input: History | readonly HistoryEvent[],
   options: CheckAllOptions = {},
 ): LatticeReport {
-  const history = expectHistory(input, 'checkAll');
+  const history = expectHistory(input, 'checkAll', options.fields);
   validateOptionNames('checkAll', options, OPTION_NAMES);
   return checkLattice(readForOwnModel(history, options), options);
 }
@@ -195,10 +207,14 @@ export function checkLattice(
   let marked: History | undefined;
   const complete = (verdict: ModelVerdict): ModelVerdict => {
     if (verdict.verdict === 'not judged') return verdict;
-    const annotated = evidence.length === 0 ? verdict : { ...verdict, evidence };
+    const annotated = warnOfUnusedInput(
+      evidence.length === 0 ? verdict : { ...verdict, evidence },
+      history,
+      typeof options.model === 'object',
+    );
     if (verdict.verdict !== 'holds') return annotated;
     const { consistency } = verdict;
-    marked ??= markIgnoredNilRead(history, options);
+    marked ??= markUncheckedInput(history, options);
     const missing = describeMissingInput(marked, consistency, passesInRealTime);
     if (missing !== undefined)
       return {
@@ -229,6 +245,17 @@ export function checkLattice(
       ? checker
       : createObjectChecker(read, limitSearches(options), model);
     verdicts = propagate([...verdicts.values(), ...quick.check(extra)]);
+  }
+  // A stronger level has its own search, and its pass settles the requested one too.
+  const strongest: readonly Consistency[] = transactional
+    ? ['strict-serializable', 'strong-session-serializable', 'serializable']
+    : ['sequential'];
+  for (const strong of strongest) {
+    const settles = requested.some(
+      (level) => isUndecided(verdicts.get(level)!) && listWeaker(strong).includes(level),
+    );
+    if (settles && !verdicts.has(strong) && options.independently !== true)
+      verdicts = propagate([...verdicts.values(), ...checker.check([strong])]);
   }
   let window: InconsistencyWindow | undefined;
   return {

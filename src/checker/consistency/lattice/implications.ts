@@ -85,8 +85,10 @@ export function applyImplications(
       continue;
     if (stronger.verdict === 'holds' && weaker.verdict === 'violated')
       throw new LatticeContradiction(stronger, weaker);
-    if (stronger.verdict === 'holds' && weaker.verdict === 'inconclusive')
-      result.set(weak, inferPassed(stronger, weaker));
+    // A sequential order explains operations that a weaker level has no check for.
+    const isOpen =
+      strong === 'sequential' ? isUndecided(weaker) : weaker.verdict === 'inconclusive';
+    if (stronger.verdict === 'holds' && isOpen) result.set(weak, inferPassed(stronger, weaker));
     if (weaker.verdict !== 'violated') continue;
     if (isUndecided(stronger) || hasSmallerCore(weaker, stronger))
       result.set(strong, inferViolated(stronger, weaker, factory));

@@ -1,5 +1,19 @@
 import type { History } from '../../../history/index.ts';
+import type { CheckOptions } from '../../check-options.ts';
+import { markIgnoredNilRead } from '../../recognition/ignored-nil-reads.ts';
+import { markUncheckedHolder } from '../../recognition/unused-input.ts';
 import { isConsistency, LEVEL_TABLE } from './consistency.ts';
+
+/** Adds a gap for each kind of recorded input that the check leaves out, although it may matter. */
+export function markUncheckedInput(
+  history: History,
+  options: Pick<CheckOptions, 'nilRead' | 'independent' | 'model'>,
+): History {
+  return markUncheckedHolder(
+    markIgnoredNilRead(history, options),
+    typeof options.model === 'object',
+  );
+}
 
 /**
  * Returns the reason why a history cannot pass a check for lack of input, or undefined.

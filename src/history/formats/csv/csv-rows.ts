@@ -4,6 +4,8 @@
 
 // The csv-parse package is not used, because most of this code detects headers and maps columns,
 // which would still be needed.
+import type { FieldReader } from '../../fields/field-reader.ts';
+import { normalizeFieldName } from '../../fields/field-roles.ts';
 import { HistoryError } from '../../history-error.ts';
 import { JsonParser } from '../json/json-parser.ts';
 import { checkLength } from '../../limits.ts';
@@ -40,24 +42,29 @@ interface Header {
   readonly columns: readonly string[];
   /** The column names in lower case and without separators. */
   readonly names: readonly string[];
+  /** The same, with the role in place of each mapped name. */
+  readonly roles: readonly string[];
 }
 
 /**
  * Whether the text starts with a CSV header that has columns for the operation name and the start
  * time.
  */
-export function startsWithCsvHeader(text: string): boolean {
-  return text.split(LINE_BREAK, MAX_HEADER_LINES).some((line) => parseHeader(line) !== undefined);
+export function startsWithCsvHeader(text: string, reader: FieldReader): boolean {
+  return text
+    .split(LINE_BREAK, MAX_HEADER_LINES)
+    .some((line) => parseHeader(line, reader) !== undefined);
 }
 
-function parseHeader(line: string): Header | undefined {
+function parseHeader(line: string, reader: FieldReader): Header | undefined {
   for (const separator of SEPARATORS) {
     const scan = scanRow(`${line.replace(/^\ufeff/, '')}\n`, 0, separator);
     if (scan.kind !== 'row') continue;
     const columns = scan.cells.map((cell, index) => (cell === '' ? `#${index + 1}` : cell));
-    const names = columns.map((column) => column.toLowerCase().replaceAll(/[\s_-]+/g, ''));
-    if (names.length > 2 && isTimedOperation(Object.fromEntries(names.map((name) => [name, null]))))
-      return { separator, columns, names };
+    const names = columns.map(normalizeFieldName);
+    const roles = names.map((name) => reader.getRole(name) ?? name);
+    if (names.length > 2 && isTimedOperation(Object.fromEntries(roles.map((role) => [role, null]))))
+      return { separator, columns, names, roles };
   }
   return undefined;
 }
@@ -65,6 +72,7 @@ function parseHeader(line: string): Header | undefined {
 /** A streaming parser that splits CSV (RFC 4180, also with `;` or tabs) into operations. */
 export class CsvRows {
   readonly #file: string | undefined;
+  readonly #reader: FieldReader;
   readonly #each: (fields: Fields, position: { line: number; column: number }) => void;
   #header: Header | undefined;
   #text = '';
@@ -75,9 +83,11 @@ export class CsvRows {
 
   constructor(
     file: string | undefined,
+    reader: FieldReader,
     each: (fields: Fields, position: { line: number; column: number }) => void,
   ) {
     this.#file = file;
+    this.#reader = reader;
     this.#each = each;
   }
 
@@ -142,9 +152,11 @@ export class CsvRows {
     while (this.#header === undefined) {
       const end = LINE_BREAK.exec(this.#text);
       if (end === null) return undefined;
-      this.#header = parseHeader(this.#text.slice(0, end.index));
-      const { names = [] } = this.#header ?? {};
-      const twice = names.findIndex((name, at) => KNOWN.includes(name) && names.indexOf(name) < at);
+      this.#header = parseHeader(this.#text.slice(0, end.index), this.#reader);
+      const { names = [], roles = [] } = this.#header ?? {};
+      const twice = names.findIndex(
+        (name, at) => KNOWN.includes(roles[at]!) && names.indexOf(name) < at,
+      );
       if (twice >= 0)
         this.#fail(
           `the column ${this.#formatColumn(twice)} occurs twice`,
@@ -157,7 +169,7 @@ export class CsvRows {
     return this.#header;
   }
 
-  #emitRow({ names, separator }: Header, cells: readonly string[]): void {
+  #emitRow({ names, roles, separator }: Header, cells: readonly string[]): void {
     if (cells.every((cell) => cell === '')) return;
     const extra = cells.slice(names.length).find((cell) => cell !== '');
     if (extra !== undefined)
@@ -166,15 +178,15 @@ export class CsvRows {
         `${names.length} cells, as in the header`,
         `Put quotes around each cell that contains ${JSON.stringify(separator)}.`,
       );
-    const lacking = names.findIndex((name, at) => at >= cells.length && KNOWN.includes(name));
+    const lacking = roles.findIndex((role, at) => at >= cells.length && KNOWN.includes(role));
     if (lacking >= 0 && this.#shortRows++ === 0)
       this.#firstShortRow = `line ${this.#line} has no cell for the column ${this.#formatColumn(lacking)}`;
     const fields: Record<string, unknown> = {};
     names.forEach((name, index) => {
       const cell = cells[index] ?? '';
       if (cell !== '') fields[name] = this.#parseCell(cell);
-      else if (RESULT_COLUMNS.includes(name)) fields[name] = null;
-      else if (REQUIRED.includes(name)) fields[name] = undefined;
+      else if (RESULT_COLUMNS.includes(roles[index]!)) fields[name] = null;
+      else if (REQUIRED.includes(roles[index]!) || roles[index] !== name) fields[name] = undefined;
     });
     this.#each(fields, { line: this.#line, column: 1 });
   }

@@ -1,4 +1,14 @@
 import { canonicalJson } from '../../canonical-json.ts';
+import type { FieldReader } from '../../fields/field-reader.ts';
+import { formatFieldOption, type Spell } from '../../fields/field-roles.ts';
+import {
+  isError,
+  parseHttpStatus,
+  parseStatusWord,
+  parseSuccess,
+  STATUS_CHOICES,
+  type RowStatus,
+} from '../../fields/status.ts';
 import type { Status } from '../../history.ts';
 import { HistoryError, type SourcePlace } from '../../history-error.ts';
 import { readCasPair, findCasFields } from '../../keyed-value.ts';
@@ -6,41 +16,17 @@ import { holdsResult, requiresArgument, returnsValue } from '../../interpret/div
 import type { PorcupineRequest } from '../porcupine-operation.ts';
 import { COLUMNS, EVENT_TYPE, type Fields } from '../timed-operation.ts';
 
-/**
- * The outcome in a status cell. `not-found` is HTTP 404, which means that a read returned null or
- * that another operation failed.
- */
-type RowStatus = Status | 'not-found';
-
-const STATUS_NAMES: Readonly<Record<Status, readonly string[]>> = {
-  ok: ['ok', 'success', 'succeeded', 'successful', 'committed', 'true', 'yes'],
-  fail: ['fail', 'failed', 'failure', 'aborted', 'rejected', 'false', 'no'],
-  info: ['info', 'unknown', 'timeout', 'timedout', 'error', 'pending', 'indeterminate'],
-};
-
-/** Placeholders in an error column that mean no error. */
-const NO_ERROR = /^(?:|-|0|false|no|none|nil|<nil>|null|n\/a|ok)$/i;
-
-const STATUS_CHOICES =
-  'ok, fail, info (or timeout, unknown, error), true, false, or an HTTP status of 2xx, 4xx or 5xx';
-
 const HTTP_STATUS_NOTE =
   'Statuses were read as HTTP: 2xx succeeded, 4xx failed, and 202, 408, 499 and 5xx may have taken effect. A read with 404 found nothing.';
-
-/** Gives the name of a column as the file spells it. */
-export type Spell = (name: string) => string;
-
-const MAX_NAMED_COLUMNS = 20;
 
 interface Row extends PorcupineRequest {
   /** The client and the times, under Porcupine's names. */
   readonly fields: Fields;
 }
 
-/** Parses CSV rows and single-object JSON operations, and records the columns that it ignored. */
+/** Parses CSV rows and single-object JSON operations. */
 export class RowReader {
-  /** Maps the normalized name of each ignored column to its spelling in the file. */
-  readonly #ignored = new Map<string, string>();
+  readonly #reader: FieldReader;
   /**
    * The optional fields that some row provides. `#blankLines` has the first line that omits each
    * one.
@@ -52,8 +38,12 @@ export class RowReader {
   /** The first operation that needed a value and had no column for it. */
   #valueless: { readonly f: string; readonly place: SourcePlace } | undefined;
 
+  constructor(reader: FieldReader) {
+    this.#reader = reader;
+  }
+
   /**
-   * Parses one row. The names in `fields` must be normalized by `lowerCaseKeys`.
+   * Parses one row. `fields` must come from `FieldReader.map`.
    * @throws HistoryError if the status is not recognized.
    */
   parse(fields: Fields, position: SourcePlace, spell: Spell): Row {
@@ -80,7 +70,7 @@ export class RowReader {
           ? 'the operation has no name'
           : `${canonicalJson(name)} is not a valid operation name`,
         'a name in "op"',
-        'Name the operation: "read", "write", "cas", "txn", ...',
+        'Name the operation: "read", "write", "cas", "txn", ... If another field has the name, pass --field NAME=op.',
       );
     const f = name.replace(/^:/, '');
     const plain = f.toLowerCase();
@@ -126,7 +116,7 @@ export class RowReader {
         pick(COLUMNS.result)!,
         'looks like a status',
         'the result of the operation',
-        'If the column holds the outcome of each operation, name it "status".',
+        `If the column holds the outcome of each operation, pass ${formatFieldOption(spell(pick(COLUMNS.result)!), 'status')}.`,
       );
     const end = read(COLUMNS.end);
     // An error without a status does not show that the operation had no effect, so the outcome is
@@ -162,15 +152,15 @@ export class RowReader {
     if (expectsResult || requiresArgument(plain)) this.#noteBlank('"key"', row.key, position);
     // `splitbrain export` numbers its rows in this column.
     if (typeof fields['operation'] === 'number') used.push('operation');
-    this.noteIgnored(fields, used, spell);
+    this.#reader.noteUnused(fields, used, spell, {
+      f: plain,
+      position,
+      isRequest: true,
+      hasSucceeded: status === 'ok',
+      key: row.key,
+      value: expectsResult ? (result ?? value) : (input ?? result),
+    });
     return row;
-  }
-
-  /** Records the non-empty fields that are not in `used`. */
-  noteIgnored(fields: Fields, used: readonly string[], spell: Spell): void {
-    for (const name of Object.keys(fields))
-      if (!used.includes(name) && (fields[name] ?? null) !== null && !this.#ignored.has(name))
-        this.#ignored.set(name, spell(name));
   }
 
   /**
@@ -178,23 +168,15 @@ export class RowReader {
    * an unknown column can hold them.
    */
   finish(): string[] {
-    const names = [...this.#ignored.values()].map((name) => JSON.stringify(name));
-    const more =
-      names.length > MAX_NAMED_COLUMNS ? `, and ${names.length - MAX_NAMED_COLUMNS} more` : '';
-    const ignored = `${names.length === 1 ? 'column' : 'columns'} ${names.slice(0, MAX_NAMED_COLUMNS).join(', ')}${more}`;
-    if (this.#valueless !== undefined && !this.#hasValues && names.length > 0)
+    const unused = this.#reader.describeUnused();
+    if (this.#valueless !== undefined && !this.#hasValues && unused !== undefined)
       throw new HistoryError(
         this.#valueless.place,
         `this ${this.#valueless.f} has no value, because there is no column "value"`,
         'a column "value", or the columns "input" and "output"',
-        `Rename the column that holds the values; the ${ignored} could not be used.`,
+        `Pass --field NAME=value for the column that holds the values; ${unused} could not be used.`,
       );
     return [
-      ...(names.length === 0
-        ? []
-        : [
-            `Warning: ignored the ${ignored}. The verdict uses only client, op, key, value (or input and output), start, end, status and error; rename a column that holds one of these.`,
-          ]),
       ...[...this.#blankLines]
         .filter(([part]) => this.#provided.has(part))
         .map(
@@ -221,37 +203,4 @@ export class RowReader {
 function findValueCell(fields: Fields): unknown {
   const cells = COLUMNS.value.map((name) => fields[name]).filter((cell) => cell !== undefined);
   return cells.find((cell) => cell !== null) ?? cells[0];
-}
-
-/** Parses a status word or a boolean. Returns undefined for anything else. */
-function parseStatusWord(cell: unknown): Status | undefined {
-  if (typeof cell !== 'string' && typeof cell !== 'boolean') return undefined;
-  const word = String(cell)
-    .toLowerCase()
-    .replaceAll(/[\s:_-]/g, '');
-  return (['ok', 'fail', 'info'] as const).find((status) => STATUS_NAMES[status].includes(word));
-}
-
-/**
- * Parses `200`, `"503"` or `"404 Not Found"`. Returns undefined for a redirect, which does not
- * determine the outcome.
- */
-function parseHttpStatus(cell: unknown): RowStatus | undefined {
-  if (typeof cell !== 'string' && typeof cell !== 'number') return undefined;
-  const code = Number(/^([245]\d\d)(?:\.0+)?(?: \D.*)?$/.exec(String(cell).trim())?.[1]);
-  if (Number.isNaN(code)) return undefined;
-  if (code >= 500 || [202, 408, 499].includes(code)) return 'info';
-  return code < 300 ? 'ok' : code === 404 ? 'not-found' : 'fail';
-}
-
-/** Parses the cell of an `ok` or `success` column, where 1 and 0 are unambiguous. */
-function parseSuccess(cell: unknown): Status | undefined {
-  const letter = typeof cell === 'string' || typeof cell === 'number' ? String(cell) : '';
-  if (/^[1ty]$/i.test(letter)) return 'ok';
-  return /^[0fn]$/i.test(letter) ? 'fail' : parseStatusWord(cell);
-}
-
-function isError(cell: unknown): boolean {
-  if (typeof cell === 'string') return !NO_ERROR.test(cell.trim());
-  return Boolean(cell);
 }

@@ -177,11 +177,21 @@ export class EdnParser {
 
   #sequence(close: string): unknown[] {
     const items: unknown[] = [];
+    const [line, column] = [this.#line, this.#column];
     this.#advance(1);
     for (;;) {
       if (this.#depth < MAX_DEPTH) this.#integers(items);
       this.#skipSpace();
       const c = this.#text[this.#offset];
+      // After a cut line, the following events become items, so the cause is where the value starts.
+      const isUnclosed = c === undefined ? this.#final : c !== close && ')]}'.includes(c);
+      if (isUnclosed && this.#line > line + 1)
+        throw new HistoryError(
+          { file: this.#file, line, column },
+          `the EDN value that starts here is not closed by line ${this.#line}`,
+          `"${close}"`,
+          'The line or the file may have been cut. Complete it, or record the history again.',
+        );
       if (c === undefined) return this.#handleEndOfInput(`"${close}"`);
       if (c === close) {
         this.#advance(1);

@@ -4,7 +4,8 @@
 
 import type { Buffer } from 'node:buffer';
 import { EdnNeedsMore, EdnParser } from './edn-parser.ts';
-import { recordEvent, parseEventTime, type EventOptions } from '../event-record.ts';
+import { recordEvent, parseEventTime, type ReaderOptions } from '../event-record.ts';
+import { readEventFields } from '../../fields/event-fields.ts';
 import type { HistoryBuilder } from '../../history-builder.ts';
 import { AnonymousProcesses } from '../../interpret/anonymous-processes.ts';
 import { fromNanoseconds, type Timestamp } from '../timestamp.ts';
@@ -23,7 +24,7 @@ const FENCE = '`';
 export class EdnReader {
   skipped = 0;
   readonly #builder: HistoryBuilder;
-  readonly #options: EventOptions;
+  readonly #options: ReaderOptions;
   readonly #parser: EdnParser;
   /** The bracket that closes the top-level vector or list. Empty if there is none. */
   #close = '';
@@ -31,7 +32,7 @@ export class EdnReader {
   #lastIndex = -1;
   readonly #anonymous: AnonymousProcesses;
 
-  constructor(builder: HistoryBuilder, options: EventOptions) {
+  constructor(builder: HistoryBuilder, options: ReaderOptions) {
     this.#builder = builder;
     this.#options = options;
     this.#anonymous = new AnonymousProcesses(builder);
@@ -96,9 +97,11 @@ export class EdnReader {
         '{:process 0, :type :invoke, :f :read, :value nil}',
         'Write one operation map per event.',
       );
-    const event = stripNamespaces(form as Record<string, unknown>);
-    const { history } = event;
-    if (Array.isArray(history) && !('type' in event)) {
+    const map = stripNamespaces(form as Record<string, unknown>);
+    const { history } = map;
+    const { fields, file } = this.#options;
+    if (Array.isArray(history) && !('type' in map)) {
+      fields.noteWrapper(Object.keys(map).filter((name) => name !== 'history'));
       // Jepsen stores and prints a whole test as one map, with the events under `:history`.
       for (const one of history as unknown[]) {
         const position = typeof one === 'object' && one !== null && this.#parser.getPosition(one);
@@ -107,6 +110,7 @@ export class EdnReader {
       }
       return;
     }
+    const event = readEventFields(map, fields, this.#builder, { file, line, column });
     this.#checkIndex(event['index']);
     const time = this.#parseTime(event['time'], { line, column });
     const recorded = recordEvent(
@@ -114,8 +118,7 @@ export class EdnReader {
       {
         // Our export follows Jepsen and renumbers a process after an `info`, but keeps the original.
         process:
-          event['original-process'] ??
-          this.#anonymous.resolve(event, { file: this.#options.file, line, column }),
+          event['original-process'] ?? this.#anonymous.resolve(event, { file, line, column }),
         lane: event['lane'],
         after: event['after'],
         type: event['type'],
@@ -123,7 +126,7 @@ export class EdnReader {
         key: event['key'],
         value: event['value'],
         error: event['error'] ?? undefined,
-        final: event['final?'],
+        final: event['final?'] ?? event['final'],
         timeUs: time?.us ?? NaN,
         restUs: time?.restUs,
         line,

@@ -1,4 +1,4 @@
-import { HistoryError } from '../../history-error.ts';
+import { HistoryError, type SourcePlace } from '../../history-error.ts';
 import { MAX_DEPTH, throwTooDeep } from '../../limits.ts';
 
 /** The source text of one JSON element, and its position in the file. */
@@ -8,11 +8,9 @@ export interface JsonElement {
   readonly column: number;
 }
 
-/**
- * Matches the field of a wrapper object that holds the events. The wrapper's other fields are
- * ignored.
- */
+/** Matches the field of a wrapper object that holds the events. */
 const LIST = /"(?:history|events|operations|ops)"\s*:\s*$/i;
+const NAME = /"([^"]*)"\s*$/;
 const MAX_NAME_LENGTH = 40;
 /** Characters that start a line to skip: a Markdown code fence or a comment. */
 const SKIPPED_LINE_STARTS = '`#/;';
@@ -41,6 +39,8 @@ export class JsonElements {
   #list: 'none yet' | 'open' | 'closed' = 'none yet';
   #wrapped = false;
   #seen = false;
+  /** The field names of the first object, which may turn out to be a wrapper. */
+  readonly #names: string[] = [];
 
   constructor(file: string | undefined, each: (element: JsonElement) => void) {
     this.#file = file;
@@ -50,6 +50,11 @@ export class JsonElements {
   /** The line number at which the next chunk will start. */
   get line(): number {
     return this.#line;
+  }
+
+  /** The fields of the wrapper object besides the events. */
+  get wrapperFields(): readonly string[] {
+    return this.#wrapped ? this.#names : [];
   }
 
   push(text: string): void {
@@ -64,8 +69,10 @@ export class JsonElements {
   /** @throws HistoryError if an element or the array is not closed. */
   end(): void {
     if (this.#start < 0 && this.#list !== 'open') return;
+    const isFollowed = this.#start >= 0 && /\n\{/.test(this.#text.slice(this.#start));
+    if (isFollowed && this.#list !== 'closed') this.#throwUnfinished();
     throw new HistoryError(
-      this.#getPosition(),
+      this.#start < 0 || this.#list === 'closed' ? this.#getPosition() : this.#getStart(),
       this.#start < 0
         ? 'the file ends inside the array of events'
         : 'the file ends in the middle of a JSON value',
@@ -77,6 +84,7 @@ export class JsonElements {
   #step(): void {
     const c = this.#text[this.#offset]!;
     if (c === '\n') {
+      if (this.#inString) this.#throwUnfinished();
       this.#line++;
       this.#lineStart = this.#offset + 1;
       this.#skippingLine = false;
@@ -90,8 +98,12 @@ export class JsonElements {
 
   #scanInsideElement(c: string): void {
     if (c === '"') this.#inString = true;
+    else if (c === ':' && this.#depth === 1 && this.#mayBeWrapper())
+      this.#names.push(NAME.exec(this.#getTextBefore())?.[1] ?? '');
     else if (c === '{' || c === '[') {
+      if (c === '{' && this.#startsNextElement()) this.#throwUnfinished();
       if (c === '[' && this.#depth === 1 && this.#isList()) {
+        this.#names.pop();
         this.#start = -1;
         this.#list = 'open';
         this.#wrapped = true;
@@ -127,14 +139,37 @@ export class JsonElements {
     } else this.#fail(c, 'one JSON object per event', 'Correct or remove this text.');
   }
 
+  #mayBeWrapper(): boolean {
+    return this.#list === 'none yet' ? !this.#seen : this.#list === 'closed';
+  }
+
   #isList(): boolean {
-    return (
-      this.#list === 'none yet' &&
-      !this.#seen &&
-      LIST.test(
-        this.#text.slice(Math.max(this.#start, this.#offset - MAX_NAME_LENGTH), this.#offset),
-      )
+    return this.#list === 'none yet' && !this.#seen && LIST.test(this.#getTextBefore());
+  }
+
+  /** Inside an object, a brace at the start of a line is valid only as the value of a field. */
+  #startsNextElement(): boolean {
+    const isInObject = this.#depth === 1 && this.#text[this.#start] === '{';
+    return isInObject && /[^:\s]\s*\n\s*$/.test(this.#getTextBefore());
+  }
+
+  #getTextBefore(): string {
+    return this.#text.slice(Math.max(this.#start, this.#offset - MAX_NAME_LENGTH), this.#offset);
+  }
+
+  #throwUnfinished(): never {
+    throw new HistoryError(
+      this.#inString ? this.#getPosition() : this.#getStart(),
+      this.#inString
+        ? 'the line ends inside a string'
+        : 'the JSON value that starts here is not closed',
+      this.#inString ? 'a closing quote' : 'a closing bracket',
+      'The line may have been cut. Complete it, or record the history again.',
     );
+  }
+
+  #getStart(): SourcePlace {
+    return { file: this.#file, line: this.#startLine, column: this.#startColumn };
   }
 
   #getPosition(): { file: string | undefined; line: number; column: number } {

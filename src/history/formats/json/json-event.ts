@@ -1,4 +1,5 @@
-import { recordEvent, parseEventTime, type EventOptions } from '../event-record.ts';
+import { readEventFields } from '../../fields/event-fields.ts';
+import { recordEvent, parseEventTime, type ReaderOptions } from '../event-record.ts';
 import type { HistoryBuilder } from '../../history-builder.ts';
 import type { AnonymousProcesses } from '../../interpret/anonymous-processes.ts';
 
@@ -10,11 +11,15 @@ export function recordJsonEvent(
   object: Fields,
   timeText: string | undefined,
   position: { readonly line: number; readonly column: number },
-  options: EventOptions,
+  options: ReaderOptions,
   anonymous: AnonymousProcesses,
 ): boolean {
-  const event = 'process' in object || 'type' in object ? object : lowerCaseKeys(object);
-  const timestamp = parseEventTime(event['time'], timeText, position, options);
+  const event = readEventFields(object, options.fields, builder, {
+    file: options.file,
+    ...position,
+  });
+  const exactTime = options.fields.maps('time') ? undefined : timeText;
+  const timestamp = parseEventTime(event['time'], exactTime, position, options);
   for (const gap of Array.isArray(event['gaps']) ? event['gaps'] : []) {
     const { missing, cause, isByName } = Object(gap) as Fields;
     if (missing === 'clients' || missing === 'real-time' || missing === 'operations')
@@ -38,16 +43,4 @@ export function recordJsonEvent(
     },
     options,
   );
-}
-
-/** Normalizes field names, so that Go's `Process` and `Type` are accepted. */
-export function lowerCaseKeys(object: Fields): Fields {
-  const named: Record<string, unknown> = {};
-  for (const name of Object.keys(object)) named[normalizeFieldName(name)] = object[name];
-  return named;
-}
-
-/** Converts a field name to lower case and removes its underscores. */
-export function normalizeFieldName(name: string): string {
-  return /^[a-z]+$/.test(name) ? name : name.toLowerCase().replaceAll('_', '');
 }

@@ -1,5 +1,5 @@
 import type { Buffer } from 'node:buffer';
-import type { EventOptions } from '../event-record.ts';
+import type { ReaderOptions } from '../event-record.ts';
 import type { HistoryBuilder } from '../../history-builder.ts';
 import { HistoryError } from '../../history-error.ts';
 import { JsonElements, type JsonElement } from './json-elements.ts';
@@ -14,11 +14,11 @@ import { AnonymousProcesses } from '../../interpret/anonymous-processes.ts';
 export class JsonReader {
   skipped = 0;
   readonly #builder: HistoryBuilder;
-  readonly #options: EventOptions;
+  readonly #options: ReaderOptions;
   readonly #nameless: AnonymousProcesses;
   readonly #elements: JsonElements;
 
-  constructor(builder: HistoryBuilder, options: EventOptions) {
+  constructor(builder: HistoryBuilder, options: ReaderOptions) {
     this.#builder = builder;
     this.#options = options;
     this.#nameless = new AnonymousProcesses(builder);
@@ -37,6 +37,7 @@ export class JsonReader {
 
   end(): void {
     this.#elements.end();
+    this.#options.fields.noteWrapper(this.#elements.wrapperFields);
   }
 
   #recordElement({ text, line, column }: JsonElement): void {

@@ -4,7 +4,7 @@
 // json-elements.ts splits arrays and multi-line objects.
 
 import { Buffer } from 'node:buffer';
-import type { EventOptions } from '../event-record.ts';
+import type { ReaderOptions } from '../event-record.ts';
 import type { HistoryBuilder } from '../../history-builder.ts';
 import { HistoryError } from '../../history-error.ts';
 import { recordJsonEvent } from './json-event.ts';
@@ -25,18 +25,18 @@ const NO_EVENT = /^\s*(?:```\w*\s*$|\/\/|#|;)/;
 export class JsonlReader {
   skipped = 0;
   readonly #builder: HistoryBuilder;
-  readonly #options: EventOptions;
+  readonly #options: ReaderOptions;
   readonly #nameless: AnonymousProcesses;
   readonly #scanner: JsonlScanner;
   /** The chunks of an incomplete line. */
   #carry: Buffer[] = [];
   #length = 0;
 
-  constructor(builder: HistoryBuilder, options: EventOptions) {
+  constructor(builder: HistoryBuilder, options: ReaderOptions) {
     this.#builder = builder;
     this.#options = options;
     this.#nameless = new AnonymousProcesses(builder);
-    this.#scanner = new JsonlScanner(builder);
+    this.#scanner = new JsonlScanner(builder, options.fields);
   }
 
   get line(): number {
@@ -81,9 +81,9 @@ export class JsonlReader {
       if (scans && !this.#nameless.hasAssigned) at = this.#scanner.scan(bytes, at, end);
       if (at === end) return;
       const newline = bytes.indexOf(NEWLINE, at);
-      if (scans) this.#scanner.learn(bytes.subarray(at, newline + 1));
       this.#scanner.line++;
       this.#parse(bytes.toString('utf8', at, newline), this.#scanner.line);
+      if (scans) this.#scanner.learn(bytes.subarray(at, newline + 1));
       at = newline + 1;
     }
   }

@@ -2,6 +2,7 @@
 import type { Buffer } from 'node:buffer';
 
 import { ByteStrings } from './byte-strings.ts';
+import type { FieldReader } from '../../fields/field-reader.ts';
 import { normalizeTransaction } from '../../interpret/transaction-values.ts';
 import type { HistoryBuilder } from '../../history-builder.ts';
 import { JsonParser } from './json-parser.ts';
@@ -50,7 +51,7 @@ export class JsonlScanner {
    */
   line = 0;
   readonly #builder: HistoryBuilder;
-  readonly #shapes = new LineShapes();
+  readonly #shapes: LineShapes;
   readonly #processes = new Int32Array(SMALL_PROCESSES).fill(-1);
   readonly #processNames: ByteStrings;
   readonly #composites: ByteStrings;
@@ -61,7 +62,8 @@ export class JsonlScanner {
   /** The `error` field of the current line. */
   #error: string | undefined;
 
-  constructor(builder: HistoryBuilder) {
+  constructor(builder: HistoryBuilder, fields: FieldReader) {
+    this.#shapes = new LineShapes(fields);
     this.#builder = builder;
     this.#processNames = new ByteStrings((name) =>
       NEMESIS_NAMES.includes(name) ? UNKNOWN : builder.processIndex(name),

@@ -1,5 +1,6 @@
 import { Buffer } from 'node:buffer';
 
+import type { FieldReader } from '../../fields/field-reader.ts';
 import { FAIL, INFO, OK } from '../../history.ts';
 import { findValueEnd } from './value-end.ts';
 
@@ -64,6 +65,7 @@ const HOLES = new Map([
   ['time', TIME],
   ['error', ERROR],
 ]);
+const SCANNED: readonly string[] = [...HOLES.keys(), 'type', 'f', 'index'];
 /** Matches a field name with the punctuation around it. */
 const NAME = /[{,] *"([^"\\]+)" *: */y;
 const LINE_END = / *\} *\r?\n$/y;
@@ -82,12 +84,17 @@ export class LineShapes {
   readonly first: Piece[] = [];
   #lines = 0;
   #shapes = 0;
+  readonly #fields: FieldReader;
+
+  constructor(fields: FieldReader) {
+    this.#fields = fields;
+  }
 
   /** Adds the layout of a line, including its newline, if the scanner can handle it. */
   learn(line: Buffer): void {
     if (this.#shapes === MAX_SHAPES || this.#lines === MAX_LINES) return;
     this.#lines++;
-    const shape = parseShape(line);
+    const shape = parseShape(line, this.#fields);
     if (shape === undefined) return;
     this.#shapes++;
     let pieces = this.first;
@@ -114,7 +121,7 @@ export class LineShapes {
   }
 }
 
-function parseShape(bytes: Buffer): Shape | undefined {
+function parseShape(bytes: Buffer, reader: FieldReader): Shape | undefined {
   const line = bytes.toString('latin1');
   const pieces: [string, number][] = [];
   const fields = new Map<string, string>();
@@ -140,11 +147,12 @@ function parseShape(bytes: Buffer): Shape | undefined {
   const type = TYPES.get(fields.get('type') ?? '');
   const f = FUNCTION.exec(fields.get('f') ?? '')?.[1];
   if (type === undefined || f === undefined) return undefined;
-  if (
-    !fields.has('process') ||
-    ['final', 'final?', 'lane', 'gaps'].some((name) => fields.has(name))
-  )
-    return undefined;
+  const isScannable = (name: string): boolean =>
+    SCANNED.includes(name) ? reader.getRole(name) === undefined : reader.canSkip(name);
+  if (!fields.has('process') || ![...fields.keys()].every(isScannable)) return undefined;
+  // The parser reports an error without a failure, and drops an echo if the results are mapped.
+  if (fields.has('error') && (type === OK || type === INVOKE)) return undefined;
+  if (type !== INVOKE && reader.maps('output')) return undefined;
   return { pieces, type, f, hasKey: fields.has('key') };
 }
 

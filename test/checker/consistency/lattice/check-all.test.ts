@@ -165,7 +165,7 @@ describe('a model that cannot be checked gives the reason', () => {
     );
     expect(repeated.verdicts.map(({ verdict }) => verdict)).toEqual(['holds', 'holds']);
     expect(repeated.verdicts[0]!.procedure).toEqual(matchMessage('search'));
-    const budget = { memoryBudget: { pairingWork: 1 } };
+    const budget = { memoryBudget: { pairingWork: 1 }, independently: true };
     // If c0 had read x from c1, it would also have to see y.
     const own = ['c0 write x 1', 'c1 write y 5', 'c1 write x 1', 'c0 read x 1', 'c0 read y null'];
     const undecided = checkAll(scriptHistory(...own), {

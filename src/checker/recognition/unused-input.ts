@@ -1,0 +1,70 @@
+import { ABSENT, canonicalJson, History, NULL_VALUE, OK } from '../../history/index.ts';
+import { READS } from './independent-keys.ts';
+
+const LOCKS: readonly string[] = ['lock', 'mutex'];
+const ACQUIRES: readonly string[] = ['acquire', 'lock'];
+const REGISTERS: readonly string[] = ['register', 'cas-register', 'kv', 'counter'];
+
+interface Described {
+  readonly model: string;
+  readonly evidence?: readonly string[];
+}
+
+/**
+ * Puts the warnings about unused input first in a verdict's evidence: the fields that the reader did
+ * not use, and the arguments that the model does not.
+ */
+export function warnOfUnusedInput<T extends Described>(
+  verdict: T,
+  history: History,
+  isOwn: boolean,
+): T {
+  const { fields } = history.columns;
+  if (fields === undefined) return verdict;
+  const warnings = [
+    ...fields.warnings,
+    ...(isOwn ? [] : describeUnusedArguments(history, verdict.model)),
+  ];
+  if (warnings.length === 0) return verdict;
+  return { ...verdict, evidence: [...warnings, ...(verdict.evidence ?? [])] };
+}
+
+function describeUnusedArguments({ columns, values }: History, model: string): string[] {
+  const isLock = LOCKS.includes(model);
+  if (!isLock && !REGISTERS.includes(model)) return [];
+  const takesNone = columns.functions.map((f) => isLock || READS.includes(f.toLowerCase()));
+  const index = columns.input.findIndex((code, at) => {
+    if (code === ABSENT || code === NULL_VALUE || !takesNone[columns.f[at]!]!) return false;
+    const value = values.decode(code);
+    // A number may be an echo of the result, and a pair or a map holds the key.
+    if (code === columns.output[at] && !(isLock && typeof value === 'string')) return false;
+    return isLock || (typeof value !== 'object' && value !== '' && columns.status[at] === OK);
+  });
+  if (index < 0) return [];
+  const example = `such as ${canonicalJson(values.decode(columns.input[index]!))} in #${index}`;
+  return [
+    isLock
+      ? `Warning: the values of acquire and release were not used, ${example}. If they name the holder, pass --field value=client. If they name the lock, pass --field value=key. Otherwise pass --field value=ignore.`
+      : `Warning: the arguments of reads were not used, ${example}. If they name the key, record it in a field "key".`,
+  ];
+}
+
+/** Adds a gap if a client releases a lock under another name than it acquired it. */
+export function markUncheckedHolder(history: History, isOwn: boolean): History {
+  const { columns, values, dialect } = history;
+  const isAcquire = columns.functions.map((f) => ACQUIRES.includes(f.toLowerCase()));
+  if (isOwn || columns.fields === undefined || !isAcquire.includes(true)) return history;
+  const holders = new Map<string, string>();
+  for (let index = 0; index < history.length; index++) {
+    const name = values.decode(columns.input[index]!);
+    if (typeof name !== 'string' || columns.status[index] !== OK) continue;
+    const place = `${columns.process[index]!} ${columns.key[index]!}`;
+    if (isAcquire[columns.f[index]!]!) holders.set(place, name);
+    else if ((holders.get(place) ?? name) !== name) {
+      const cause = `#${index} releases a lock as ${canonicalJson(name)} that was acquired as ${canonicalJson(holders.get(place))} (pass --field value=client if these are holders, or --field value=ignore)`;
+      const gaps = [...(columns.gaps ?? []), { missing: 'operations', cause } as const];
+      return new History({ ...columns, gaps }, dialect);
+    }
+  }
+  return history;
+}

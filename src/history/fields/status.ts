@@ -1,0 +1,60 @@
+import type { Status } from '../history.ts';
+import { returnsValue } from '../interpret/divide-value.ts';
+
+/**
+ * The outcome in a status cell. `not-found` is HTTP 404, which means that a read returned null or
+ * that another operation failed.
+ */
+export type RowStatus = Status | 'not-found';
+
+const STATUS_NAMES: Readonly<Record<Status, readonly string[]>> = {
+  ok: ['ok', 'success', 'succeeded', 'successful', 'committed', 'true', 'yes'],
+  fail: ['fail', 'failed', 'failure', 'aborted', 'rejected', 'false', 'no'],
+  info: ['info', 'unknown', 'timeout', 'timedout', 'error', 'pending', 'indeterminate'],
+};
+
+/** Placeholders in an error column that mean no error. */
+const NO_ERROR = /^(?:|-|0|false|no|none|nil|<nil>|null|n\/a|ok)$/i;
+
+export const STATUS_CHOICES =
+  'ok, fail, info (or timeout, unknown, error), true, false, or an HTTP status of 2xx, 4xx or 5xx';
+
+/** Parses a status word or a boolean. Returns undefined for anything else. */
+export function parseStatusWord(cell: unknown): Status | undefined {
+  if (typeof cell !== 'string' && typeof cell !== 'boolean') return undefined;
+  const word = String(cell)
+    .toLowerCase()
+    .replaceAll(/[\s:_-]/g, '');
+  return (['ok', 'fail', 'info'] as const).find((status) => STATUS_NAMES[status].includes(word));
+}
+
+/**
+ * Parses `200`, `"503"` or `"404 Not Found"`. Returns undefined for a redirect, which does not
+ * determine the outcome.
+ */
+export function parseHttpStatus(cell: unknown): RowStatus | undefined {
+  if (typeof cell !== 'string' && typeof cell !== 'number') return undefined;
+  const code = Number(/^([245]\d\d)(?:\.0+)?(?: \D.*)?$/.exec(String(cell).trim())?.[1]);
+  if (Number.isNaN(code)) return undefined;
+  if (code >= 500 || [202, 408, 499].includes(code)) return 'info';
+  return code < 300 ? 'ok' : code === 404 ? 'not-found' : 'fail';
+}
+
+/** Parses the cell of an `ok` or `success` column, where 1 and 0 are unambiguous. */
+export function parseSuccess(cell: unknown): Status | undefined {
+  const letter = typeof cell === 'string' || typeof cell === 'number' ? String(cell) : '';
+  if (/^[1ty]$/i.test(letter)) return 'ok';
+  return /^[0fn]$/i.test(letter) ? 'fail' : parseStatusWord(cell);
+}
+
+export function isError(cell: unknown): boolean {
+  if (typeof cell === 'string') return !NO_ERROR.test(cell.trim());
+  return Boolean(cell);
+}
+
+/** Returns the outcome that a cell states for the operation `f`, or undefined if it states none. */
+export function parseOutcome(cell: unknown, f: string): Status | undefined {
+  const status = parseHttpStatus(cell) ?? parseStatusWord(cell);
+  if (status !== 'not-found') return status;
+  return returnsValue(f) ? 'ok' : 'fail';
+}
