@@ -149,7 +149,7 @@ export class FieldReader {
     const [first] = this.#unused.values();
     if (first !== undefined)
       warnings.push(
-        `Warning: ignored ${this.describeUnused()!}. Give a field its role, as in ${formatFieldOption(first, 'key')} (or value, output, status, client), ` +
+        `Warning: ignored ${this.describeUnused()!}. Map a field that matters with --field NAME=ROLE (such as key, value, output or status), ` +
           `or declare it irrelevant with ${formatFieldOption(first, 'ignore')} (in the library: fields).`,
       );
     for (const [name, role] of Object.entries(this.#mapping)) {

@@ -52,6 +52,7 @@ const POLYNOMIAL: ReadonlyMap<Consistency, MemoryModel> = new Map([
 const CORE_SEARCH_STATES = 5_000;
 const CORE_PAIRING_WORK = 50_000;
 const MAX_EXACT_CORE_STEPS = 12;
+const UNREQUESTED_SEARCH_SHARE = 1 / 8;
 /** The models that forbid a read whose possible writers are all overwritten or later. */
 const CAUSAL: readonly MemoryModel[] = ['CC', 'CCv', 'CM'];
 const UNEXPLAINED_READ = 'ruling out the possible writers of each read';
@@ -120,9 +121,18 @@ export class MemoryVerdicts {
       models,
       Math.min(this.#budget.pairingWork, CORE_PAIRING_WORK),
     );
+    // The long search checks all open models together, and only once.
+    let long: Map<MemoryModel, MemoryOutcome> | undefined;
+    const searchLong = (model: MemoryModel): MemoryOutcome => {
+      const open = models
+        .slice(models.indexOf(model))
+        .filter((one) => isAmbiguous(outcomes.get(one)!));
+      return (long ??= this.#checkModels(open, this.#budget.pairingWork)).get(model)!;
+    };
     return requested.flatMap((name): ModelVerdict[] => {
       const model = POLYNOMIAL.get(name);
-      if (model !== undefined) return [report(this.#decide(name, model, outcomes.get(model)!))];
+      if (model !== undefined)
+        return [report(this.#decide(name, model, outcomes.get(model)!, searchLong))];
       if (name === 'sequential') return [report(this.#checkSequential(outcomes))];
       if (name === 'quiescent-convergence') return [report(this.#checkConvergence(quietFrom))];
       return [];
@@ -141,9 +151,13 @@ export class MemoryVerdicts {
   }
 
   /** If a short search among repeated values did not finish, tries cheaper methods before a long one. */
-  #decide(name: Consistency, model: MemoryModel, quick: MemoryOutcome): ModelVerdict {
-    if (quick.verdict !== 'inconclusive' || quick.ambiguousStep === undefined)
-      return this.#toVerdict(name, model, quick);
+  #decide(
+    name: Consistency,
+    model: MemoryModel,
+    quick: MemoryOutcome,
+    searchLong: (model: MemoryModel) => MemoryOutcome,
+  ): ModelVerdict {
+    if (!isAmbiguous(quick)) return this.#toVerdict(name, model, quick);
     return (
       (CAUSAL.includes(model)
         ? this.#findUnexplainedRead(
@@ -151,9 +165,9 @@ export class MemoryVerdicts {
             (memory) => checkCore(memory, model).verdict === 'violated',
           )
         : undefined) ??
-      this.#inferFromSequential(name) ??
       this.#checkKeysAlone(name, model) ??
-      this.#toVerdict(name, model, this.#checkModels([model], this.#budget.pairingWork).get(model)!)
+      this.#inferFromSequential(name) ??
+      this.#toVerdict(name, model, searchLong(model))
     );
   }
 
@@ -181,7 +195,7 @@ export class MemoryVerdicts {
 
   #inferFromSequential(name: Consistency): ModelVerdict | undefined {
     if (this.#independently || this.#reading.failedComparisons.length > 0) return undefined;
-    const searchStates = Math.min(this.#budget.searchStates, CORE_SEARCH_STATES);
+    const searchStates = Math.ceil(this.#budget.searchStates * UNREQUESTED_SEARCH_SHARE);
     this.#isSequential ??=
       checkSequentialMemory(this.memory, { ...this.#budget, searchStates }).verdict === 'holds';
     return this.#isSequential
@@ -444,6 +458,9 @@ function findWeakerViolation(memory: Memory): Proof | undefined {
   }
   return undefined;
 }
+
+const isAmbiguous = (outcome: MemoryOutcome): boolean =>
+  outcome.verdict === 'inconclusive' && outcome.ambiguousStep !== undefined;
 
 function checkCore(memory: Memory, model: MemoryModel): MemoryOutcome {
   const budget = { ...DEFAULT_SEQUENTIAL_BUDGET, searchStates: CORE_SEARCH_STATES };
