@@ -6,7 +6,10 @@ import { hasUnexplainedRead } from '../causal/possible-writers.ts';
 import { resolveReads, dropAmbiguousReads, type Execution } from '../causal/reads-from.ts';
 import type { Violation } from '../causal/violation.ts';
 import { compileRegisters } from '../../linearizability/compile/compile-registers.ts';
-import { compileRegisterTasks } from '../../linearizability/compile/search-tasks.ts';
+import {
+  compileRegisterTasks,
+  type ObjectTask,
+} from '../../linearizability/compile/search-tasks.ts';
 import { anomaly, because, fact, type Fact } from '../../verdict/fact.ts';
 import { checkQuiescentConvergence } from '../convergence/quiescent-convergence.ts';
 import type { Model } from '../../models/model.ts';
@@ -14,6 +17,7 @@ import { plainStoreDefinition } from '../../models/register.ts';
 import {
   checkSequentialExecution,
   checkSequentialMemory,
+  checkSequentialObjects,
   DEFAULT_SEQUENTIAL_BUDGET,
 } from '../sequential/sequential-consistency.ts';
 import type { SequentialOutcome } from '../sequential/sequential-outcome.ts';
@@ -194,10 +198,11 @@ export class MemoryVerdicts {
   }
 
   #inferFromSequential(name: Consistency): ModelVerdict | undefined {
-    if (this.#independently || this.#reading.failedComparisons.length > 0) return undefined;
+    if (this.#independently) return undefined;
     const searchStates = Math.ceil(this.#budget.searchStates * UNREQUESTED_SEARCH_SHARE);
     this.#isSequential ??=
-      checkSequentialMemory(this.memory, { ...this.#budget, searchStates }).verdict === 'holds';
+      checkSequentialObjects(this.#history, this.#compileTasks(), { ...this.#budget, searchStates })
+        .verdict === 'holds';
     return this.#isSequential
       ? this.#factory.holds(name, 'implication from sequential')
       : undefined;
@@ -332,12 +337,11 @@ export class MemoryVerdicts {
    * comparison failed.
    */
   #searchValues(): ModelVerdict {
-    const registers = compileRegisters(this.#history, plainStoreDefinition, this.#history.dialect);
     const budget = { ...this.#budget, searchStates: CORE_SEARCH_STATES };
     return checkSequential({
       history: this.#history,
       model: this.#model,
-      tasks: compileRegisterTasks(this.#history, registers, new Set(registers.object)),
+      tasks: this.#compileTasks(),
       budget: this.#budget,
       factory: this.#factory,
       findViolation: () =>
@@ -346,6 +350,11 @@ export class MemoryVerdicts {
           (memory) => checkSequentialMemory(memory, budget).verdict === 'violated',
         ),
     });
+  }
+
+  #compileTasks(): ObjectTask[] {
+    const registers = compileRegisters(this.#history, plainStoreDefinition, this.#history.dialect);
+    return compileRegisterTasks(this.#history, registers, new Set(registers.object));
   }
 
   #checkConvergence(quietFrom: number | undefined): ModelVerdict {

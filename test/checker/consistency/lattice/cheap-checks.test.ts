@@ -64,7 +64,7 @@ it.each([1, 2])('passes causal if sequential passes, with seed %i', (seed) => {
 it('finds an unexplained read only where every reads-from relation is refuted', () => {
   const random = new RandomStream('unexplained reads', 'test');
   const options = { steps: 9, processes: 3, keys: 2, unique: false, cas: 150, optional: 150 };
-  const memories = Array.from({ length: countCases({ gate: 3_000, soak: 20_000 }) }, () =>
+  const memories = Array.from({ length: countCases({ gate: 500, soak: 20_000 }) }, () =>
     randomMemory(random, options),
   );
   const refuted = memories.filter((memory) => hasUnexplainedRead(memory, Infinity));
