@@ -225,7 +225,7 @@ function addCheck(program: Command, setExit: SetExit): void {
     .option(
       '--field <name=role>',
       'give a field or column a role: client, op, key, value, input, output, status, error, start, end, time or ignore (repeatable)',
-      (value: string, earlier: readonly string[] = []) => [...earlier, value],
+      (value: string, earlier?: readonly string[]) => [...(earlier ?? []), value],
     )
     .option('--initial <value>', 'the state before the first operation, as JSON')
     .addOption(

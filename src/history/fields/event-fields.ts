@@ -117,10 +117,9 @@ function parseType(status: unknown, f: string, position: SourcePlace): string {
 
 function isStandard(record: Fields): boolean {
   const hasFailed = record['type'] === 'fail' || record['type'] === 'info';
-  for (const name in record)
-    if (!STANDARD.has(name) && !(name === 'error' && (hasFailed || record[name] === undefined)))
-      return false;
-  return true;
+  return Object.keys(record).every(
+    (name) => STANDARD.has(name) || (name === 'error' && (hasFailed || record[name] === undefined)),
+  );
 }
 
 const isNemesis = (process: unknown): boolean => toWord(process) === 'nemesis';

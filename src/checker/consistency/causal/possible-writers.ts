@@ -22,19 +22,19 @@ export function hasUnexplainedRead(memory: Memory, maxWork: number): boolean {
   const steps = Array.from(memory.invoke.keys()).sort(
     (a, b) => memory.invoke[a]! - memory.invoke[b]! || a - b,
   );
-  do {
-    pasts.hasGrown = false;
+  for (let changes = -1; changes < pasts.changes; ) {
+    ({ changes } = pasts);
     for (const step of steps) {
       if (!pasts.extend(step)) return true;
       if (pasts.work > maxWork) return false;
     }
-  } while (pasts.hasGrown);
+  }
   return false;
 }
 
 /** For each step, the steps that precede it under every reads-from relation, as a vector clock. */
 class CertainPasts {
-  hasGrown = false;
+  changes = 0;
   work = 0;
   readonly #memory: Memory;
   /** The last step of each chain in the past of a step, which includes the step itself. */
@@ -107,7 +107,7 @@ class CertainPasts {
     for (let at = 0; at < past.length; at += 1) {
       if (other[at]! <= past[at]!) continue;
       past[at] = other[at]!;
-      this.hasGrown = true;
+      this.changes += 1;
     }
   }
 
