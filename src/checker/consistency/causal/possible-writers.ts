@@ -22,7 +22,7 @@ export function hasUnexplainedRead(memory: Memory, maxWork: number): boolean {
   const steps = Array.from(memory.invoke.keys()).sort(
     (a, b) => memory.invoke[a]! - memory.invoke[b]! || a - b,
   );
-  for (let changes = -1; changes < pasts.changes; ) {
+  for (let changes = -1; changes < pasts.changes;) {
     ({ changes } = pasts);
     for (const step of steps) {
       if (!pasts.extend(step)) return true;

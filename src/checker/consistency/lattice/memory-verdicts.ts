@@ -56,7 +56,7 @@ const POLYNOMIAL: ReadonlyMap<Consistency, MemoryModel> = new Map([
 const CORE_SEARCH_STATES = 5_000;
 const CORE_PAIRING_WORK = 50_000;
 const MAX_EXACT_CORE_STEPS = 12;
-const UNREQUESTED_SEARCH_SHARE = 1 / 8;
+const UNREQUESTED_SEARCH_SHARE = 1 / 4;
 /** The models that forbid a read whose possible writers are all overwritten or later. */
 const CAUSAL: readonly MemoryModel[] = ['CC', 'CCv', 'CM'];
 const UNEXPLAINED_READ = 'ruling out the possible writers of each read';
