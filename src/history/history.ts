@@ -39,7 +39,7 @@ export interface HistoryGap {
 }
 
 /** What a reader found out about the fields of its input. */
-export interface FieldUse {
+interface FieldUse {
   /** One sentence about the fields that were not used, and one for each mapping without effect. */
   readonly warnings: readonly string[];
   /** Whether the user named the field of results, so that no result is an echo of its argument. */
