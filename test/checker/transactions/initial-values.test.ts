@@ -32,6 +32,7 @@ describe('a value that existed before the recording', () => {
         expect(verdict.verdict).toBe('violated');
         expect(verdict.summary).toContain('garbage-read');
         expect(verdict.because.join()).toContain('--initial');
+        expect(verdict.core).toHaveLength(1);
       }
       for (const { verdict } of checkAll(history, { only: ISOLATION_LEVELS, initial }).verdicts)
         expect(verdict).toBe('holds');

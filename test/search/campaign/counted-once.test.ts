@@ -148,6 +148,12 @@ describe('shards', async () => {
     expect(merge({})).toMatchObject({ tally, omissions: [], seedsDone: 4, ended: 'complete' });
   });
 
+  it('keep the runs that --changed selected', () => {
+    const changed = { revision: 'main', commit: 'abc', plans: [] };
+    expect(merge({ changed }, { changed }).selection).toEqual(changed);
+    expect(merge({})).not.toHaveProperty('selection');
+  });
+
   it.each([
     [{ digest: 'other' }],
     [{ shard: '1/2' }],
