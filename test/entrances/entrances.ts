@@ -1,0 +1,112 @@
+// The ways to run a subject. Each returns its outcome, and the verdicts if it shows them.
+import { cpSync, mkdirSync, symlinkSync } from 'node:fs';
+import { createRequire } from 'node:module';
+import { join } from 'node:path';
+
+import { Workshop } from '../e2e/cli.ts';
+
+export const workshop = new Workshop();
+cpSync(join(import.meta.dirname, 'project'), workshop.folder, { recursive: true });
+mkdirSync(workshop.path('node_modules'));
+symlinkSync(
+  join(import.meta.dirname, '../..'),
+  workshop.path('node_modules/splitbrain'),
+  'junction',
+);
+
+const load = createRequire(workshop.path('index.js'));
+export const subjects = load('./subjects.mjs');
+const library = load('splitbrain');
+
+export interface Answer {
+  readonly outcome: string;
+  readonly verdicts?: Record<string, string>;
+}
+
+const OUTCOMES = ['passed', 'failed', 'inconclusive'];
+
+const listVerdicts = (properties) =>
+  Object.fromEntries(
+    properties
+      // These are the assertions of a test's body, which has none here.
+      .filter(({ name }) => name !== 'expectations')
+      .map(({ name, verdict }) => [name, verdict]),
+  );
+
+async function runCommand(...args: string[]): Promise<Answer & { json }> {
+  const { code, stdout, stderr } = await workshop.cli([...args, '--json']);
+  return { outcome: OUTCOMES[code!] ?? stderr, json: JSON.parse(stdout || '{}') };
+}
+
+export async function run(...args: string[]): Promise<Answer> {
+  const { outcome, json } = await runCommand(...args);
+  return { outcome, verdicts: listVerdicts(json.runs?.[0].properties ?? []) };
+}
+
+export async function fuzz(...args: string[]): Promise<Answer> {
+  const options = ['--seeds', '1', '--strategy', 'random', '-j', '0', '--no-shrink'];
+  const { outcome, json } = await runCommand('fuzz', ...args, ...options);
+  const rows = Object.entries(json.tally?.verdicts ?? {}).map(([key, counts]) => ({
+    name: key.slice(key.indexOf('/') + 1),
+    verdict: Object.keys(counts!)[0],
+  }));
+  return { outcome, verdicts: listVerdicts(rows) };
+}
+
+/** Only a failure can be saved, so the other outcomes cannot be told apart. */
+export async function addToCorpus(name: string, file: string): Promise<boolean> {
+  const options = ['--seed', '1', '--dir', `corpus-${name}`, '--name', name];
+  return (await workshop.cli(['corpus', 'add', file, ...options])).code === 0;
+}
+
+export async function simulate(options: object): Promise<Answer> {
+  try {
+    const { outcome, properties } = library.evaluate(await library.simulateAsync(options));
+    return { outcome, verdicts: listVerdicts(properties) };
+  } catch (error) {
+    return { outcome: String(error) };
+  }
+}
+
+/** Runs the tests that `declare` registers. */
+async function runTests(declare: (runner: object) => void): Promise<Answer> {
+  const bodies: (() => Promise<void>)[] = [];
+  const home = process.cwd();
+  process.chdir(workshop.folder);
+  try {
+    declare({ register: (_name, body) => bodies.push(body), rerun: () => 'rerun' });
+    for (const body of bodies) await body();
+    return { outcome: bodies.length === 1 ? 'passed' : `${bodies.length} tests` };
+  } catch ({ message }) {
+    const isOpen = /^(?:\? |inconclusive)/.test(message);
+    return { outcome: isOpen ? 'inconclusive' : /^(?:✗|NOT )/.test(message) ? 'failed' : message };
+  } finally {
+    process.chdir(home);
+  }
+}
+
+const ONE_SEED = { seeds: ['1'], freshSeeds: 0, shrink: false };
+
+export async function simTest(name: string, options: object): Promise<Answer> {
+  let verdicts;
+  const body = async (sim) => {
+    try {
+      await sim.run();
+    } finally {
+      // A failing seed runs again to be explained.
+      verdicts ??= listVerdicts(library.evaluate(sim.result).properties);
+    }
+  };
+  const answer = await runTests((runner) =>
+    library.simTestWith(runner)(
+      name,
+      { ...options, ...ONE_SEED },
+      'adapter' in options ? undefined : body,
+    ),
+  );
+  return { ...answer, ...(verdicts && { verdicts }) };
+}
+
+export function campaign(path: string, options: object = ONE_SEED): Promise<Answer> {
+  return runTests((runner) => library.campaignWith(runner)('test', workshop.path(path), options));
+}
