@@ -5,7 +5,10 @@ const services = {
   api: { entry: new URL('./server.js', import.meta.url), dependsOn: ['payments'] },
   payments: http({ 'POST /charges': { status: 201 } }),
 };
-const client = ({ http }) => http.post('api', '/seats/7');
 const checks = { 'requests-linearizable': true };
 
-simTest('booking', { services, client, checks, seeds: 10 }, (sim) => sim.run('1s'));
+simTest(
+  'booking',
+  { services, client: ({ http }) => http.post('api', '/seats/7'), checks, seeds: 10 },
+  (sim) => sim.run('1s'),
+);

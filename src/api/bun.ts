@@ -29,8 +29,9 @@ const adapter: TestRunnerAdapter = {
 export const simTest: SimTest = simTestWith(adapter);
 
 /**
- * Registers a test that runs a scenario file with many seeds. If a seed fails, the test reports the
- * smallest failing run. `SPLITBRAIN_SEED` and `SPLITBRAIN_SEEDS` override the seeds.
+ * Registers a test that runs a scenario file with its own seed and many others. If a seed fails, the
+ * test reports the smallest failing run. `SPLITBRAIN_SEED` and `SPLITBRAIN_SEEDS` override the
+ * seeds. For the folder of a corpus, it registers one test for each entry.
  *
  * @example
  * campaign('Raft survives faults', 'scenarios/raft.yaml', { seeds: 200 });

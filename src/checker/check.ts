@@ -22,6 +22,7 @@ import { warnOfUnusedInput } from './recognition/unused-input.ts';
 import { validateOptionNames, warnOfUnusedOptions } from './validate-options.ts';
 import type { Verdict } from './verdict/verdict.ts';
 import { scaleBudgets } from './work-budgets.ts';
+import { markChecked } from './checked-histories.ts';
 
 const OPTION_NAMES: readonly (keyof CheckOptions)[] = [
   ...(['consistency', 'model', 'initial', 'nilRead', 'casFail'] as const),
@@ -45,7 +46,10 @@ export function check(
   options: CheckOptions = {},
 ): Verdict {
   validateOptionNames('check', options, OPTION_NAMES);
-  const recorded = readForOwnModel(expectHistory(history, 'check', options.fields), options);
+  const recorded = readForOwnModel(
+    markChecked(expectHistory(history, 'check', options.fields)),
+    options,
+  );
   const level =
     options.consistency === undefined
       ? undefined

@@ -64,3 +64,4 @@ export {
 export { findWorkload, WORKLOADS } from './workloads/catalogue.ts';
 export { toAppendBase } from './models/kv-store.ts';
 export { suggestInitial } from './recognition/suggest-initial.ts';
+export { wasChecked } from './checked-histories.ts';

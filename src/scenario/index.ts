@@ -191,7 +191,6 @@ export {
 export { findNodeSourceLine } from './run/source-lines.ts';
 export {
   simulation,
-  toStoredDefinition,
   type SimulationDefinition,
   type SimulationModule,
 } from './define/define-simulation.ts';
@@ -340,3 +339,10 @@ export {
   getRunEnvironment,
   type RunEnvironment,
 } from './run/run-environment.ts';
+export { explainMissedFault, listMandatoryFaults } from './checks/scheduled-faults.ts';
+export {
+  HISTORY_OPTION_KEYS,
+  toStoredDefinition,
+  type HistoryOptions,
+} from './define/history-options.ts';
+export { checkOptions } from './spec/program-options.ts';

@@ -189,3 +189,9 @@ export {
 export { formatIdentity, formatPlace } from './campaign/identity.ts';
 export { withProtocolFile, findProtocolFile } from './documents/protocol-path.ts';
 export type { WorkerLike } from './pool/isolated-worker.ts';
+export {
+  addMissedFaults,
+  describeMissedFaults,
+  type MissedFaultTally,
+} from './campaign/missed-fault-tally.ts';
+export { listEntryFiles, listIncompleteEntries, type CorpusFile } from './corpus/files.ts';

@@ -1,6 +1,7 @@
 // `simTest()` with the option `adapter`: a campaign of the simulation that the options define.
 
 import {
+  checkOptions,
   isBasedOnBuiltIn,
   simulation,
   waitForServices,
@@ -46,6 +47,7 @@ export function declareAdapterTest(
     throw new TypeError(
       `simTest(): "${name}" has an \`adapter\`, whose suite has its own clients and checks. Remove the body, and put scheduled faults under \`faults\``,
     );
+  checkOptions('simTest()', options);
   const { seed, timeoutMs = DEFAULT_TIMEOUT_MS } = options;
   return {
     name,

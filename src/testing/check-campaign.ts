@@ -24,6 +24,7 @@ import { describeUnchecked } from '../report/index.ts';
 import {
   DEFAULT_TIMEOUT_MS,
   isCi,
+  overridesSeeds,
   printNote,
   SEED_TIME_FRACTION,
   SHRINK_TIME_FRACTION,
@@ -109,6 +110,7 @@ export function runTestCampaign(
   return runCampaign({
     subjects: [subject],
     seeds: selectSeeds(options, env),
+    startsWithOwnSeed: () => !overridesSeeds(env),
     plan: { swarm: options.swarm ?? false, ...(isCi(env) && CI_VERIFICATION) },
     workers: 0,
     timeMs: (options.timeoutMs ?? DEFAULT_TIMEOUT_MS) * SEED_TIME_FRACTION,

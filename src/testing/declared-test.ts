@@ -10,7 +10,7 @@ export interface DeclaredTest extends Pick<ParsedSpec, 'spec' | 'numeric'> {
   readonly name: string;
   readonly scenarioName: string;
   readonly options: Omit<Expanded<SimTestOptions>, keyof ServiceNodes> & ServiceNodes;
-  readonly body: (sim: SimWorld) => Promise<void>;
+  readonly body: (sim: SimWorld) => unknown;
 }
 
 /** A `simTest` call with the option `adapter`. */

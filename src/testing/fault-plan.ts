@@ -1,6 +1,6 @@
 import { parseDurationUs, SIGNED_DURATION_PATTERN } from '../scenario/index.ts';
 import type { FaultAction } from '../sim/index.ts';
-import { checkKeys, FAULT_ALIASES } from '../util/index.ts';
+import { checkKeys, describeValue, FAULT_ALIASES } from '../util/index.ts';
 
 /** Selects connections by their two sides. The name of a service stands for all its replicas. */
 export interface ConnectionRoute {
@@ -205,6 +205,8 @@ export class FaultPlan {
 }
 
 function selectNode(node: string): { readonly kind: 'nodes'; readonly names: readonly string[] } {
+  if (typeof node !== 'string')
+    throw new TypeError(`expected the name of a node, such as 'n1', got ${describeValue(node)}`);
   return { kind: 'nodes', names: [node] };
 }
 

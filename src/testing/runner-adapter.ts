@@ -30,7 +30,7 @@ export interface TestRunnerAdapter {
 /** The type of `simTest`. */
 export interface SimTest {
   (name: string, options: AdapterTestOptions): void;
-  (name: string, options: SimTestOptions, body: (sim: SimWorld) => Promise<void>): void;
+  (name: string, options: SimTestOptions, body: (sim: SimWorld) => unknown): void;
 }
 
 /** The type of `campaign`. */

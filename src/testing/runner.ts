@@ -14,7 +14,7 @@ export interface SeedOptions {
    * experiments (if their checks are on).
    * @defaultValue 20
    */
-  readonly seeds?: string | number | readonly string[];
+  readonly seeds?: string | number | readonly (string | number)[];
   /**
    * Number of new seeds to add outside CI.
    * @defaultValue 5
@@ -32,6 +32,10 @@ export function isCi(env: Environment): boolean {
   return env['CI'] === 'true' || env['CI'] === '1';
 }
 
+export function overridesSeeds(env: Environment): boolean {
+  return (env['SPLITBRAIN_SEED'] ?? env['SPLITBRAIN_SEEDS']) !== undefined;
+}
+
 /**
  * Returns the seeds for a test. New seeds are derived from the clock and added only outside CI, so
  * that CI results are repeatable.
@@ -45,7 +49,8 @@ export function selectSeeds(
   const range = env['SPLITBRAIN_SEEDS'];
   if (range === 'endless') return endlessSeeds();
   if (range !== undefined) return parseSeeds(range);
-  const pinned = typeof seeds === 'object' ? listedSeeds(seeds, 'list') : parseSeeds(String(seeds));
+  const pinned =
+    typeof seeds === 'object' ? listedSeeds(seeds.map(String), 'list') : parseSeeds(String(seeds));
   if (isCi(env)) return pinned;
   const all = Array.from({ length: pinned.count }, (_, position) => pinned.at(position));
   const fresh = Array.from({ length: freshSeeds }, (_, index) => `fresh-${Date.now()}-${index}`);

@@ -1,10 +1,10 @@
 import { performance } from 'node:perf_hooks';
 
-import type { Consistency, ConsistencyName, Model, ModelName } from '../checker/index.ts';
 import { visible, type KeySet } from '../util/index.ts';
 import {
   createServiceNodes,
   expandCompose,
+  HISTORY_OPTION_KEYS,
   PackageCache,
   parseSpec,
   SERVICE_OPTION_KEYS,
@@ -13,6 +13,7 @@ import {
   waitForServices,
   type ComposeServiceOptions,
   type EntryPoint,
+  type HistoryOptions,
   type MonitoredNodes,
   type OlderSpec,
   type Rules,
@@ -33,7 +34,7 @@ import { TestCollection } from './test-collection.ts';
 import { NotExercisedError, type SimWorld } from './sim-world.ts';
 import { TestCoverage } from './test-coverage.ts';
 import { TestExperiments, type TestExperiment } from './test-experiments.ts';
-import { nameTestRun, runAttempt, type Attempt } from './test-run.ts';
+import { describeEarlyReturn, nameTestRun, runAttempt, type Attempt } from './test-run.ts';
 import { checkTest } from './test-scenario.ts';
 import { findUserFile } from './user-frames.ts';
 import {
@@ -78,6 +79,7 @@ export interface SimTestOptions
     Omit<SimulationSpec, keyof OlderSpec | 'seed'>,
     OlderSpec,
     ComposeServiceOptions,
+    HistoryOptions,
     SeedOptions {
   /** Runs only this seed, instead of `seeds`. */
   readonly seed?: string | number | undefined;
@@ -85,16 +87,6 @@ export interface SimTestOptions
   readonly always?: Rules;
   /** Rules that must become true after the faults have ended; see also `sim.eventually()`. */
   readonly eventually?: Rules;
-  /**
-   * The model that checks the recorded operations, or `null` to leave that to the test body. With
-   * services it is inferred from the operations by default, unless the body reads the run's
-   * `history`.
-   */
-  readonly model?: ModelName | Model | null;
-  /** The consistency levels that the model checks. @defaultValue `['linearizable']` */
-  readonly consistency?: readonly ConsistencyName[];
-  /** Alias of `consistency`. */
-  readonly promises?: readonly Consistency[];
   /** @deprecated It is derived from `services`. */
   readonly watched?: MonitoredNodes;
   /**
@@ -112,9 +104,7 @@ const OPTION_KEYS: KeySet<Omit<SimTestOptions, keyof SimulationSpec>> = {
   ...SERVICE_OPTION_KEYS,
   always: true,
   eventually: true,
-  model: true,
-  consistency: true,
-  promises: true,
+  ...HISTORY_OPTION_KEYS,
   watched: true,
   seeds: true,
   freshSeeds: true,
@@ -180,7 +170,7 @@ export function createSimTest(
 ): (
   name: string,
   options: SimTestOptions | AdapterTestOptions,
-  body?: (sim: SimWorld) => Promise<void>,
+  body?: (sim: SimWorld) => unknown,
 ) => void {
   const namesByFile = new Map<string, TestNames>();
   return function simTest(name, options, body) {
@@ -232,6 +222,7 @@ export function createSimTest(
           : await runSeed(declaration, seed, file, format, state);
         if (problem !== null) throw createTestError(problem.text, declared, problem.thrown);
       }
+      for (const message of coverage.describeMissedFaults()) printNote(name, message);
       const untested = coverage.describeProblem();
       if (untested !== null) throw createTestError(visible(untested), declared);
       const missed = [...reached].filter(([, was]) => !was).map(([goal]) => goal);
@@ -329,11 +320,7 @@ async function runSeed(
   const { result } = world;
   for (const [goal, was] of world.goals)
     verify.reached.set(goal, was || (verify.reached.get(goal) ?? false));
-  if (error === null && result === null)
-    return {
-      text: `${name}: the test body returned without \`await sim.run(...)\`, so nothing was simulated`,
-      thrown: null,
-    };
+  if (error === null && result === null) return { text: describeEarlyReturn(name), thrown: null };
   if (divergence !== null)
     return {
       text: `! NON-DETERMINISTIC  ${name}: two runs of seed ${seed} differ: ${divergence}`,

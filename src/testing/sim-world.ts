@@ -1,9 +1,9 @@
-import { checkKeys, displayName, isError } from '../util/index.ts';
+import { wasChecked } from '../checker/index.ts';
+import { checkKeys, describeValue, displayName, isError } from '../util/index.ts';
 import {
   assertSynchronous,
   checkNodes,
   checkRules,
-  findPrograms,
   instantiateRules,
   readRequestWindow,
   SIMULATION_DEFAULTS,
@@ -73,6 +73,14 @@ export class BrokenRule extends Error {
 /** Thrown if a body adds a rule or a fault that can never apply. */
 export class NotExercisedError extends Error {
   override readonly name = 'NotExercisedError';
+}
+
+function checkRule(name: unknown, rule: unknown): void {
+  if (typeof name !== 'string' || typeof rule !== 'function')
+    throw new TypeError(
+      `expected a name and a function, such as ('one leader', () => true), got (${describeValue(name)}, ${describeValue(rule)})`,
+    );
+  checkRules({ [name]: rule });
 }
 
 function rejectLate(subject: string): never {
@@ -214,7 +222,7 @@ export class SimWorld implements RunningSimulation {
       throw new NotExercisedError(
         `two rules are named "${name}", so only one would apply. Rename one of them.`,
       );
-    checkRules({ [name]: holds });
+    checkRule(name, holds);
     this.evaluatedRules.set(name, false);
     let isEvaluated = false;
     return (sim) => {
@@ -233,9 +241,9 @@ export class SimWorld implements RunningSimulation {
    * exercised. If added before {@link run}, it is evaluated after every event, and otherwise
    * immediately.
    */
-  sometimes(name: string, condition: () => boolean): void {
-    checkRules({ [name]: condition });
-    const reached = (): boolean => assertSynchronous(name, condition());
+  sometimes(name: string, condition: (sim: RunningSimulation) => boolean): void {
+    checkRule(name, condition);
+    const reached = (): boolean => assertSynchronous(name, condition(this));
     if (this.result === null) {
       this.goals.set(name, false);
       this.#conditions.push([name, reached]);
@@ -273,7 +281,11 @@ export class SimWorld implements RunningSimulation {
    * it returns the process.
    */
   nodes<T extends NodeProgram = NodeProgram>(name: string): T[] {
-    return findPrograms<T>(this.running, name);
+    if (!this.hasRun)
+      throw new Error(
+        'sim.nodes(): no node exists before sim.run(). Call it in a rule, or after the run',
+      );
+    return this.#simulation?.nodes<T>(name) ?? [];
   }
 
   /** The virtual time since the start in microseconds, unaffected by clock faults. */
@@ -290,12 +302,12 @@ export class SimWorld implements RunningSimulation {
    * Set if the run used an unsupported feature, so that a body that catches the error cannot pass.
    */
   limit: UnsupportedFeatureError | null = null;
-  /** True if the body has read the run's history, and so checks the recorded operations itself. */
+  /** @deprecated Always false: reading the history does not affect what is checked. */
   hasReadHistory = false;
   /** The error that the violated rule threw, such as a failed `expect`. */
   thrown: unknown = null;
   /**
-   * The consistency violation that the model found, or null if there is none or no model is set.
+   * The first violation that ends the body at {@link run}, or null.
    */
   wrongAnswers: Pick<BrokenRule, 'rule' | 'message'> | null = null;
 
@@ -314,7 +326,7 @@ export class SimWorld implements RunningSimulation {
       throw new RangeError(
         `sim.run('${time}') conflicts with the option duration: '${this.#duration}'. Remove one of them.`,
       );
-    const run = this.#trackHistoryAccess(await this.#drive(this));
+    const run = await this.#drive(this);
     this.result = run;
     const violation = checkNodes(run).find(({ verdict }) => verdict === 'violated');
     if (violation === undefined && this.wrongAnswers !== null)
@@ -325,12 +337,12 @@ export class SimWorld implements RunningSimulation {
     throw new BrokenRule(violation.name, violation.sentence, run, cause);
   }
 
-  #trackHistoryAccess(run: SimulatedRun): SimulatedRun {
-    const get = (): SimulatedRun['history'] => {
-      this.hasReadHistory = true;
-      return run.history;
-    };
-    return Object.defineProperty({ ...run }, 'history', { get, enumerable: true });
+  /**
+   * Whether the body has passed the run's history to the checker, with a model or level of its choice.
+   * @internal
+   */
+  get hasCheckedHistory(): boolean {
+    return this.result !== null && wasChecked(this.result.history);
   }
 
   /**

@@ -7,8 +7,6 @@ import {
   describeLines,
   getPlan,
   isCheckName,
-  isUserInvariant,
-  LIVENESS,
   listNodeNames,
   matchRunName,
   nameStatements,
@@ -16,6 +14,7 @@ import {
   PLAN_SEED,
   runScenarioAsync,
   setBaseline,
+  SetupError,
   toSimulatedRun,
   UnsupportedFeatureError,
   type Baseline,
@@ -77,7 +76,7 @@ export async function runAttempt(
   const { world, error, result } = ran;
   if (error !== null || result === null) return ran;
   // These checks depend on what the body did after the run.
-  const inconsistency = world.hasReadHistory ? null : findConsistencyViolation(result);
+  const inconsistency = world.hasCheckedHistory ? null : findConsistencyViolation(result);
   const checks =
     inconsistency === null ? await checkFinishedRun(test, result, runWith) : [inconsistency];
   const late = checks.find(({ verdict }) => verdict === 'violated');
@@ -200,18 +199,26 @@ async function simulateFor(
 }
 
 function deliverRun(test: DeclaredTest, world: SimWorld, result: RunResult): SimulatedRun {
-  const violation =
-    result.properties.find(
-      (one) => (isUserInvariant(one) || one.name === LIVENESS) && one.verdict === 'violated',
-    ) ?? (test.options.model === undefined ? null : findConsistencyViolation(result));
-  if (violation !== null)
+  // The body has not made its assertions yet.
+  const properties = result.properties.filter(({ name }) => name !== EXPECTATIONS);
+  // It may check the history itself, and so replace the inferred model.
+  const isDeferred = (name: string): boolean =>
+    test.options.model === undefined && isConsistency(name);
+  const violation = properties.find(
+    ({ name, verdict }) => verdict === 'violated' && !isDeferred(name),
+  );
+  if (violation !== undefined)
     world.wrongAnswers = { rule: violation.name, message: violation.sentence };
   try {
-    return toSimulatedRun(result);
+    return { ...toSimulatedRun(result), verdicts: properties };
   } catch (error) {
     if (error instanceof UnsupportedFeatureError) world.limit = error;
     throw error;
   }
+}
+
+export function describeEarlyReturn(name: string): string {
+  return `${name}: the test body returned without \`await sim.run(...)\`, so nothing was simulated`;
 }
 
 /** Throws if the outcome of a resumed body cannot be trusted. */
@@ -223,6 +230,7 @@ type CheckEnd = (hasReturned: boolean) => void;
  */
 class ResumableTestBody implements TestRun {
   readonly world: SimWorld;
+  readonly #name: string;
   readonly #nodes: readonly string[];
   #resume: (run: SimulatedRun) => void = () => undefined;
   #error: Error | null = null;
@@ -231,6 +239,7 @@ class ResumableTestBody implements TestRun {
 
   /** @throws Error if the body awaits anything before it calls `sim.run()`. */
   constructor({ name, options, body }: DeclaredTest, seed: string, checkEnd?: CheckEnd) {
+    this.#name = name;
     this.#checkEnd = checkEnd;
     this.#nodes = listNodeNames(options.nodes);
     this.world = new SimWorld(
@@ -259,6 +268,9 @@ class ResumableTestBody implements TestRun {
   end(run: EndedRun): readonly InvariantViolation[] {
     // In this case `sim.run()` would throw, so the rest of the body does not run.
     if (run.unsupported.length > 0) return [];
+    runPromiseJobs();
+    if (this.#hasReturned && this.#error === null)
+      throw new SetupError(describeEarlyReturn(this.#name));
     this.#resume({ ...run, nodes: this.#nodes, always: this.world.listRules(), broken: null });
     runPromiseJobs();
     this.#checkEnd?.(this.#hasReturned);

@@ -36,7 +36,7 @@ export function createTestServices(
   begin: (seed: string) => TestRun,
 ): ServicesSubject<RuleMonitor> {
   const { nodes, watched, plan, model, promises, programs = [], clusters = [] } = options;
-  const { hasCalendar, httpMocks, replicaGroups = [] } = options;
+  const { hasCalendar, httpMocks, ownNodes, replicaGroups = [] } = options;
   const names = listNodeNames(nodes);
   const runs = new WeakMap<RuleMonitor, TestRun>();
   const unfinished = new WeakSet<RuleMonitor>();
@@ -52,6 +52,7 @@ export function createTestServices(
       clusters,
       replicaGroups,
       hasCalendar,
+      ownNodes,
       httpMocks,
     }),
     ownProperties: [...rules, ...(promises ?? [])],
@@ -73,12 +74,10 @@ export function createTestServices(
         atEnd: true,
       },
     ],
-    ...(model === undefined && 'services' in options
-      ? {
-          withoutModel: (watch) =>
-            watch !== null && runs.get(watch)!.world.hasReadHistory ? 'note' : 'infer',
-        }
-      : {}),
+    ...(model === undefined && {
+      withoutModel: (watch) =>
+        watch !== null && runs.get(watch)!.world.hasCheckedHistory ? 'note' : 'infer',
+    }),
     createMonitor: (_servers, _config, _nameOf, report, nowUs, seed = '') => {
       const run = begin(seed);
       const { world } = run;

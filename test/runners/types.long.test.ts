@@ -1,6 +1,6 @@
-import { cpSync, symlinkSync } from 'node:fs';
+import { cpSync, readFileSync, symlinkSync } from 'node:fs';
 import { join } from 'node:path';
-import { afterAll, beforeAll, it } from 'vitest';
+import { afterAll, beforeAll, expect, it } from 'vitest';
 
 import { expectDeclarationsToCompile, expectToCompile } from './compile.ts';
 import { Installed } from './installed.ts';
@@ -62,4 +62,28 @@ it("the shipped TypeScript examples and templates compile with the project's str
       recursive: true,
     });
   expectToCompile(installed, 'typescript-newest', project, []);
+});
+
+it('the examples in the README compile with --strict', () => {
+  const root = join(import.meta.dirname, '../..');
+  const blocks = [
+    ...readFileSync(join(root, 'README.md'), 'utf8').matchAll(/```[jt]s\n([^]*?)```/g),
+  ];
+  const files = Object.fromEntries(
+    // JSDoc types count only in JavaScript.
+    blocks.map(([, code], index) => [`${index}.${code!.includes('@type') ? 'mjs' : 'mts'}`, code!]),
+  );
+  expect(Object.keys(files)).not.toEqual([]);
+  const project = installed.project('readme', {
+    ...files,
+    // These stand for the reader's own library.
+    'raft.d.mts':
+      'export class Raft { constructor(options: object); on(event: string, listener: Function): this; receive(from: string, message: unknown): void; propose(command: string): void }',
+    'store.d.mts': 'export class Store { constructor(directory: string) }',
+  });
+  const options = '--noEmit --strict --checkJs --skipLibCheck --module nodenext --types node';
+  expectToCompile(installed, 'typescript-newest', project, [
+    ...options.split(' '),
+    ...Object.keys(files),
+  ]);
 });

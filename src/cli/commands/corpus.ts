@@ -4,6 +4,7 @@ import { join } from 'node:path';
 import {
   isSuite,
   isAccepted,
+  listIncompleteEntries,
   readSubject,
   withoutFixed,
   type Expectation,
@@ -14,12 +15,7 @@ import {
 import type { RunOutcome } from '../../scenario/index.ts';
 import { Background } from '../background/background.ts';
 import { toSubjectData } from '../background/jobs.ts';
-import {
-  listCorpusFiles,
-  listIncompleteEntries,
-  readExpectation,
-  type CorpusFile,
-} from '../inputs/corpus-files.ts';
+import { listCorpusFiles, readExpectation, type CorpusFile } from '../inputs/corpus-files.ts';
 import { createEntryReport, formatEntryReport, type EntryReport } from '../runs/entry-report.ts';
 import { openEntrySource, type EntrySource } from '../runs/entry-source.ts';
 import { saveEntry, writeExpectation } from '../runs/save-entry.ts';
@@ -160,7 +156,14 @@ export async function verifyCorpus(options: CorpusOptions): Promise<number> {
       ...notRun.map(({ reason }) => `NOT  ${reason}`),
       formatSummary(outcomes) + (notRun.length > 0 ? `, ${notRun.length} not run` : ''),
     ]);
-  else print(JSON.stringify({ entries: rows, notRun, outcome }, null, 2));
+  else {
+    const entries = rows.map((row, index) => ({
+      ...row,
+      file: files[index]!.scenarioFile,
+      outcome: outcomes[index],
+    }));
+    print(JSON.stringify({ entries, notRun, outcome }, null, 2));
+  }
   if (signalCode !== null) {
     printStderr(`interrupted after ${rows.length} of ${files.length} entries`);
     return signalCode;

@@ -52,6 +52,7 @@ const asking = defineProtocol({
     createClient: () => ({ perform: () => undefined }),
   },
   workload: { operations: [] },
+  checks: { model: null },
 });
 
 /** Returns the response times of a server with this capacity. */

@@ -64,7 +64,7 @@ function isFlat(definition: unknown): definition is FlatOptions {
   return typeof (definition as Partial<FlatOptions> | undefined)?.createServer === 'function';
 }
 
-/** Adds the optional members, and resolves the model. */
+/** Adds the optional members, and resolves the model. Only `model: null` leaves the history unchecked. */
 export function fillDefaults<Monitor>(
   flat: SmallProtocol<unknown, Monitor>,
 ): ProtocolDefinition<unknown, Monitor> {
@@ -84,6 +84,7 @@ export function fillDefaults<Monitor>(
     configKeys: Object.fromEntries(
       Object.entries(table).map(([key, { sentence }]) => [key, sentence] as const),
     ),
+    ...(flat.model === undefined && { withoutModel: () => 'infer' }),
     ...members,
     ...(typeof model === 'object' && model !== null
       ? { model: null, specification: model }

@@ -1,4 +1,10 @@
-import { isSuite, listUnchecked, type CampaignResult, type Omission } from '../../search/index.ts';
+import {
+  isSuite,
+  describeMissedFaults,
+  listUnchecked,
+  type CampaignResult,
+  type Omission,
+} from '../../search/index.ts';
 import { toRunSubject, UNTESTED_HISTORY } from '../../scenario/index.ts';
 import { displayName } from '../../util/index.ts';
 import { listCampaignNotes } from '../text/note-lines.ts';
@@ -68,8 +74,11 @@ export function listRunNotes({ tally, subjects }: CampaignResult, isVerbose: boo
 }
 
 export function describeUnchecked(tally: CampaignResult['tally']): string[] {
-  return listUnchecked(tally).map(
-    ({ scenario, property, reason }) =>
-      `No run of ${scenario} checked ${displayName(property)}: ${reason}.`,
-  );
+  return [
+    ...describeMissedFaults(tally, Object.keys(tally.scenarios ?? {}).length > 1),
+    ...listUnchecked(tally).map(
+      ({ scenario, property, reason }) =>
+        `No run of ${scenario} checked ${displayName(property)}: ${reason}.`,
+    ),
+  ];
 }

@@ -154,6 +154,8 @@ export function formatOutcomeCounts(
     `${counts.passed} passed, ${counts.failed} failed, ${counts.inconclusive} inconclusive`,
   ];
   if (counts.notCarriedOut !== undefined) parts.push(`${counts.notCarriedOut} not carried out`);
+  if (counts.missedFault !== undefined)
+    parts.push(`${counts.missedFault} without a scheduled fault`);
   if (tally.errorCount > 0) parts.push(`${tally.errorCount} not checked`);
   if (tally.divergenceCount > 0) parts.push(`${tally.divergenceCount} non-deterministic`);
   const missing = omissions.filter((one) => one.isIntended !== true);

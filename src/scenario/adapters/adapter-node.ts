@@ -1,5 +1,5 @@
 import { relative } from 'node:path';
-import { pathToFileURL } from 'node:url';
+import { fileURLToPath, pathToFileURL } from 'node:url';
 
 import type {
   ClientContext,
@@ -18,7 +18,13 @@ import {
   type NodeId,
   type Simulation,
 } from '../../sim/index.ts';
-import { fact, describeValue, toError } from '../../util/index.ts';
+import {
+  fact,
+  describeValue,
+  isInternalFrame,
+  parseFramePlace,
+  toError,
+} from '../../util/index.ts';
 import { listUserFrames } from '../checks/exceptions.ts';
 import { getKernel, runtime } from '../services/lifecycle/service-runtime.ts';
 import { SetupError } from '../run/setup-error.ts';
@@ -46,6 +52,12 @@ const START_TIMEOUTS = 4;
 export function throwAdapterMistake(simulation: Simulation): void {
   const mistake = simulation.context.get(MISTAKE);
   if (mistake !== undefined) throw mistake;
+}
+
+function findUserFrame(error: Error): string {
+  const isOwn = (frame: string): boolean =>
+    !/node:|\(<anonymous>\)/.test(frame) && !isInternalFrame(frame);
+  return listUserFrames(error).find(isOwn) ?? '';
 }
 
 function createDirectory(env: NodeEnv): void {
@@ -196,7 +208,7 @@ export class AdapterNode<Monitor = unknown> implements ClientProgram {
   /** Ends the command with an error about the adapter, even if its library catches the exception. */
   reject(problem: string, fix: string): never {
     const { simulation } = IncarnationEnv.hostOf(this.env);
-    const file = relative(this.#projectFolder, this.#settings.entry);
+    const file = this.#findCaller() ?? relative(this.#projectFolder, this.#settings.entry);
     simulation.stop();
     throw simulation.context.getOrCreate(
       MISTAKE,
@@ -205,6 +217,16 @@ export class AdapterNode<Monitor = unknown> implements ClientProgram {
           `${file}, on ${this.env.name}: ${this.#process.paths.toHostText(problem)}. ${fix}.`,
         ),
     );
+  }
+
+  /** Returns the user's file and line, if their code is calling a function of the context. */
+  #findCaller(): string | undefined {
+    const error = new Error();
+    runtime.loaded.PortableStacks.restore(error);
+    const place = parseFramePlace(findUserFrame(error));
+    if (place === null) return undefined;
+    const path = place.file.startsWith('file:') ? fileURLToPath(place.file) : place.file;
+    return `${relative(this.#projectFolder, path)}:${place.line}`;
   }
 
   /** Adds a line to the summary about something that the run does not test. */
@@ -232,7 +254,7 @@ export class AdapterNode<Monitor = unknown> implements ClientProgram {
   /** A failed assertion, or an error in the library, is a finding that needs a seed and a replay. */
   #isAdapterMistake(error: Error): boolean {
     const { entry } = this.#settings;
-    const frame = listUserFrames(error).find((one) => !/node:|\(<anonymous>\)/.test(one)) ?? '';
+    const frame = findUserFrame(error);
     return (
       error.name !== 'AssertionError' &&
       [entry, pathToFileURL(entry).href].some((file) => frame.includes(`${file}:`))

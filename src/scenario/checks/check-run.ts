@@ -46,6 +46,7 @@ import { displayName } from '../../util/index.ts';
 import { listMetricDefinitions } from '../metrics/metric-definitions.ts';
 import { findServiceChecks } from './service-checks.ts';
 import { hasUnexpectedViolation, markUnfinished } from './unfinished-checks.ts';
+import { checkFaultEffects } from './scheduled-faults.ts';
 
 const NOT_APPLICABLE: CheckResult = {
   verdict: 'vacuous',
@@ -87,7 +88,7 @@ export function checkRun(
         services && ((node) => services.nameService(world.simulation, node)),
       ),
     ],
-    [FAULTS_TOOK_EFFECT, checkFaultEffects(world)],
+    [FAULTS_TOOK_EFFECT, checkFaultEffects(scenario, world.faults)],
     // With a planted bug, `bug-acts` is added later, after the control run.
     ...(scenario.bug === null ? [[BUG_ACTS, null] as const] : []),
   ];
@@ -246,36 +247,6 @@ function checkIdleState(world: World, liveness: LivenessPhase | null): CheckResu
     liveness.idleState.result ??
     skipUnasked(world.core === null ? 'the run ended before the system was idle' : NOT_HEALED)
   );
-}
-
-/** Checks that each scheduled fault had an effect. Returns null if there is none. */
-function checkFaultEffects(world: World): CheckResult | null {
-  if (world.scenario.faults.length === 0) return null;
-  const named = new Set(world.scenario.faults.map((fault) => fault.id));
-  const mandatory = world.faults
-    .reports()
-    .filter(({ id }) => named.has(id) && !world.scenario.mayMiss.has(id));
-  if (mandatory.length === 0) return null;
-  const ineffective = mandatory.filter(({ effect }) => effect === 0);
-  if (ineffective.length === 0) return { verdict: 'holds' };
-  return {
-    verdict: 'vacuous',
-    sentence: `${ineffective.map(({ id }) => id).join(', ')} had no effect, so the run does not test ${ineffective.length === 1 ? 'this fault' : 'these faults'}.`,
-    because: [
-      ...ineffective.map(({ id, kind, state, targets, awaitedRole }) =>
-        state === 'waiting'
-          ? `${id} (${displayName(kind)}) was never injected: ${describeWait(awaitedRole)}.`
-          : `${id} (${displayName(kind)}) on ${targets.join(', ') || 'no node'} did not block, kill or change anything.`,
-      ),
-      "Change the fault's time or target, or add `mayMiss: true` to it if it need not have an effect.",
-    ],
-  };
-}
-
-function describeWait(role: string | undefined): string {
-  if (role === undefined) return 'its start time or trigger was not reached';
-  const state = role === 'holder' ? 'held a lock' : `was the ${role}`;
-  return `no client ${state} when it was due, or later in the fault phase`;
 }
 
 /** Checks the `require` section. Returns null if it is empty. */

@@ -13,7 +13,7 @@ import { excuseAnomalies } from './excused-anomalies.ts';
 import { findFurtherAnomalies, hasIndependentKeys } from './further-anomalies.ts';
 import { NO_FINAL_READS, checkLevels } from './level-checks.ts';
 import { PassedHistories } from './passed-histories.ts';
-import { canInferModel, createUncheckedNote, checkWithInferredModel } from './infer-model.ts';
+import { createUncheckedNote, checkWithInferredModel } from './infer-model.ts';
 import {
   createProperty,
   isUntested,
@@ -27,7 +27,6 @@ import {
 import { LINEARIZABLE } from '../model/property-names.ts';
 import type { Scenario } from '../model/scenario.ts';
 import type { World } from '../run/world.ts';
-import { findServiceChecks } from './service-checks.ts';
 
 /** The kind of the checker's notes, such as that a history contains no read. */
 export const UNTESTED_HISTORY = 'untested-history';
@@ -55,14 +54,9 @@ export function checkHistoryLevels(
   if (only !== undefined && levels.length === 0) return [];
   const fallback = model === null ? scenario.subject.withoutModel?.(world.monitor) : undefined;
   const { limits } = world.simulation;
-  // Invariants replace a model. Operations that fit one are still checked.
-  const isOptional =
-    model === null && findServiceChecks(scenario)?.hasInvariants(world.simulation) === true;
-  if (fallback === 'note' && history.length > 0 && !isOptional)
-    limits.note(createUncheckedNote(history, 'none is set'));
-  const isChecked =
-    model !== null ||
-    (fallback === 'infer' && history.length > 0 && (!isOptional || canInferModel(history)));
+  if (fallback === 'note' && history.length > 0)
+    limits.note(createUncheckedNote(history, '`model` is null, or the test checks them itself'));
+  const isChecked = model !== null || (fallback === 'infer' && history.length > 0);
   // Without clients or without a model, only the levels that the scenario declares are reported.
   if ((world.drivers.length === 0 && history.length === 0) || !isChecked)
     return levels.map((level) => [level, scenario.suiteLevel === undefined ? null : NO_HISTORY]);

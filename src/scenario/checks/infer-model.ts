@@ -14,16 +14,6 @@ const QUERIES = [...READS, 'contains', 'length', 'peek', 'dequeue', 'poll', 'pop
 /** @own The operations of the built-in models */
 const WRITES = ['add', 'write', 'put', 'set', 'append', 'insert', 'enqueue', 'push', 'transfer'];
 
-/** Whether the operations fit a model, and include a read for it to check. */
-export function canInferModel(history: History): boolean {
-  try {
-    return hasRead(history) && chooseModel(readValues(history).history) !== undefined;
-  } catch (error) {
-    if (error instanceof CheckError) return false;
-    throw error;
-  }
-}
-
 /** Checks a history against the model that `splitbrain check` would choose for it. */
 export function checkWithInferredModel<Level>(
   history: History,

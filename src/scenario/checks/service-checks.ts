@@ -35,8 +35,6 @@ export interface ServiceChecks {
   finish(world: World): void;
   /** Whether {@link finish} is in progress. */
   isFinishing(world: World): boolean;
-  /** Whether the run has an invariant that can fail it, which makes a model optional. */
-  hasInvariants(simulation: Simulation): boolean;
   checkInvariants(world: World): Findings;
   /** Names a node in the place of a failure. */
   nameService(simulation: Simulation, node: number): string;

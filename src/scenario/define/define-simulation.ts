@@ -1,20 +1,5 @@
-import {
-  CONSISTENCIES,
-  findConsistency,
-  type Consistency,
-  type ConsistencyName,
-  type Model,
-  type ModelName,
-} from '../../checker/index.ts';
 import type { ProtocolDefinition } from '../../protocols/index.ts';
-import {
-  CHECK_ALIASES,
-  checkKeys,
-  describeValue,
-  suggest,
-  toStoredKeys,
-  type KeySet,
-} from '../../util/index.ts';
+import { checkKeys, type KeySet } from '../../util/index.ts';
 import { checkAdapterOptions, type WorkloadOptions } from './adapter-options.ts';
 import { createAdapterSimulation } from './adapter-simulation.ts';
 import { SERVICE_OPTION_KEYS } from './check-services.ts';
@@ -23,6 +8,7 @@ import type { RunSubject } from '../model/subject.ts';
 import { compileSpec } from '../compile/compile.ts';
 import { checkNodeNames } from '../compile/node-names.ts';
 import { expandCompose, type ComposeServiceOptions, type Expanded } from './expand-compose.ts';
+import { HISTORY_OPTION_KEYS, toStoredDefinition, type HistoryOptions } from './history-options.ts';
 import { combineParts, nameClients, type LearnedPart } from './learned-parts.ts';
 import type { Problems } from '../spec/problems.ts';
 import {
@@ -46,7 +32,7 @@ import { createServicesSubject, type PlantedNodes } from './services-subject.ts'
  * The options of {@link simulation}: the code under test, its rules, and a {@link SimulationSpec}.
  */
 export interface SimulationDefinition
-  extends SimulationSpec, ComposeServiceOptions, WorkloadOptions {
+  extends SimulationSpec, ComposeServiceOptions, WorkloadOptions, HistoryOptions {
   /** The name that commands use for it: lower-case letters, digits and `-`. */
   readonly name: string;
   /** One line for lists and reports. @defaultValue the name */
@@ -68,16 +54,6 @@ export interface SimulationDefinition
   readonly always?: Rules;
   /** Rules that must become true within `liveness` (default 10 s) after the faults have ended. */
   readonly eventually?: Rules;
-  /**
-   * The model that checks the recorded operations, or `null` for none. By default it is inferred
-   * from the operations, except for `nodes` without services that have `always` or `eventually`
-   * rules.
-   */
-  readonly model?: ModelName | Model | null;
-  /** The consistency levels that the history must satisfy. @defaultValue `['linearizable']` */
-  readonly consistency?: readonly ConsistencyName[];
-  /** Alias of `consistency`. */
-  readonly promises?: readonly Consistency[];
   /** Deliberately broken nodes, by bug id, to verify that the rules catch them. */
   readonly bugs?: Readonly<Record<string, PlantedNodes>>;
 }
@@ -91,9 +67,7 @@ const DEFINITION_KEYS: KeySet<Omit<SimulationDefinition, keyof SimulationSpec>> 
   learned: true,
   always: true,
   eventually: true,
-  model: true,
-  consistency: true,
-  promises: true,
+  ...HISTORY_OPTION_KEYS,
   bugs: true,
 };
 const BUG_KEYS: KeySet<PlantedNodes> = { mutation: true, nodes: true };
@@ -149,29 +123,6 @@ export function simulation(definition: SimulationDefinition): SimulationModule {
   );
 }
 
-/**
- * Renames `consistency` to `promises`, and resolves aliases of its levels, such as `causal`.
- * @throws ScenarioError if the options have both, or a level is unknown.
- */
-export function toStoredDefinition<Options extends object>(
-  options: Options,
-  problems: Problems,
-): Options {
-  const stored = toStoredKeys(options, CHECK_ALIASES, (message, fix, key) => {
-    problems.add([], message, fix, key);
-  });
-  const { promises: written } = stored as { promises?: unknown };
-  const promises = [written ?? []].flat().map((name: unknown) => {
-    const text = typeof name === 'string' ? name : describeValue(name);
-    const level = findConsistency(text);
-    if (level === undefined)
-      problems.add(['consistency'], `unknown level "${text}"`, suggest(text, CONSISTENCIES));
-    return level;
-  });
-  problems.throwIfAny();
-  return written === undefined || written === null ? stored : { ...stored, promises };
-}
-
 /** The part of {@link simulation} that a services file shares. `spec` has passed the schema. */
 export function createSimulation(
   written: Expanded<Omit<SimulationDefinition, keyof SimulationSpec>>,
@@ -195,21 +146,10 @@ export function createSimulation(
       ...invariants.filter((one) => !SERVICE_INVARIANTS.includes(one)).map(({ name }) => name),
       ...(definition.promises ?? []),
     ],
-    withoutModel: () => chooseFallback(written),
   };
   // A services file may also have `require` and `properties`, whose names depend on the subject.
   const scenario = toStoredNames(document, problems, subject);
   checkNodeNames(scenario, problems);
   compileSpec(scenario, subject, problems);
   return { protocol: subject, scenario };
-}
-
-/**
- * Rules about user-defined nodes often replace a model, because the nodes guarantee less than any
- * model.
- */
-function chooseFallback(written: SimulationDefinition): 'infer' | 'note' {
-  const { model, services, always, eventually } = written;
-  const hasRulesInstead = services === undefined && (always ?? eventually) !== undefined;
-  return model === null || hasRulesInstead ? 'note' : 'infer';
 }

@@ -1,6 +1,11 @@
-import { check, fact, renderViolation, type CheckOptions } from '../../checker/index.ts';
+import {
+  check,
+  fact,
+  isConsistency,
+  renderViolation,
+  type CheckOptions,
+} from '../../checker/index.ts';
 import { History } from '../../history/index.ts';
-import { createLimitProperty } from '../checks/simulator-limits.ts';
 import {
   toCheckResult,
   createProperty,
@@ -25,12 +30,12 @@ export interface Evaluation {
 
 /**
  * Returns the verdicts on a run or a history as plain data.
- * @param options The options of `check()`. A scenario run does not need them. The history of a
- * `simulate()` run is checked only if they are given.
+ * @param options The options of `check()`. For a `simulate()` run, they replace its own `model` and
+ * `consistency`.
  * @throws CheckError if the history does not fit the model.
  *
  * @example
- * const { outcome, properties } = evaluate(simulate({ nodes }), { model: 'kv' });
+ * const { outcome, properties } = evaluate(simulate({ nodes }));
  * const violations = properties.filter(({ verdict }) => verdict === 'violated');
  */
 export function evaluate(
@@ -47,16 +52,15 @@ function listProperties(
 ): readonly PropertyResult[] {
   if (subject instanceof History) return [checkHistory(subject, options)];
   if ('properties' in subject) return subject.properties;
-  const stopped = subject.otherVerdicts?.find((one) => one.cutShort);
+  const own = subject.verdicts ?? checkNodes(subject);
+  if (options === undefined) return own;
+  const checked = checkHistory(subject.history, options);
+  const stopped = own.find((one) => one.cutShort);
+  const isOpen = checked.verdict === 'holds' || checked.verdict === 'vacuous';
   return [
-    ...(subject.unsupported.length === 0 ? [] : [createLimitProperty(subject.unsupported, null)]),
-    ...checkNodes(subject),
-    ...(options === undefined ? [] : [checkHistory(subject.history, options)]),
-  ].map((one) =>
-    stopped !== undefined && (one.verdict === 'holds' || one.verdict === 'vacuous')
-      ? createProperty(one.name, cutShort(stopped.sentence))
-      : one,
-  );
+    ...own.filter(({ name }) => !isConsistency(name)),
+    stopped && isOpen ? createProperty(checked.name, cutShort(stopped.sentence)) : checked,
+  ];
 }
 
 /**
@@ -71,7 +75,7 @@ function checkHistory(history: History, options?: CheckOptions): PropertyResult 
 
 /** Returns the verdicts on user-defined nodes: their rules, and whether one of them threw. */
 export function checkNodes(run: SimulatedRun): PropertyResult[] {
-  const { nodes, always, broken, failures, otherVerdicts = [] } = run;
+  const { nodes, always, broken, failures, verdicts = [] } = run;
   return [
     ...always.map((name) =>
       createProperty(
@@ -82,7 +86,7 @@ export function checkNodes(run: SimulatedRun): PropertyResult[] {
               ...renderViolation({ ...fact`${broken.sentence}`, kind: name }),
               event: broken.event,
             }
-          : (otherVerdicts.find((one) => one.name === name) ?? { verdict: 'holds' }),
+          : (verdicts.find((one) => one.name === name) ?? { verdict: 'holds' }),
       ),
     ),
     createProperty(

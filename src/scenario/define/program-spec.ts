@@ -2,7 +2,7 @@
 // schema and the compiler of scenario files, so that all entry points report the same errors.
 import { z } from 'zod';
 
-import { addPublicNames, describeValue, isMapping, type Path } from '../../util/index.ts';
+import { addPublicNames, describeValue, isMapping, omit, type Path } from '../../util/index.ts';
 import type { RunNote } from '../../sim/index.ts';
 import { compileSpec } from '../compile/compile.ts';
 import { listClientNames, listNodeNames } from '../model/node-source.ts';
@@ -23,6 +23,7 @@ import { specShape, type WrittenSpec } from '../spec/spec-schema.ts';
 import { resolveDefaultProfile, splitFaults } from '../spec/split-faults.ts';
 import type { RunSubject } from '../model/subject.ts';
 import { copyDefined } from '../spec/scenario-source.ts';
+import { addOptionProblems } from '../spec/program-options.ts';
 
 /** A function whose options include a `SimulationSpec`. */
 export interface EntryPoint {
@@ -76,6 +77,7 @@ export function parseSpec(entry: EntryPoint, options: unknown): ParsedSpec {
   ];
   const issues = strictSpec.safeParse(current, PARSE_OPTIONS).error?.issues ?? [];
   problems.addSchemaIssues(issues, listKeys, entry.advice);
+  addOptionProblems(omit(options, ...Object.keys(written)), problems);
   problems.throwIfAny();
   return { spec: current, numeric, problems };
 }

@@ -1,7 +1,7 @@
 import type { InvariantViolation, ReportViolation } from '../../protocols/index.ts';
 import type { NodeEnv, NodeId, NodeProgram } from '../../sim/index.ts';
 import { ServiceMonitor, type MonitoredNodes } from '../services/checks/service-monitor.ts';
-import { findPrograms } from '../model/node-source.ts';
+import { checkNodeName, findPrograms } from '../model/node-source.ts';
 import {
   assertSynchronous,
   checkRules,
@@ -10,6 +10,7 @@ import {
   type RunningSimulation,
 } from '../spec/rules.ts';
 import { getKernel } from '../services/lifecycle/service-runtime.ts';
+import { describeValue } from '../../util/index.ts';
 
 export interface RuleSet {
   readonly always?: Rules;
@@ -67,7 +68,9 @@ export class RuleMonitor implements RunningSimulation {
   }
 
   nodes<T extends NodeProgram = NodeProgram>(name: string): T[] {
-    return findPrograms<T>(this.running, name);
+    const programs = findPrograms<T>(this.running, name);
+    if (programs.length === 0) checkNodeName('sim.nodes()', [...this.#programs.keys()], name);
+    return programs;
   }
 
   onStart(env: NodeEnv, name: string, program: NodeProgram): void {
@@ -116,8 +119,13 @@ export class RuleMonitor implements RunningSimulation {
       const result = rule(this);
       if (result === true) return [];
       assertSynchronous(invariant, result);
-      const sentence = result === false ? `the rule "${invariant}" returned false` : result;
+      const sentence = typeof result === 'string' ? result : describeResult(invariant, result);
       return [{ invariant, sentence, because: [], nodes: [] }];
     });
   }
+}
+
+function describeResult(rule: string, result: unknown): string {
+  const advice = result === false ? '' : '. A rule must return true if it holds';
+  return `the rule "${rule}" returned ${describeValue(result)}${advice}`;
 }

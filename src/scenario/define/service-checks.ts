@@ -21,7 +21,7 @@ import {
 import { checkClientExits, checkServiceCoverage } from '../services/checks/service-coverage.ts';
 import { startExperiment } from '../services/experiments/run-experiment.ts';
 import { finishServices, isFinishing } from '../services/invariants/phase.ts';
-import { findInvariantRun, hasInvariants } from '../services/invariants/run-state.ts';
+import { findInvariantRun } from '../services/invariants/run-state.ts';
 import { checkUserInvariants } from '../services/invariants/verdicts.ts';
 import { FaultFreeCheck } from '../services/resilience/fault-free-check.ts';
 import { observeForChecks } from '../services/resilience/observations.ts';
@@ -37,7 +37,6 @@ export const SERVICE_CHECKS: ServiceChecks = {
   awaitPorts,
   finish: finishServices,
   isFinishing,
-  hasInvariants,
   checkInvariants: checkUserInvariants,
   nameService,
   checkCoverage,

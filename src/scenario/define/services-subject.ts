@@ -4,7 +4,7 @@
 
 import type { Consistency, Model, ModelName } from '../../checker/index.ts';
 import { fillDefaults, type ClientContext, type ServerContext } from '../../protocols/index.ts';
-import type { NodeProgram } from '../../sim/index.ts';
+import { IncarnationEnv, type NodeProgram } from '../../sim/index.ts';
 import { SERVICE_INVARIANTS } from '../services/checks/service-monitor.ts';
 import {
   createBuilders,
@@ -44,7 +44,7 @@ interface ServicesDefinition extends RuleSet, Partial<ServiceNodes> {
 
 /** Builds the subject of `simulation()`, `simulate()`, `simTest()` and services files. */
 export function createServicesSubject(definition: ServicesDefinition): CheckedSubject<RuleMonitor> {
-  const { name, nodes, bugs = {}, model = null, promises, watched, plan } = definition;
+  const { name, nodes, bugs = {}, model, promises, watched, plan } = definition;
   const { always, eventually, clusters = [], programs = [] } = definition;
   const rules = [always, eventually].flatMap((some) => Object.keys(instantiateRules(some)));
   const names = listNodeNames(nodes);
@@ -53,12 +53,13 @@ export function createServicesSubject(definition: ServicesDefinition): CheckedSu
   return {
     ...fillDefaults<RuleMonitor>({
       name,
-      model,
+      ...(model !== undefined && { model }),
       operations: [],
       createServer: startNode,
       createClient: (context) => Object.assign(startNode(context), { perform: () => undefined }),
     }),
     ...PEER_NODES,
+    ...(model === null && { withoutModel: () => 'note' }),
     kind: watched === undefined ? 'nodes' : 'services',
     isBuiltIn: false,
     needsTrace: watched !== undefined,
@@ -96,7 +97,7 @@ export function createServicesSubject(definition: ServicesDefinition): CheckedSu
       id,
       mutation,
       source: name,
-      caughtBy: [...rules, ...(model === null ? [] : ['linearizable'])],
+      caughtBy: [...rules, ...(model ? ['linearizable'] : [])],
       needs: [],
       rarity: 'medium',
     })),
@@ -109,6 +110,7 @@ function createNodeStarter(definition: ServicesDefinition): (context: NodeContex
   const { nodes, bugs = {}, programs = [] } = definition;
   const correct = createBuilders(nodes);
   const names = Object.keys(correct);
+  const { ownNodes = names } = definition;
   const clients = listClientNames(nodes, definition.clients ?? []);
   const planted = mapValues(bugs, (bug) => createBuilders(withPlanted(nodes, bug)));
   return ({ env, servers, bug, monitor, record }) => {
@@ -118,6 +120,7 @@ function createNodeStarter(definition: ServicesDefinition): (context: NodeContex
     const name = names.includes(env.name) ? env.name : findByPosition();
     const builders = planted[bug ?? ''] ?? correct;
     if (programs.length > 0) runtime.ifLoaded?.declarePrograms(env, programs);
+    if (ownNodes.includes(name)) IncarnationEnv.watchCalls(env);
     // `--set clients` may add clients, which all have the same builder.
     const program = (builders[name] ?? builders[clients.at(-1)!]!)(env, record!);
     monitor?.onStart(env, name, program);

@@ -14,7 +14,12 @@ import {
   listMembers,
 } from '../services/lifecycle/clusters.ts';
 import { compileVolumes } from './volumes.ts';
-import type { NodeBuilder, NodeSource, NodeSources } from '../model/node-source.ts';
+import {
+  listNodeNames,
+  type NodeBuilder,
+  type NodeSource,
+  type NodeSources,
+} from '../model/node-source.ts';
 import { findExpectedFailuresProblem } from '../services/checks/expected-failures.ts';
 import { ServiceActivity, type ServiceSetup } from '../services/activity/service-activity.ts';
 import { describeOmissions, resolveServiceCommand, type Service } from '../../project/index.ts';
@@ -26,7 +31,7 @@ import {
   createProbeNodes,
   type LifecyclePlan,
 } from '../services/lifecycle/plan.ts';
-import { isHttpMock, registerServer } from '../services/lifecycle/server-states.ts';
+import { isHttpMock, isServer, registerServer } from '../services/lifecycle/server-states.ts';
 import { getSetupData, isSetupRequested } from '../services/lifecycle/setup-data.ts';
 import {
   findSetupExport,
@@ -44,6 +49,8 @@ import { listResponders } from './responders.ts';
 export interface ServiceNodes {
   readonly nodes: NodeSources;
   readonly clients: readonly string[];
+  /** The nodes that the user wrote against `env`. Defaults to all. */
+  readonly ownNodes?: readonly string[] | undefined;
   /** The nodes for the service monitor. It is missing if there are no services. */
   readonly watched?: MonitoredNodes | undefined;
   /** The start order and restart policies. It is missing if no lifecycle option is used. */
@@ -159,6 +166,7 @@ export function createServiceNodes(
     plan: plan === null ? undefined : { ...plan, programs },
     nodes: { ...probeNodes, ...serviceNodes, ...otherNodes, ...clientNodes },
     clients: clientNames,
+    ownNodes: listOwnNodes(nodes),
     programs,
     checkSource,
     hasCalendar: needsRuntime,
@@ -166,6 +174,14 @@ export function createServiceNodes(
     clusters: setup.clusters,
     replicaGroups: listReplicaGroups(services),
   };
+}
+
+/** `nodes` may also have servers from the catalogue. */
+function listOwnNodes(nodes: NodeSources): string[] {
+  return Object.entries(nodes).flatMap(([name, entry]) => {
+    const source = isCounted(entry) ? entry[0] : entry;
+    return isServer(source) || isCluster(source) ? [] : listNodeNames({ [name]: entry });
+  });
 }
 
 function createSetup(
@@ -258,7 +274,11 @@ function isMock(source: object): source is Mock {
   return 'listSideEffects' in source;
 }
 
-type Body = (client: ServiceClient, open: (file: string) => unknown, env: NodeEnv) => Promise<void>;
+type Body = (
+  client: ServiceClient,
+  open: (file: string) => unknown,
+  env: NodeEnv,
+) => Promise<unknown>;
 
 function findClientFile({ clients }: ServiceOptions): string | null {
   return typeof clients === 'object' && 'entry' in clients ? resolveEntry(clients.entry) : null;

@@ -22,6 +22,7 @@ import type { Scenario } from '../model/scenario.ts';
 import { UnsupportedFeatureError } from '../run/unsupported-feature-error.ts';
 import { createServicesSubject } from './services-subject.ts';
 import { instantiateRules } from './rule-monitor.ts';
+import { HISTORY_OPTION_KEYS, toStoredDefinition, type HistoryOptions } from './history-options.ts';
 
 /** {@link Rules} whose argument is also the map of running programs, as in earlier releases. */
 type MapRules = Readonly<
@@ -29,7 +30,8 @@ type MapRules = Readonly<
 >;
 
 /** The options of {@link simulate}: the nodes, their rules, and a {@link SimulationSpec}. */
-export interface SimulateOptions extends Omit<SimulationSpec, keyof OlderSpec>, OlderSpec {
+export interface SimulateOptions
+  extends Omit<SimulationSpec, keyof OlderSpec>, OlderSpec, HistoryOptions {
   /** The nodes by name, in the order of their ids. `c: [Client, 2]` creates the nodes c1 and c2. */
   readonly nodes: NodeSources;
   /** The names of the nodes that are clients. They come last, and random faults spare them. */
@@ -56,12 +58,12 @@ const OPTION_KEYS: KeySet<Omit<SimulateOptions, keyof SimulationSpec | 'duration
   always: true,
   eventually: true,
   trace: true,
+  ...HISTORY_OPTION_KEYS,
 };
 const SIMULATE: EntryPoint = {
   name: 'simulate()',
   keys: OPTION_KEYS,
   advice: {
-    model: 'pass the model to evaluate(run, { model })',
     services: 'use simTest() or simulation() to run services',
     invariants: 'they query services, so use simTest() or simulation()',
     seeds: 'simulate() runs one `seed`: use simTest() for many',
@@ -89,13 +91,13 @@ export interface SimulatedRun extends EndedRun {
   readonly always: readonly string[];
   /** The first rule that was violated, or null. */
   readonly broken: BrokenInvariant | null;
-  /** The verdicts that `broken` does not imply: later violations, and checks cut short. @internal */
-  readonly otherVerdicts?: readonly PropertyResult[];
+  /** The verdict on each property. Missing while the run is still being checked. @internal */
+  readonly verdicts?: readonly PropertyResult[];
 }
 
 /**
  * Runs your nodes once in a simulated network, and returns the result. The same options give the
- * same run. A violated rule does not throw: read `run.broken`, or pass the run to `evaluate()`.
+ * same run. A violation does not throw: pass the run to `evaluate()` for the verdicts.
  *
  * @example
  * ```ts
@@ -107,7 +109,7 @@ export interface SimulatedRun extends EndedRun {
  *   network: { loss: '1%' },
  *   faults: [{ at: '1s', kind: 'kill', target: 'server', for: '500ms' }],
  * });
- * console.log(evaluate(run, { model: 'kv' }).outcome);
+ * console.log(evaluate(run).outcome);
  * ```
  * @throws ScenarioError for an unknown key or an invalid setting.
  * @throws AmbientAccessError if a node uses the real clock, randomness, timers, files or sockets.
@@ -145,7 +147,9 @@ function compileOptions(options: SimulateOptions): Scenario {
       checkRules(typeof always === 'function' ? always() : always),
       (holds) => (sim) => holds(addMapView(sim)),
     );
-  const program = { name: 'simulate', nodes, clients, always: createRules, eventually };
+  const { model, promises } = toStoredDefinition(options, problems);
+  const rules = { always: createRules, eventually };
+  const program = { name: 'simulate', nodes, clients, ...rules, model, promises };
   const complete = withProgramDefaults(spec, instantiateRules(eventually));
   const document = createDocument(program, complete, problems);
   return compileProgram(document, createServicesSubject(program), problems, numeric);
@@ -183,12 +187,8 @@ export function toSimulatedRun(result: RunResult): SimulatedRun {
       unsupported.length === 0 ||
       properties.some(({ name, verdict }) => name === invariant && verdict === 'violated'),
   );
-  const otherVerdicts = properties.filter(
-    ({ name, verdict, cutShort }) =>
-      cutShort === true || (verdict === 'violated' && name !== violation?.invariant),
-  );
   return {
-    ...(otherVerdicts.length > 0 && { otherVerdicts }),
+    verdicts: properties,
     nodes: [...scenario.servers, ...scenario.clients],
     always: scenario.subject.invariants.flatMap(({ name, atEnd }) => (atEnd ? [] : [name])),
     hash,

@@ -1,5 +1,6 @@
 import type { Recorder } from '../../protocols/index.ts';
 import { matchesNodeName, type NodeEnv, type NodeProgram } from '../../sim/index.ts';
+import { describeValue } from '../../util/index.ts';
 
 /** Creates the program of a node. Client nodes use `record` to add operations to the history. */
 export type NodeBuilder = (env: NodeEnv, record: Recorder) => NodeProgram;
@@ -46,6 +47,14 @@ export function listClientNames(nodes: NodeSources, clients: readonly string[]):
       );
     return listNodeNames({ [name]: entry });
   });
+}
+
+/** @throws RangeError if no node has this name, or this name and a number. */
+export function checkNodeName(call: string, names: readonly string[], name: unknown): void {
+  if (typeof name === 'string' && names.some((node) => matchesNodeName(node, name))) return;
+  throw new RangeError(
+    `${call}: expected the name of a node (${names.join(', ')}), got ${describeValue(name)}`,
+  );
 }
 
 /**

@@ -4,6 +4,7 @@ import type { ClientProgram, OperationRequest, Outcome, Recorder } from '../../p
 import { COMPLETE, INVOKE, SequenceMap, type NodeHost, type Simulation } from '../../sim/index.ts';
 import { getOrCreate } from '../../util/index.ts';
 import type { HistoryValues, OperationSource, WorkloadState } from './workload.ts';
+import { describeArgument, isPending } from '../../sim/index.ts';
 
 /** The error of an operation whose client crashed. Its outcome is unknown. */
 export const CLIENT_CRASHED = 'client crashed';
@@ -214,6 +215,10 @@ export class ClientDriver {
    * it.
    */
   readonly record: Recorder = (f, key = null, value = null) => {
+    if (typeof f !== 'string' || isPending(key) || isPending(value))
+      throw new TypeError(
+        `record(): expected a name, a key and a value, such as ('write', 'x', 1), got (${[f, key, value].map(describeArgument).join(', ')})`,
+      );
     // A model may use keys that are not strings, and the history accepts any key.
     const operation = { f, key: key as string | null, value };
     const token = this.#begin({ operation, id: null, then: null, invocation: null });
@@ -224,6 +229,10 @@ export class ClientDriver {
       };
     return {
       ok: (result) => {
+        if (isPending(result))
+          throw new TypeError(
+            `record('${f}').ok(): expected the result, got ${describeArgument(result)}`,
+          );
         this.complete(token, { type: 'ok', value: result });
       },
       fail: unsuccessful('fail'),

@@ -62,7 +62,7 @@ export interface ServiceOptions {
    */
   readonly setup?: (context: SetupContext) => unknown;
   /** The function that each test client runs. */
-  readonly client?: (client: ServiceClient) => Promise<void>;
+  readonly client?: (client: ServiceClient) => Promise<unknown>;
   /**
    * The number of clients that run {@link client} (default 1), a file that exports `client`, or the
    * names of the {@link nodes} that are clients.

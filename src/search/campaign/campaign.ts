@@ -67,6 +67,8 @@ export interface CampaignOptions {
   readonly onPlanned?: (runCounts: readonly number[]) => void;
   /** Converts failed runs in this thread for {@link CampaignResult.failedRuns}. @internal */
   readonly keepRun?: TaskContext['keepRun'];
+  /** Selects the scenarios whose own `seed` runs before the others. @internal */
+  readonly startsWithOwnSeed?: (subject: Subject) => boolean;
   /** The tests and hooks that were asked for, and are not among the subjects. @internal */
   readonly omissions?: readonly Omission[];
   /** Ends the campaign as soon as a service fails at start-up. @internal */
@@ -226,6 +228,7 @@ async function runOnPool(
   ]);
   const dispatcher = new Dispatcher(options, seeds, stateStore, pool, limit);
   dispatcher.selectedRuns = selectedRuns;
+  dispatcher.ownSeeds = listOwnSeeds(options, plan);
   dispatcher.samplesSmallRuns =
     plan.strategy === 'systematic'
       ? !isUnlimited(options)
@@ -259,6 +262,18 @@ async function runOnPool(
       options.seeds.at(0) !== '1' && { positions: options.seeds.text }),
     failsAtStartup: dispatcher.failsAtStartup,
   };
+}
+
+/** With swarm testing or another strategy, such a seed would not give the run of its scenario. */
+function listOwnSeeds(
+  { subjects, seeds, startsWithOwnSeed }: CampaignOptions,
+  { swarm, strategy }: RunPlan,
+): SeedsTask['ownSeeds'] {
+  if (swarm || (strategy !== 'auto' && strategy !== 'random')) return undefined;
+  return subjects.map((subject) => {
+    const { seed } = subject.document;
+    return seed !== seeds.at(0) && startsWithOwnSeed?.(subject) === true ? seed : undefined;
+  });
 }
 
 /** Leaves out the path of a file of seeds, which may differ between machines. */
@@ -393,6 +408,7 @@ class Dispatcher {
   failedRuns: readonly KeptRun[] = [];
   failsAtStartup = false;
   selectedRuns: SeedsTask['selectedRuns'];
+  ownSeeds: SeedsTask['ownSeeds'];
   samplesSmallRuns = false;
   onFailure: (bucket: Bucket) => void = () => undefined;
   /** With `bail`, the parts that wait for those of earlier seeds, by their first position. */
@@ -484,6 +500,8 @@ class Dispatcher {
           from,
           seeds,
           selectedRuns: this.selectedRuns,
+          ownSeeds: this.ownSeeds,
+          isLaterShard: (this.#options.shard?.index ?? 1) > 1,
           samplesSmallRuns: this.samplesSmallRuns,
           bail: this.#options.bail,
         },

@@ -27,6 +27,12 @@ import { addScenarioCounts, type ScenarioTally } from './scenario-tally.ts';
 import type { RunReport } from './seed-runner.ts';
 import { isIndependent } from './signature.ts';
 import { mergeSmallRuns, type SmallRunTally } from './small-run-tally.ts';
+import {
+  addMissedFaults,
+  hasMissedFault,
+  mergeMissedFaults,
+  type MissedFaultTally,
+} from './missed-fault-tally.ts';
 
 interface FaultCount {
   /**
@@ -73,6 +79,7 @@ export interface Tally
     SmallRunTally,
     ExperimentTally,
     ExemptionTally,
+    MissedFaultTally,
     ScenarioTally {
   runs: number;
   passed: number;
@@ -213,6 +220,7 @@ export function addReport(
   } else {
     tally.passed += 1;
     if (result.experiment?.isCovered === false) mergeExperiments(tally, { notCarriedOut: 1 });
+    if (hasMissedFault({ properties })) mergeMissedFaults(tally, { missedFault: 1 });
     if (getOutcome(properties) === 'inconclusive') {
       tally.vacuous += 1;
       addScenarioCounts(tally, scenario, { runs: 0, vacuous: 1 });
@@ -278,6 +286,7 @@ function addCoverage(tally: Tally, scenario: string, report: RunReport): void {
     result.faults.filter(({ id }) => !missed.includes(id)),
   );
   mergePlanProgress(tally, measurePlanProgress(scenario, result));
+  addMissedFaults(tally, scenario, result);
   addMarks(tally.marks, report.marks);
   mergeCoverage(tally, measureCoverage(scenario, result));
   mergeHandlers(tally, report);
@@ -339,6 +348,7 @@ export function mergeTally(total: Tally, part: Tally): void {
   mergeCoverage(total, part);
   mergeHandlers(total, part);
   mergeExemptions(total, part);
+  mergeMissedFaults(total, part);
   mergePlanProgress(total, part);
   mergeSmallRuns(total, part);
   mergeExperiments(total, part);

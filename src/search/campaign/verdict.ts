@@ -30,6 +30,10 @@ import { displayName } from '../../util/index.ts';
 /** The possible results of a campaign, worst first. */
 type CampaignVerdict = 'nondeterministic' | 'violated' | 'error' | 'inconclusive' | 'passed';
 
+/** Runs without a violation that did not pass: their experiment or scheduled fault did not happen. */
+const UNTESTED_KINDS = ['notCarriedOut', 'missedFault'] as const;
+type UntestedKind = (typeof UNTESTED_KINDS)[number];
+
 /** A campaign's verdict, with the work that ran and that did not. Every output is read from this. */
 export interface CampaignEvaluation {
   readonly verdict: CampaignVerdict;
@@ -40,7 +44,7 @@ export interface CampaignEvaluation {
   /** Coverage goals that no run reached. They affect the verdict only if coverage is required. */
   readonly missed: readonly string[];
   readonly counts: Readonly<
-    Record<'passed' | 'failed' | 'inconclusive', number> & { notCarriedOut?: number }
+    Record<'passed' | 'failed' | 'inconclusive', number> & Partial<Record<UntestedKind, number>>
   >;
   readonly scenarios: readonly ScenarioResult[];
   readonly omissions: readonly Omission[];
@@ -86,7 +90,7 @@ export function evaluateCampaign(
     reasons: [...first, ...failed, ...rest],
     campaignReasons: [...first, ...rest],
     missed,
-    counts: separateNotCarriedOut(countOutcomes(result), tally),
+    counts: separateUntested(countOutcomes(result), tally),
     scenarios: listScenarioResults(result, {
       missingViolations: notFound.map(
         ({ scenario, property }) => `${scenario}/${resolvePropertyName(property)}`,
@@ -219,15 +223,18 @@ function countOutcomes(result: CampaignResult): CampaignEvaluation['counts'] {
   return { passed: passed - moved, failed, inconclusive: inconclusive + moved };
 }
 
-/** An experiment that was not carried out has not passed. It may already count as inconclusive. */
-function separateNotCarriedOut(
+/** These runs may already count as inconclusive. */
+function separateUntested(
   counts: CampaignEvaluation['counts'],
   tally: Tally,
 ): CampaignEvaluation['counts'] {
-  const notCarriedOut = Math.min(counts.passed, tally.notCarriedOut ?? 0);
-  return notCarriedOut === 0
-    ? counts
-    : { ...counts, passed: counts.passed - notCarriedOut, notCarriedOut };
+  const separated = { ...counts };
+  for (const kind of UNTESTED_KINDS) {
+    const runs = Math.min(separated.passed, tally[kind] ?? 0);
+    separated.passed -= runs;
+    if (runs > 0) separated[kind] = runs;
+  }
+  return separated;
 }
 
 /** Lists the suites that missed a goal. */

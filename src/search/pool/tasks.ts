@@ -46,6 +46,10 @@ export interface SeedsTask {
   readonly subject?: number;
   /** For each scenario, the names of the runs that the seeds 1, 2, 3, ... stand for. Defaults to all. */
   readonly selectedRuns?: readonly (readonly string[])[] | undefined;
+  /** For each scenario, a seed that runs before the first of the list, and not again. */
+  readonly ownSeeds?: readonly (string | undefined)[] | undefined;
+  /** Whether this is a later shard, which leaves `ownSeeds` to the first one. */
+  readonly isLaterShard?: boolean;
   /** Whether to sample small runs: between the pairs of faults, or after some seeds of a suite. */
   readonly samplesSmallRuns?: boolean;
   /** If true, a seed that fails is the last one of its part. */
@@ -182,7 +186,7 @@ export class TaskPerformer {
       const untilMs = performance.now() + BATCH_MS;
       let to = first;
       do {
-        for (const step of this.#runSeed(seeds[to - from]!, tally, task))
+        for (const step of this.#runPosition(to, tally, task))
           yield step === BLOCKING_STEP ? BLOCKING_STEP : undefined;
         to += 1;
         if (task.bail === true && hasFailure(tally)) break;
@@ -213,10 +217,20 @@ export class TaskPerformer {
     return added;
   }
 
+  *#runPosition(position: number, tally: Tally, task: SeedsTask): Generator<unknown, void> {
+    const { from, seeds, ownSeeds = [], isLaterShard = false } = task;
+    for (const [index, seed] of position === 0 && !isLaterShard ? ownSeeds.entries() : []) {
+      if (seed === undefined || (task.subject ?? index) !== index) continue;
+      const selectedRuns = ownSeeds.map(() => [seed]);
+      yield* this.#runSeed('1', tally, { subject: index, selectedRuns });
+    }
+    yield* this.#runSeed(seeds[position - from]!, tally, task);
+  }
+
   *#runSeed(
     seed: string,
     tally: Tally,
-    { subject: only, selectedRuns, samplesSmallRuns = false }: SeedsTask,
+    { subject: only, selectedRuns, ownSeeds, samplesSmallRuns = false }: Partial<SeedsTask>,
   ): Generator<unknown, void> {
     const { subjects, plan } = this.#context;
     for (const [index, runner] of this.#runners.entries()) {
@@ -237,7 +251,7 @@ export class TaskPerformer {
           selectedRuns === undefined
             ? runner.nameRun(seed)
             : (selectedRuns[index]![Number(seed) - 1] ?? null);
-        if (runName === null) continue;
+        if (runName === null || runName === ownSeeds?.[index]) continue;
         let report = yield* runner.runStepwise(runName);
         if (
           samplesSmallRuns &&

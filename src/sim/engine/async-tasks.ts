@@ -1,4 +1,4 @@
-import type { CallResult, Message, NodeId } from './env.ts';
+import type { TaskStep } from './env.ts';
 import type { IncarnationEnv } from './node-env.ts';
 import { AmbientAccessError } from '../guard/guard.ts';
 import type { NodeHost } from './node-host.ts';
@@ -14,10 +14,6 @@ export class AsyncTasks {
 
   constructor(host: NodeHost) {
     this.#host = host;
-  }
-
-  spawn(task: () => Promise<unknown>): void {
-    this.track('a task started with env.spawnAsync', task());
   }
 
   /**
@@ -37,20 +33,7 @@ export class AsyncTasks {
     });
   }
 
-  sleep(env: IncarnationEnv, delayUs: number): Promise<void> {
-    return this.#wait<undefined>(env, { kind: 'sleep', delayUs });
-  }
-
-  call<M extends Message>(
-    env: IncarnationEnv,
-    to: NodeId,
-    message: Message,
-    timeoutUs: number,
-  ): Promise<CallResult<M>> {
-    return this.#wait<CallResult<M>>(env, { kind: 'call', to, message, timeoutUs });
-  }
-
-  #wait<T>(env: IncarnationEnv, step: Parameters<NodeHost['tasks']['wait']>[0]): Promise<T> {
+  wait<T>(env: IncarnationEnv, step: TaskStep): Promise<T> {
     return new Promise<T>((resolve) => {
       // The promise of a crashed incarnation never settles, because its process no longer exists.
       if (this.#host.env !== env) return;

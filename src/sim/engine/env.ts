@@ -16,8 +16,8 @@ export interface Message {
 /**
  * The event handlers of a node. A crash discards the object, and a restart creates a new one.
  *
- * A handler may be async. It then continues before the next event, and may await only
- * `env.sleepAsync()` and `env.callAsync()`. Run such nodes with `simulateAsync()` or `simTest()`.
+ * A handler may be a generator, or async. It then continues before the next event, and may await only
+ * `env.sleep()` and `env.call()`. Run such nodes with `simulateAsync()` or `simTest()`.
  */
 export interface NodeProgram {
   /**
@@ -191,27 +191,27 @@ export interface NodeEnv {
    * the node.
    */
   spawn(task: Task<unknown>): void;
-  /** Suspends a generator task for `delayUs`. Use it as `yield* env.sleep(delayUs)`. */
-  sleep(delayUs: number): Task;
+  /** Waits for `delayUs`. Put `await` before it, or `yield*` in a generator task. */
+  sleep(delayUs: number): Task & PromiseLike<void>;
   /**
-   * Sends a request from a generator task and waits up to `timeoutUs` for the response. Use it with
-   * `yield*`.
+   * Sends a request, and waits up to `timeoutUs` for the response. Put `await` before it, or `yield*`
+   * in a generator task.
    */
   call<M extends Message = Message>(
     to: NodeId,
     message: Message,
     timeoutUs: number,
-  ): Task<CallResult<M>>;
+  ): Task<CallResult<M>> & PromiseLike<CallResult<M>>;
 
   /**
    * Runs an async function as a task. This requires `simulateAsync()` or `Simulation.runAsync()`.
-   * The task may await only `sleepAsync()` and `callAsync()`, because any other promise would
+   * The task may await only `sleep()` and `call()`, because any other promise would
    * settle in real time.
    */
   spawnAsync(task: () => Promise<unknown>): void;
-  /** Suspends an async task for `delayUs`. Use it as `await env.sleepAsync(delayUs)`. */
+  /** Like {@link sleep}, as a promise that starts at once. */
   sleepAsync(delayUs: number): Promise<void>;
-  /** The version of {@link call} for async tasks. */
+  /** Like {@link call}, as a promise that starts at once. */
   callAsync<M extends Message = Message>(
     to: NodeId,
     message: Message,

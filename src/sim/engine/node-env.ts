@@ -1,10 +1,19 @@
 import { type Fact, toFact, factText } from '../../util/index.ts';
-import type { CallResult, Disk, Message, NodeEnv, NodeId, Task } from './env.ts';
+import {
+  describeArgument,
+  findDurationMistake,
+  findMessageMistake,
+  findNameMistake,
+  findNodeMistake,
+} from './call-mistakes.ts';
+import { CallWatcher } from './call-watcher.ts';
+import type { CallResult, Disk, Message, NodeEnv, NodeId, Task, TaskStep } from './env.ts';
 import { MARK } from './event-kind.ts';
 import type { NodeHost } from './node-host.ts';
 import { ProcessExit } from './ports.ts';
 import type { RandomStream } from './random.ts';
-import { CallStep, SleepStep } from './tasks.ts';
+import { NodeRandomStream } from './node-random.ts';
+import { CallStep, SleepStep, UNAWAITED_RESULT } from './tasks.ts';
 
 const NO_DETAIL: Readonly<Record<string, unknown>> = Object.freeze({});
 
@@ -22,6 +31,7 @@ export class IncarnationEnv implements NodeEnv {
   readonly #host: NodeHost;
   /** Caches streams by purpose, because building the full name costs more than drawing a number. */
   readonly #streams = new Map<string, RandomStream>();
+  #watcher: CallWatcher | null = null;
 
   /** Returns the machine behind an env. This is for simulator internals, not for node code. */
   static hostOf(env: NodeEnv): NodeHost {
@@ -30,6 +40,12 @@ export class IncarnationEnv implements NodeEnv {
         'expected the original env that was passed to the node, not a copy or wrapper',
       );
     return env.#host;
+  }
+
+  /** Turns on the checks that take time, and that only a node of the user needs. */
+  static watchCalls(env: NodeEnv): void {
+    const { simulation } = IncarnationEnv.hostOf(env);
+    (env as IncarnationEnv).#watcher = simulation.callWatcher ??= new CallWatcher();
   }
 
   constructor(host: NodeHost, disk: Disk) {
@@ -41,7 +57,34 @@ export class IncarnationEnv implements NodeEnv {
     this.disk = disk;
   }
 
+  /** Fails the run at the user's line, even if the node catches the error. */
+  reject(method: string, mistake: string): never {
+    const error = new RangeError(`env.${method}(): ${mistake}`);
+    const host = this.#host;
+    if (host.env === this) host.simulation.recordFailure(host, error);
+    throw error;
+  }
+
+  #check(method: string, mistake: string | null): void {
+    if (mistake !== null) this.reject(method, mistake);
+  }
+
+  #checkSend(method: string, to: NodeId, message: Message): void {
+    const { hosts } = this.#host.simulation;
+    this.#check(method, findNodeMistake(hosts, to) ?? findMessageMistake(message));
+  }
+
+  #checkWait(method: 'sleep' | 'call', us: number): void {
+    this.#check(method, findDurationMistake(us));
+    if (this.#watcher === null) return;
+    this.#watcher.onDelay(this.#host, method, us);
+    if (!this.#watcher.countWait())
+      this.reject(method, 'a loop calls it without waiting. Put `await` or `yield*` before it');
+  }
+
   nameOf(id: NodeId): string {
+    if (typeof id !== 'number')
+      this.#check('nameOf', findNodeMistake(this.#host.simulation.hosts, id));
     return this.#host.simulation.nameOf(id);
   }
 
@@ -56,13 +99,14 @@ export class IncarnationEnv implements NodeEnv {
   random(purpose: string): RandomStream {
     let stream = this.#streams.get(purpose);
     if (stream === undefined) {
-      stream = this.#host.simulation.streams.get(`node/${this.name}/${purpose}`);
+      stream = this.#host.simulation.streams.get(`node/${this.name}/${purpose}`, NodeRandomStream);
       this.#streams.set(purpose, stream);
     }
     return stream;
   }
 
   send(to: NodeId, message: Message): void {
+    this.#checkSend('send', to, message);
     const host = this.#host;
     if (host.env === this) host.simulation.transport.send(host.id, to, message, 0);
   }
@@ -70,20 +114,25 @@ export class IncarnationEnv implements NodeEnv {
   reply(to: NodeId, replyTo: number, message: Message): void {
     const host = this.#host;
     if (!(replyTo > 0))
-      throw new RangeError(
-        `env.reply(): replyTo is ${replyTo}, but must be the positive number that onMessage received (0 means a one-way message)`,
+      this.reject(
+        'reply',
+        `replyTo is ${describeArgument(replyTo)}, but must be the positive number that onMessage received (0 means a one-way message)`,
       );
+    this.#checkSend('reply', to, message);
     if (host.env === this) host.simulation.transport.send(host.id, to, message, -replyTo);
   }
 
   setTimer(name: string, delayUs: number): void {
     const host = this.#host;
     if (host.env !== this) return;
+    this.#check('setTimer', findNameMistake(name) ?? findDurationMistake(delayUs));
+    this.#watcher?.onDelay(host, 'setTimer', delayUs, name);
     host.timers.set(name, delayUs);
     host.simulation.observer?.onAct?.(this.id, { kind: 'timer', name, delayUs });
   }
 
   cancelTimer(name: string): void {
+    this.#check('cancelTimer', findNameMistake(name));
     const host = this.#host;
     if (host.env !== this) return;
     const { observer } = host.simulation;
@@ -93,29 +142,47 @@ export class IncarnationEnv implements NodeEnv {
   }
 
   spawn(task: Task<unknown>): void {
+    if (
+      typeof (task as Partial<Task> | undefined)?.next !== 'function' ||
+      Symbol.asyncIterator in task
+    )
+      this.reject(
+        'spawn',
+        `expected a started generator, such as this.run(), got ${describeArgument(task)}. For an async function, use spawnAsync()`,
+      );
     const host = this.#host;
     if (host.env === this) host.tasks.spawn(task);
   }
 
-  sleep(delayUs: number): Task {
-    return new SleepStep(delayUs);
+  sleep(delayUs: number): SleepStep {
+    this.#checkWait('sleep', delayUs);
+    const step = new SleepStep(this, delayUs);
+    this.#watcher?.onStep(this.#host, step);
+    return step;
   }
 
-  call<M extends Message = Message>(
-    to: NodeId,
-    message: Message,
-    timeoutUs: number,
-  ): Task<CallResult<M>> {
-    return new CallStep<M>(to, message, timeoutUs);
+  call<M extends Message = Message>(to: NodeId, message: Message, timeoutUs: number): CallStep<M> {
+    this.#checkSend('call', to, message);
+    this.#checkWait('call', timeoutUs);
+    const step = new CallStep<M>(this, to, message, timeoutUs);
+    this.#watcher?.onStep(this.#host, step);
+    return step;
   }
 
   spawnAsync(task: () => Promise<unknown>): void {
+    if (typeof task !== 'function')
+      this.reject('spawnAsync', 'expected a function, such as () => this.run()');
     const host = this.#host;
-    if (host.env === this) host.asyncTasks.spawn(task);
+    if (host.env !== this) return;
+    const running = task();
+    if (typeof (running as Partial<typeof running> | undefined)?.catch !== 'function')
+      this.reject('spawnAsync', 'expected an async function. For a generator, use spawn()');
+    host.asyncTasks.track('a task started with env.spawnAsync', running);
   }
 
   sleepAsync(delayUs: number): Promise<void> {
-    return this.#host.asyncTasks.sleep(this, delayUs);
+    this.#checkWait('sleep', delayUs);
+    return this.wait({ kind: 'sleep', delayUs });
   }
 
   callAsync<M extends Message = Message>(
@@ -123,7 +190,16 @@ export class IncarnationEnv implements NodeEnv {
     message: Message,
     timeoutUs: number,
   ): Promise<CallResult<M>> {
-    return this.#host.asyncTasks.call<M>(this, to, message, timeoutUs);
+    this.#checkSend('call', to, message);
+    this.#checkWait('call', timeoutUs);
+    const result = this.wait<CallResult<M>>({ kind: 'call', to, message, timeoutUs });
+    if (this.#watcher === null) return result;
+    const early = { get: () => this.reject('callAsync', UNAWAITED_RESULT) };
+    return Object.defineProperties(result, { ok: early, message: early });
+  }
+
+  wait<T>(step: TaskStep): Promise<T> {
+    return this.#host.asyncTasks.wait<T>(this, step);
   }
 
   exit(reason: string): never {
@@ -131,6 +207,7 @@ export class IncarnationEnv implements NodeEnv {
   }
 
   mark(name: string, detail: Readonly<Record<string, unknown>> = NO_DETAIL): void {
+    this.#check('mark', findNameMistake(name));
     const host = this.#host;
     if (host.env !== this) return;
     const { simulation } = host;
@@ -159,10 +236,10 @@ export class IncarnationEnv implements NodeEnv {
       host.simulation.observer?.onAct?.(this.id, { kind: 'told', text: text() });
   }
 
-  log(text: () => string): void {
+  log(text: string | (() => string)): void {
     const { simulation } = this.#host;
     if (simulation.trace.level === 'full' && this.#host.env === this)
-      simulation.observer?.onLog?.(this.id, text());
+      simulation.observer?.onLog?.(this.id, typeof text === 'function' ? text() : text);
   }
 }
 

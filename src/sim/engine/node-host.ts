@@ -1,7 +1,7 @@
 import { AsyncTasks } from './async-tasks.ts';
 import { NodeClock } from './clock.ts';
 import { BusyPeriod } from './busy-period.ts';
-import type { DiskError, Message, NodeFactory, NodeId, NodeProgram } from './env.ts';
+import type { DiskError, Message, NodeFactory, NodeId, NodeProgram, Task } from './env.ts';
 import { CLOCK, CRASH, HANDOVER, PAUSE, RESUME } from './event-kind.ts';
 import { AmbientAccessError, AmbientGuard } from '../guard/guard.ts';
 import { IncarnationEnv } from './node-env.ts';
@@ -420,12 +420,14 @@ export class NodeHost {
   }
 
   /**
-   * If a handler returned a promise, tracks it as a task of this node that continues before the
+   * If a handler returned a promise or a generator, runs it as a task of this node that continues before the
    * next event.
    */
   #trackIfAsync(handler: string, result: unknown): void {
     if (result === undefined) return;
     if (result instanceof Promise) this.asyncTasks.track(`${this.name}.${handler}`, result);
+    else if (/Generator]$/.test(Object.prototype.toString.call(result)))
+      this.env?.spawn(result as Task<unknown>);
   }
 
   /** Runs `action` as code of this node, so that an exception in it crashes the node. */
@@ -459,7 +461,9 @@ export class NodeHost {
     }
     if (this.onUncaught?.(error, origin, promise) === true) return;
     const failure = toError(error);
-    this.simulation.recordFailure(this, failure);
+    // `env` records a mistake in a call when it throws it.
+    if (this.simulation.failures.at(-1)?.error !== failure)
+      this.simulation.recordFailure(this, failure);
     this.crash('exception');
   }
 }

@@ -1,5 +1,6 @@
 import type { CallResult, Message, NodeId, Task, TaskStep } from './env.ts';
 import { WAKE } from './event-kind.ts';
+import type { IncarnationEnv } from './node-env.ts';
 import type { NodeHost } from './node-host.ts';
 import { SequenceMap } from './sequence-map.ts';
 import { TimeoutFifo } from './timeout-fifo.ts';
@@ -30,11 +31,29 @@ export interface RunningTask {
 /**
  * The iterator behind `yield* env.sleep()` and `yield* env.call()`. It yields one step and returns
  * its result. To avoid allocations, one object serves as the iterator, the step and the iterator
- * result.
+ * result. With `await`, it starts a promise instead.
  */
 abstract class StepIterator<T> implements Generator<TaskStep, T, unknown> {
   done = true;
   value: unknown = this;
+  isStarted = false;
+  readonly env: IncarnationEnv;
+  #promise: Promise<T> | null = null;
+
+  constructor(env: IncarnationEnv) {
+    this.env = env;
+  }
+
+  start(): Promise<T> {
+    this.isStarted = true;
+    return (this.#promise ??= this.env.wait<T>(this as unknown as TaskStep));
+  }
+
+  /** `await` reads this at once, but would call a method only in a later promise job. */
+  get then(): Promise<T>['then'] {
+    const promise = this.start();
+    return promise.then.bind(promise);
+  }
 
   next(value?: unknown): IteratorResult<TaskStep, T> {
     // The first call yields the step, and the second returns the value that the scheduler passes
@@ -66,28 +85,43 @@ export class SleepStep extends StepIterator<void> {
   readonly kind = 'sleep';
   readonly delayUs: number;
 
-  constructor(delayUs: number) {
-    super();
+  constructor(env: IncarnationEnv, delayUs: number) {
+    super(env);
     this.delayUs = delayUs;
   }
 }
 
 /** The step that `env.call()` yields. */
-export class CallStep<M extends Message> extends StepIterator<CallResult<M>> {
+export class CallStep<M extends Message = Message> extends StepIterator<CallResult<M>> {
   readonly kind = 'call';
   readonly to: NodeId;
   readonly message: Message;
   readonly timeoutUs: number;
 
-  constructor(to: NodeId, message: Message, timeoutUs: number) {
-    super();
+  constructor(env: IncarnationEnv, to: NodeId, message: Message, timeoutUs: number) {
+    super(env);
     this.to = to;
     this.message = message;
     this.timeoutUs = timeoutUs;
   }
+
+  get ok(): never {
+    return this.env.reject('call', UNAWAITED_RESULT);
+  }
 }
 
+export const UNAWAITED_RESULT =
+  'its result was used before it arrived. Put `await` before the call, or `yield*` in a generator';
+
 const TIMED_OUT: CallResult = Object.freeze({ ok: false, reason: 'timeout' });
+
+const NOT_A_STEP =
+  'a generator task can only wait with `yield* env.sleep()` or `yield* env.call()`. To wait for a promise, use an async function';
+
+function isStep(value: unknown): boolean {
+  const kind = (value as Partial<TaskStep> | undefined)?.kind;
+  return kind === 'sleep' || kind === 'call';
+}
 
 /** Maximum number of timeout FIFOs per node. Programs usually use only a few distinct timeouts. */
 const MAX_TIMEOUT_FIFOS = 16;
@@ -107,6 +141,8 @@ export class TaskRunner {
   /** One FIFO of pending timeouts per timeout duration. */
   readonly #timeoutFifos = new Map<number, TimeoutFifo>();
   #nextId = 1;
+  /** Whether the code that runs now is that of a generator task. */
+  isInGenerator = false;
 
   constructor(host: NodeHost) {
     this.#host = host;
@@ -208,9 +244,16 @@ export class TaskRunner {
       resolve?.(value);
       return;
     }
+    const { isInGenerator } = this;
+    this.isInGenerator = true;
     const result = generator.next(value);
+    if (result.done !== true && !isStep(result.value)) throw new TypeError(NOT_A_STEP);
+    this.isInGenerator = isInGenerator;
     if (result.done === true) this.#end(task);
-    else this.#begin(task, result.value);
+    else {
+      if (result.value instanceof StepIterator) result.value.isStarted = true;
+      this.#begin(task, result.value);
+    }
   }
 
   /**
@@ -260,10 +303,6 @@ export class TaskRunner {
   }
 
   #wait(task: RunningTask, delayUs: number, fifo: TimeoutFifo | null = null): void {
-    if (!(delayUs >= 0))
-      throw new RangeError(
-        `invalid sleep or call timeout of ${delayUs} µs: expected 0 or more microseconds`,
-      );
     const { simulation, clock, nowUs } = this.#host;
     task.deadlineMonotonicUs = clock.monotonicUs(nowUs) + Math.floor(delayUs);
     task.cause = simulation.trace.lastCause;

@@ -26,6 +26,7 @@ export interface FaultContext {
     shutdowns?: Shutdown[];
     connections?: BrokenConnection[];
     groups?: string[][];
+    obstacle?: string;
   };
   /** The request that started the fault, if it has a request trigger. */
   readonly request: TriggeringRequest | null;

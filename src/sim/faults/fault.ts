@@ -129,6 +129,8 @@ export interface FaultReport {
   readonly groups?: readonly (readonly string[])[];
   /** Set while the fault is due, but waits for a client to take this role, such as `holder`. */
   readonly awaitedRole?: string;
+  /** Why the fault could not be applied when it was due, and the fix. */
+  readonly obstacle?: string;
   /** Details of the effect, such as the file operations between which the process was killed. */
   readonly words?: string;
   /** Set if `leader` stands for the busiest server, because no node claims a role. */

@@ -25,12 +25,13 @@ export const GROUP_SETS: readonly string[] = [
 /**
  * Returns the nodes of each group. Node names are assigned first, then roles, then sets, so that no
  * node is in two groups. Returns no group if a role has no node, because the partition would not be
- * the one that the scenario describes.
+ * the one that the scenario describes. `onObstacle` then gets the reason.
  */
 export function resolveGroups(
   world: FaultWorld,
   groups: readonly (readonly string[])[],
   stream: RandomStream,
+  onObstacle: (reason: string) => void,
 ): NodeId[][] {
   const ids = new Map(world.simulation.hosts.map(({ name, id }) => [name, id]));
   const members = groups.map((group) => group.flatMap((word) => ids.get(word) ?? []));
@@ -41,8 +42,12 @@ export function resolveGroups(
       for (let left = group.filter((word) => word === keyword).length; left > 0; left -= 1) {
         const own = members[index]!;
         if (GROUP_ROLES.includes(keyword)) {
-          const [node] = omitTaken(listWithRole(world, keyword, stream));
-          if (node === undefined) return [];
+          const candidates = listWithRole(world, keyword, stream);
+          const [node] = omitTaken(candidates);
+          if (node === undefined) {
+            onObstacle(describeObstacle(world, keyword, candidates));
+            return [];
+          }
           own.push(node);
         } else if (keyword === 'minority' || keyword === 'majority') {
           const { quorum, count } = getQuorumShare(world, keyword);
@@ -52,6 +57,12 @@ export function resolveGroups(
       }
   const hasKeyword = (index: number): boolean => groups[index]!.some((word) => !ids.has(word));
   return members.map((group, index) => (hasKeyword(index) ? group.sort((a, b) => a - b) : group));
+}
+
+function describeObstacle(world: FaultWorld, role: string, [taken]: readonly NodeId[]): string {
+  return taken === undefined
+    ? `there was no ${role} when it was due`
+    : `the ${role} was ${world.simulation.nameOf(taken)}, which already had a place in the groups. Use roles only, as in [[leader, minority], rest]`;
 }
 
 function listWithRole(world: FaultWorld, role: string, stream: RandomStream): readonly NodeId[] {

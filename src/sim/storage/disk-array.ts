@@ -114,6 +114,15 @@ class DiskUnit {
   }
 }
 
+/** Without this, `await env.disk.sync()` would continue before the writes are durable. */
+const NOT_AWAITABLE = Object.freeze({
+  get then(): never {
+    throw new TypeError(
+      'env.disk.sync(token) returns no promise. Continue in the handler onSynced(token, error)',
+    );
+  },
+});
+
 /** The disks of all nodes in a simulation. */
 export class DiskArray implements DiskProvider {
   /** The number of completed syncs, including failed ones. */
@@ -145,6 +154,8 @@ export class DiskArray implements DiskProvider {
       () => host.incarnation === incarnation && host.status !== 'down',
       (token) => {
         this.#beginSync(node, unit, token, incarnation);
+        const isHandled = typeof token === 'number' && host.program?.onSynced !== undefined;
+        return isHandled ? undefined : NOT_AWAITABLE;
       },
       (change, file, argument) => {
         this.#simulation.observer?.onDiskChange?.(node, change, file);

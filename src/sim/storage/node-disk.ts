@@ -1,3 +1,4 @@
+import { findNameMistake } from '../engine/call-mistakes.ts';
 import { DAMAGED_RECORD, TORN_RECORD, type Disk } from '../engine/env.ts';
 import { INNER_STATE, type WithInnerState } from '../engine/inner-state.ts';
 import { CHECK_INVARIANTS, invariant } from '../engine/invariant.ts';
@@ -262,14 +263,14 @@ function apply(files: Files, operation: WriteOperation): void {
 export class IncarnationDisk implements Disk {
   readonly #disk: NodeDisk;
   readonly #isCurrent: () => boolean;
-  readonly #sync: (token: number) => void;
+  readonly #sync: (token: number) => unknown;
   readonly #beforeChange: (change: DiskChange, file: string, argument: unknown) => void;
 
   /** `beforeChange` is called before each change, and may kill the process. */
   constructor(
     disk: NodeDisk,
     isCurrent: () => boolean,
-    sync: (token: number) => void,
+    sync: (token: number) => unknown,
     beforeChange: (change: DiskChange, file: string, argument: unknown) => void,
   ) {
     this.#disk = disk;
@@ -279,6 +280,8 @@ export class IncarnationDisk implements Disk {
   }
 
   #mayChange(change: DiskChange, file: string, argument?: unknown): boolean {
+    const mistake = findNameMistake(file);
+    if (mistake !== null) throw new TypeError(`env.disk.${change}(): ${mistake}`);
     if (!this.#isCurrent()) return false;
     this.#beforeChange(change, file, argument);
     return this.#isCurrent();
@@ -313,7 +316,7 @@ export class IncarnationDisk implements Disk {
     if (this.#mayChange('remove', file)) this.#disk.write('remove', file, undefined, 0);
   }
 
-  sync(token: number): void {
-    if (this.#mayChange('sync', '')) this.#sync(token);
+  sync(token: number): unknown {
+    return this.#mayChange('sync', '') ? this.#sync(token) : undefined;
   }
 }

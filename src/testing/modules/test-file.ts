@@ -153,7 +153,7 @@ function readSharedState(hostGlobals: ReadonlySet<string>): Map<string, unknown>
 
 /** Returns null if the body does not reach `sim.run()`. A saved run of another test still opens. */
 async function plan(test: DeclaredTest): Promise<SimWorld | null> {
-  let returned = Promise.resolve();
+  let returned: unknown;
   try {
     return planTestBody({ ...test, body: (sim) => (returned = test.body(sim)) });
   } catch (error) {

@@ -2,7 +2,6 @@ import { expect, it } from 'vitest';
 
 import { HistoryBuilder } from '../../../src/history/index.ts';
 import {
-  canInferModel,
   checkWithInferredModel,
   INFERRED_MODEL,
   UNCHECKED_HISTORY,
@@ -23,38 +22,34 @@ const READ = ['read', 1];
 const SKIPPED = { verdict: 'holds', notJudged: 'no read' };
 
 it.each([
-  [[WRITE, READ], SKIPPED, true, 'checked'],
-  [[WRITE, ['read', null, 'info']], SKIPPED, true, 'checked'],
-  [[WRITE], { verdict: 'violated' }, false, 'checked'],
-  [[WRITE], { verdict: 'vacuous', failure: {} }, false, 'checked'],
-  [[WRITE], { verdict: 'vacuous' }, false, 'skipped'],
-  [[WRITE], SKIPPED, false, 'skipped'],
-  [[WRITE, READ], new CheckError('no register'), true, 'vacuous'],
-  [[['frobnicate', 1]], SKIPPED, false, 'vacuous'],
-  [[['frobnicate', null]], SKIPPED, false, 'skipped'],
-  [[['frobnicate', 1, 'fail']], SKIPPED, false, 'skipped'],
-])(
-  '%j with the result %j has a model and a read: %s, and is %s',
-  (operations, result, canInfer, outcome) => {
-    const history = createHistory(operations);
-    const notes: string[] = [];
-    const check = () => {
-      if (result instanceof Error) throw result;
-      return new Map([['level', result]]);
-    };
-    const found = checkWithInferredModel(history, ['level'], check, {
-      note: ({ kind }) => notes.push(kind),
-    }).get('level')!;
-    expect(canInferModel(history)).toBe(canInfer);
-    const { notJudged, verdict } = found;
-    expect(found === result ? 'checked' : notJudged === undefined ? verdict : 'skipped').toBe(
-      outcome,
-    );
-    expect(notes).toEqual(
-      { checked: [INFERRED_MODEL], skipped: [UNCHECKED_HISTORY], vacuous: [] }[outcome],
-    );
-  },
-);
+  [[WRITE, READ], SKIPPED, 'checked'],
+  [[WRITE, ['read', null, 'info']], SKIPPED, 'checked'],
+  [[WRITE], { verdict: 'violated' }, 'checked'],
+  [[WRITE], { verdict: 'vacuous', failure: {} }, 'checked'],
+  [[WRITE], { verdict: 'vacuous' }, 'skipped'],
+  [[WRITE], SKIPPED, 'skipped'],
+  [[WRITE, READ], new CheckError('no register'), 'vacuous'],
+  [[['frobnicate', 1]], SKIPPED, 'vacuous'],
+  [[['frobnicate', null]], SKIPPED, 'skipped'],
+  [[['frobnicate', 1, 'fail']], SKIPPED, 'skipped'],
+])('%j with the result %j is %s', (operations, result, outcome) => {
+  const history = createHistory(operations);
+  const notes: string[] = [];
+  const check = () => {
+    if (result instanceof Error) throw result;
+    return new Map([['level', result]]);
+  };
+  const found = checkWithInferredModel(history, ['level'], check, {
+    note: ({ kind }) => notes.push(kind),
+  }).get('level')!;
+  const { notJudged, verdict } = found;
+  expect(found === result ? 'checked' : notJudged === undefined ? verdict : 'skipped').toBe(
+    outcome,
+  );
+  expect(notes).toEqual(
+    { checked: [INFERRED_MODEL], skipped: [UNCHECKED_HISTORY], vacuous: [] }[outcome],
+  );
+});
 
 it('an error of the checker itself is not a mismatch of the model', () => {
   const check = () => {

@@ -297,7 +297,7 @@ describe('a generator task', () => {
       },
     });
     simulation.run();
-    expect(simulation.failures[0]!.error.message).toContain(`of ${delayUs} µs`);
+    expect(simulation.failures[0]!.error.message).toContain(`got ${delayUs}`);
   });
 
   it('in a paused node gets a response that arrived before the timeout', () => {

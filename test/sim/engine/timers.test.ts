@@ -151,7 +151,7 @@ describe('a named timer', () => {
       });
       simulation.run();
       expect(host.status).toBe('down');
-      expect(simulation.failures[0]!.error.message).toContain(`setTimer('a', ${delayUs})`);
+      expect(simulation.failures[0]!.error.message).toMatch(new RegExp(`setTimer.*${delayUs}`));
     },
   );
 });

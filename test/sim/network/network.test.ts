@@ -323,7 +323,7 @@ describe('a message', () => {
     });
     simulation.run();
     expect(hosts[0]!.status).toBe('down');
-    expect(simulation.failures[0]!.error.message).toEqual(matchMessage('n1', '0 to 2', to));
+    expect(simulation.failures[0]!.error.message).toEqual(matchMessage('0 to 2', to));
   });
 
   it('to the sender itself uses the loopback link, which ignores the profile', () => {

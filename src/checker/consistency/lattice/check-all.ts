@@ -58,6 +58,7 @@ import { checkSequential } from './sequential-verdict.ts';
 import { settleByTotalOrder } from './total-order.ts';
 import { TransactionLevels } from './transaction-levels.ts';
 import { VerdictFactory } from './verdict-factory.ts';
+import { markChecked } from '../../checked-histories.ts';
 
 /** The options of `checkAll()`. */
 export interface CheckAllOptions {
@@ -157,7 +158,7 @@ export function checkAll(
   input: History | readonly HistoryEvent[],
   options: CheckAllOptions = {},
 ): LatticeReport {
-  const history = expectHistory(input, 'checkAll', options.fields);
+  const history = markChecked(expectHistory(input, 'checkAll', options.fields));
   validateOptionNames('checkAll', options, OPTION_NAMES);
   return checkLattice(readForOwnModel(history, options), options);
 }

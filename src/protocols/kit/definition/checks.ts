@@ -26,7 +26,7 @@ import type { OperationRequest } from './workload.ts';
 export interface ProtocolChecks<Config = unknown, Monitor = unknown> {
   /**
    * The sequential data type that the history is checked against: a name or a custom model.
-   * @defaultValue null, which leaves the history unchecked.
+   * `null` leaves the history unchecked. By default, the model is inferred from the operations.
    */
   readonly model?: ModelName | Model | null;
   /**

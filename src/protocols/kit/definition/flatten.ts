@@ -24,7 +24,7 @@ export function flatten(options: AnyProtocolOptions): SmallProtocol<unknown, unk
     ...(report?.product && flattenProduct(report.product)),
     name,
     operations: workload.operations,
-    model: checks?.model ?? null,
+    ...(checks?.model !== undefined && { model: checks.model }),
     createServer: (context) => {
       if (bugs !== undefined && context.bug !== null) assertKnownBugs(name, bugs, context.bug);
       return nodes.createServer(context, selectClasses(context.bug));

@@ -53,6 +53,7 @@ export const notification: ProtocolDefinition<NotificationConfig, NotificationMo
       validateValue: validateTwoLedgerValue,
     },
     checks: {
+      model: null,
       invariants,
       findExemption: (_monitor, _property, faults, _isUnreliable, evidence) =>
         faults.length === 0 ? null : (evidence?.violation?.brokenAssumption ?? null),

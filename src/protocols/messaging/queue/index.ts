@@ -73,6 +73,7 @@ export const messaging: ProtocolDefinition<MessagingConfig, MessagingMonitor> = 
     validateValue: validateTwoLedgerValue,
   },
   checks: {
+    model: null,
     invariants,
     listDelayBounds,
     findExemption: (_monitor, _property, _faults, _isUnreliable, evidence) =>

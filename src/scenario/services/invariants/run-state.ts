@@ -60,10 +60,3 @@ export function registerChecks(simulation: Simulation, checks: readonly Check[])
 export function findInvariantRun(simulation: Simulation): InvariantRun | undefined {
   return simulation.context.get(INVARIANT_RUN);
 }
-
-/** Whether the run has an invariant that can fail it, which makes a model optional. */
-export function hasInvariants(simulation: Simulation): boolean {
-  return (
-    simulation.context.get(INVARIANT_RUN)?.checks.some(({ kind }) => kind !== 'sometimes') ?? false
-  );
-}

@@ -41,6 +41,10 @@ export function findUpstream(builder: object): string | undefined {
   return upstreams.get(builder);
 }
 
+export function isServer(builder: object): boolean {
+  return serverKinds.has(builder);
+}
+
 export function isHttpMock(builder: object): boolean {
   return serverKinds.get(builder) === 'http';
 }

@@ -4,6 +4,7 @@
 import type { ProgramSource } from '../../../services/runtime/index.ts';
 import type { NodeEnv, Watchdog, MachineFiles, TcpMachine } from '../../../sim/index.ts';
 import { UnsupportedFeatureError } from '../../run/unsupported-feature-error.ts';
+import { createWatchdog } from '../../runner/watchdog.ts';
 
 /** The loads that this thread has started. */
 const loads: Promise<void>[] = [];
@@ -53,12 +54,12 @@ export async function waitForServices(): Promise<void> {
 }
 
 /**
- * Creates the watchdog for a new run, or returns null if the service runtime has not been loaded.
- * The programs are compiled first, so that the compiler's time does not count.
+ * Creates the watchdog for a new run. The programs are compiled first, so that the compiler's time
+ * does not count.
  */
 export function createServiceWatchdog(programs: readonly ProgramSource[]): Watchdog | null {
   runtime.ifLoaded?.precompilePrograms(programs);
-  return runtime.ifLoaded?.createServiceWatchdog() ?? null;
+  return createWatchdog(runtime.ifLoaded?.clearProcessPool);
 }
 
 /** The simulated TCP stack and file system of one machine. */

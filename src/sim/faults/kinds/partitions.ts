@@ -53,7 +53,9 @@ export const PARTITIONS = {
     traits: ['splits-servers'],
     begin: ({ groups }, context) => {
       const { world, stream, details } = context;
-      const ids = resolveGroups(world, groups, stream);
+      const ids = resolveGroups(world, groups, stream, (obstacle) => {
+        details.obstacle = obstacle;
+      });
       const names = ids.map((group) => group.map((node) => world.simulation.nameOf(node)));
       if (names.length > 0 && names.join('|') !== groups.join('|')) details.groups = names;
       return cut(context, splitGroups(ids), ids.flat());

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 
-import { CpuShare } from '../../../src/services/runtime/watchdog.ts';
+import { CpuShare } from '../../src/scenario/runner/watchdog.ts';
 
 it.each([
   ['a whole CPU', 1_000, 30],

@@ -1,7 +1,6 @@
-import { executionAsyncId } from 'node:async_hooks';
-import { Script } from 'node:vm';
+import type { Script } from 'node:vm';
 
-import { withoutNewTicks } from '../../node-internals/host/index.ts';
+import { executionAsyncId, withoutNewTicks } from '../../node-internals/host/index.ts';
 import {
   AmbientGuard,
   EndlessEventError,
@@ -12,8 +11,9 @@ import {
   type Simulation,
   type Watchdog,
 } from '../../sim/index.ts';
-import { clearProcessPool } from './machines.ts';
-import { isInspectorOpen } from './modules/source-maps/script-annotations.ts';
+
+/** Undefined in a browser. */
+const host = (globalThis as Partial<typeof globalThis>).process;
 
 /** Older measurements fade once this much real time has been measured. */
 const WINDOW_MS = 2_000;
@@ -23,8 +23,8 @@ const MAX_INITIAL_SLOWDOWN = 3;
 
 /** Captured at load time, because `process.cpuUsage` is replaced during a run. */
 const cpuUsage = (
-  (process as { threadCpuUsage?: () => NodeJS.CpuUsage }).threadCpuUsage ?? process.cpuUsage
-).bind(process);
+  (host as { threadCpuUsage?: () => NodeJS.CpuUsage } | undefined)?.threadCpuUsage ?? host?.cpuUsage
+)?.bind(host);
 
 /** Measures how much real time this thread currently needs for a unit of CPU time. */
 export class CpuShare {
@@ -63,26 +63,46 @@ const LIMIT_VARIABLE = 'SPLITBRAIN_EVENT_SECONDS';
 
 /** The global key under which the script below finds the function to call. */
 const WORK = Symbol.for('splitbrain/watched-work');
-const script = new Script(`globalThis[Symbol.for(${JSON.stringify(WORK.description)})]()`);
-/** The script's `globalThis`, which differs from this module's under a test runner such as Jest. */
-const scriptGlobal = new Script('globalThis').runInThisContext() as typeof globalThis;
 const TIMED_OUT = 'ERR_SCRIPT_EXECUTION_TIMEOUT';
 const now = performance.now.bind(performance);
-const share = CpuShare.measureSoFar();
+
+interface ThreadState {
+  readonly script: Script;
+  /** The script's `globalThis`, which differs from this module's under a test runner such as Jest. */
+  readonly scriptGlobal: typeof globalThis;
+  readonly share: CpuShare;
+  readonly inspector: typeof import('node:inspector') | null;
+}
+
+let thread: ThreadState | undefined;
+
+/** A built-in protocol needs no watchdog, so this waits for the first one. */
+function getThread(): ThreadState {
+  if (thread !== undefined) return thread;
+  const { Script } = process.getBuiltinModule('node:vm');
+  return (thread = {
+    script: new Script(`globalThis[Symbol.for(${JSON.stringify(WORK.description)})]()`),
+    scriptGlobal: new Script('globalThis').runInThisContext() as typeof globalThis,
+    share: CpuShare.measureSoFar(),
+    inspector: process.features.inspector ? process.getBuiltinModule('node:inspector') : null,
+  });
+}
 
 /**
- * Aborts a service that never returns to the event loop, as in `for (;;);`. Arming a timeout costs
+ * Aborts a node or service that never returns to the event loop, as in `for (;;);`. Arming a timeout costs
  * as much as many events, so one timeout covers a whole time slice, which normally ends long before
  * the limit. Real time therefore affects only runs that would never finish.
  *
  * The limit is in CPU time. Node.js can only interrupt a script after a real time that is fixed in
  * advance, so the limit is converted at the share of a CPU that the thread has been getting.
  */
-class ServiceWatchdog implements Watchdog {
+class EventWatchdog implements Watchdog {
   readonly #limitMs: number;
+  readonly #onAbort: OnAbort | undefined;
   #sliceEndMs = 0;
 
-  constructor(limitMs: number) {
+  constructor(limitMs: number, onAbort?: OnAbort) {
+    this.#onAbort = onAbort;
     this.#limitMs = limitMs;
   }
 
@@ -95,7 +115,8 @@ class ServiceWatchdog implements Watchdog {
     const startMs = now();
     this.#sliceEndMs = startMs + sliceMs;
     // A pause at a breakpoint may last for any time.
-    if (isInspectorOpen()) return runSlice();
+    const { inspector, share } = getThread();
+    if (AmbientGuard.runUnguarded(() => inspector?.url()) !== undefined) return runSlice();
     const outside = executionAsyncId();
     const restore = AmbientGuard.saveState();
     const startCpuMs = readCpuMs();
@@ -114,20 +135,24 @@ class ServiceWatchdog implements Watchdog {
     leaveContexts(outside);
     dropJobs(simulation, outside);
     restore();
-    clearProcessPool(simulation);
+    this.#onAbort?.(simulation);
     throw error;
   }
 }
 
-/** Returns null on Bun, where a timeout cannot interrupt a script. */
-export function createServiceWatchdog(): Watchdog | null {
-  if ('bun' in process.versions) return null;
-  const requestedMs = Number(process.env[LIMIT_VARIABLE]) * 1_000;
-  return new ServiceWatchdog(requestedMs >= 1 ? Math.ceil(requestedMs) : DEFAULT_LIMIT_MS);
+type OnAbort = (simulation: Simulation) => void;
+
+/** Returns null in a browser and on Bun, where a timeout cannot interrupt a script. */
+export function createWatchdog(onAbort?: OnAbort): Watchdog | null {
+  if (host?.getBuiltinModule === undefined || 'bun' in host.versions) return null;
+  getThread();
+  const requestedMs = Number(host.env[LIMIT_VARIABLE]) * 1_000;
+  return new EventWatchdog(requestedMs >= 1 ? Math.ceil(requestedMs) : DEFAULT_LIMIT_MS, onAbort);
 }
 
 /** Returns null if `work` exceeded the limit and was aborted. */
 function runWithTimeout<T>(limitMs: number, work: () => T): { readonly value: T } | null {
+  const { script, scriptGlobal } = getThread();
   const state = { hasEnded: false };
   const value = (): T => {
     // Hide the function from simulated programs.
@@ -191,6 +216,6 @@ function describeEvent({ kind, name }: Simulation['lastEvent']): string {
 
 /** Returns the CPU time of this thread, or of the whole process before Node.js 23.9. */
 function readCpuMs(): number {
-  const { user, system } = cpuUsage();
+  const { user, system } = cpuUsage!();
   return (user + system) / 1_000;
 }
