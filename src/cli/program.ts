@@ -27,6 +27,7 @@ import {
   aliasOption,
   jsonOption,
   seedOption,
+  fieldOption,
   setOption,
   parsePositiveNumber,
   parseWholeNumber,
@@ -222,11 +223,7 @@ function addCheck(program: Command, setExit: SetExit): void {
       'input format: auto, jsonl, json, edn, jepsen-text, porcupine, porcupine-json or kv',
       'auto',
     )
-    .option(
-      '--field <name=role>',
-      'give a field or column a role: client, op, key, value, input, output, status, error, start, end, time or ignore (repeatable)',
-      (value: string, earlier?: readonly string[]) => [...(earlier ?? []), value],
-    )
+    .addOption(fieldOption())
     .option('--initial <value>', 'the state before the first operation, as JSON')
     .addOption(
       new Option(

@@ -20,8 +20,6 @@ import {
   HistoryError,
   JsonParser,
   readHistory,
-  validateMapping,
-  type FieldMapping,
   type History,
   type HistoryFormat,
 } from '../../history/index.ts';
@@ -33,6 +31,7 @@ import { print, printStderr } from '../io/output.ts';
 import { catchSignals, hasBeenInterrupted } from '../io/signals.ts';
 import { basename, dirname, join } from 'node:path';
 import { formatVerdict } from '../../report/index.ts';
+import { parseFields } from '../inputs/field-option.ts';
 
 export interface CheckCommandOptions {
   readonly consistency?: readonly string[];
@@ -292,25 +291,6 @@ function parseConsistency(name: string): readonly Consistency[] {
       `--consistency ${name}: expected all, or one of ${CONSISTENCIES.join(', ')}`,
     );
   return [known];
-}
-
-function parseFields(pairs: readonly string[]): FieldMapping {
-  const roles = new Map<string, string>();
-  for (const pair of pairs) {
-    const [, name, role] = /^(.+)=([^=]+)$/.exec(pair) ?? [];
-    if (name === undefined || role === undefined)
-      throw new CommandError(
-        `--field ${pair}: expected NAME=ROLE, such as register=key or trace=ignore`,
-      );
-    if ((roles.get(name) ?? role) !== role)
-      throw new CommandError(
-        `--field ${pair}: ${name} already has the role ${roles.get(name)!}; remove one of the two`,
-      );
-    roles.set(name, role);
-  }
-  const fields: unknown = Object.fromEntries(roles);
-  validateMapping(fields);
-  return fields;
 }
 
 function parseInitial(text: string): unknown {

@@ -19,6 +19,7 @@ import { print, printStderr } from '../io/output.ts';
 import { rejectResultFile, detectResultKind } from '../inputs/result-file.ts';
 import { resolveRunFolder } from '../runs/run-folder.ts';
 import { openInBrowser, writePage } from '../report/page-files.ts';
+import { parseFields } from '../inputs/field-option.ts';
 
 /**
  * Implements `splitbrain report`, which writes one HTML file for a run, two runs, a campaign or a
@@ -45,6 +46,7 @@ async function buildReport(args: readonly string[], options: ReportOptions): Pro
     if (options.live === true || options.shrink === true || options.set !== undefined)
       throw new CommandError('--live, --set and --shrink apply only to the report of a single run');
     rejectRunFlags(options, 'two runs', ['swarm', 'strategy']);
+    rejectFields(options);
     return buildComparisonReport(first, second, options);
   }
   if (isFile(first) && resolveCodeFile(first) === null) {
@@ -55,14 +57,16 @@ async function buildReport(args: readonly string[], options: ReportOptions): Pro
     const kind = detectResultKind(first);
     if (kind === 'campaign') {
       rejectRunFlags(options, 'a campaign');
+      rejectFields(options);
       return buildCampaignReport(first);
     }
     rejectResultFile(first, 'report');
     if (kind === null && !/\.ya?ml$/i.test(first)) {
       rejectRunFlags(options, 'a history');
-      return buildHistoryReport(first);
+      return buildHistoryReport(first, options.field && parseFields(options.field));
     }
   }
+  rejectFields(options);
   return buildRunReport(first, options);
 }
 
@@ -119,4 +123,8 @@ function formatSize(bytes: number): string {
   return bytes < 1_000_000
     ? `${Math.ceil(bytes / 1_000)} kB`
     : `${(bytes / 1_000_000).toFixed(1)} MB`;
+}
+
+function rejectFields({ field }: ReportOptions): void {
+  if (field !== undefined) throw new CommandError('--field applies only to a history file');
 }

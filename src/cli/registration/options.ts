@@ -114,3 +114,10 @@ export function parsePercentage(text: string): number {
     throw new CommandError(`"${text}": expected a percentage from 0 to 100`);
   return value;
 }
+
+export function fieldOption(): Option {
+  return new Option(
+    '--field <name=role>',
+    'give a field or column of a history a role: client, op, key, value, input, output, status, error, start, end, time or ignore (repeatable)',
+  ).argParser((value, earlier: readonly string[] | undefined) => [...(earlier ?? []), value]);
+}

@@ -4,6 +4,7 @@ import type { UiOptions } from '../commands/ui.ts';
 import type { ReportOptions } from '../report/run-report.ts';
 import { onNextMacrotask } from '../../sim/index.ts';
 import {
+  fieldOption,
   parseWholeNumber,
   seedOption,
   setOption,
@@ -24,6 +25,7 @@ export function addReport(program: Command, setExit: SetExit): void {
     .addOption(setOption())
     .addOption(swarmOption())
     .addOption(strategyOption().default(undefined))
+    .addOption(fieldOption())
     .option('-o, --out <file>', 'output file (default: in the run folder or .splitbrain/reports/)')
     .option(
       '--live',

@@ -8,7 +8,7 @@ import {
   readValues,
   type Verdict,
 } from '../../checker/index.ts';
-import { readHistory, type History } from '../../history/index.ts';
+import { readHistory, type FieldMapping, type History } from '../../history/index.ts';
 import { collectHistory, sharedPath, type HistoryVerdict } from '../../report/index.ts';
 import { toCheckResult } from '../../scenario/index.ts';
 import { CommandError } from '../io/exit-codes.ts';
@@ -17,8 +17,11 @@ import type { ReportParts } from './run-report.ts';
 /**
  * Builds the report of an external history, which has operations and transactions but no messages.
  */
-export async function buildHistoryReport(file: string): Promise<ReportParts> {
-  const { history } = readValues((await readHistory(file)).history);
+export async function buildHistoryReport(
+  file: string,
+  fields?: FieldMapping,
+): Promise<ReportParts> {
+  const { history } = readValues((await readHistory(file, { fields })).history);
   if (history.length === 0)
     throw new CommandError(`${file}: the history has no operations, so there is nothing to report`);
   return {

@@ -275,6 +275,7 @@ export interface ReportOptions {
   readonly strategy?: Strategy;
   readonly seed?: string;
   readonly set?: readonly string[];
+  readonly field?: readonly string[];
   readonly out?: string;
   readonly live?: boolean;
   readonly original?: boolean;

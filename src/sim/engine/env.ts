@@ -192,16 +192,17 @@ export interface NodeEnv {
    */
   spawn(task: Task<unknown>): void;
   /** Waits for `delayUs`. Put `await` before it, or `yield*` in a generator task. */
-  sleep(delayUs: number): Task & PromiseLike<void>;
+  sleep(delayUs: number): Task;
   /**
    * Sends a request, and waits up to `timeoutUs` for the response. Put `await` before it, or `yield*`
-   * in a generator task.
+   * in a generator task. TypeScript knows the result of `await` only for {@link callAsync}, because
+   * programs may implement this method as a generator.
    */
   call<M extends Message = Message>(
     to: NodeId,
     message: Message,
     timeoutUs: number,
-  ): Task<CallResult<M>> & PromiseLike<CallResult<M>>;
+  ): Task<CallResult<M>>;
 
   /**
    * Runs an async function as a task. This requires `simulateAsync()` or `Simulation.runAsync()`.
