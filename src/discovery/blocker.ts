@@ -20,6 +20,11 @@ export function findBlocker(
   results: readonly OperationResult[],
 ): Blocker | null {
   const { lessons, entrances, hasSession, routeCount, setupRequests } = exploration;
+  const refusals = lessons.flatMap(({ endpoint, unsupported }) =>
+    unsupported === undefined ? [] : `${endpoint.name}: ${unsupported}`,
+  );
+  if (refusals.length > 0 && lessons.every(({ attempt }) => attempt === null))
+    return { kind: 'unsupported', problem: refusals.join('\n') };
   const rows = lessons.map((lesson, index) => ({ ...lesson, ...results[index]! }));
   const succeeded = rows.filter(({ outcome, isInClient }) => outcome !== 'failed' && isInClient);
   const hasWrite = succeeded.some(({ isWrite }) => isWrite);

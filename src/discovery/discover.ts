@@ -22,6 +22,7 @@ import { mayLackState, rateSimilarity } from './learn/preludes.ts';
 import { failsOnInventedId, isServiceFailure, isSuccess } from './learn/solve.ts';
 import { listOmissions, listResults, type OperationResult } from './operation-results.ts';
 import { listIdleChecks, proveClient, type Proof, type ReplayCount } from './prove.ts';
+import { exploreSupported } from './unsupported-operations.ts';
 
 const MAX_PROOFS = 3;
 
@@ -183,7 +184,10 @@ async function listCovered(
 
 /** The name of a database may be computed by code, so that only a run shows it. */
 async function exploreWithDatabase(settings: DiscoverySettings): Promise<Trial> {
-  const explore = () => exploreService(settings.file, settings.generateDraft(), settings);
+  const explore = (): Promise<Trial> =>
+    exploreSupported((unsupported) =>
+      exploreService(settings.file, settings.generateDraft(), { ...settings, unsupported }),
+    );
   const first = await explore();
   const { missingDatabase: missing } = first;
   const isRepeated = missing !== null && settings.setDatabase(missing.server, missing.name);

@@ -12,7 +12,7 @@ import { listEndpoints, type Endpoint } from './endpoints.ts';
 import { runDraft, type SimulationDraft } from './draft-run.ts';
 import type { StartFailure } from './generated-run.ts';
 import { guessQuestions } from './mock-questions.ts';
-import { Learner, type Learned } from './learn/learner.ts';
+import { Learner, type Learned, type Lesson } from './learn/learner.ts';
 import { isInfrastructure, isLogin, isRegistration } from './learn/names.ts';
 import { ServiceProbe } from './probe/service-probe.ts';
 import { replayRecordings, skipReplay, type ReplayedRecordings } from './recordings.ts';
@@ -22,6 +22,7 @@ import { createDescribedSession } from './sessions/described-session.ts';
 import { LiveSession } from './sessions/live-session.ts';
 import type { SentRequest, Session } from './sessions/session.ts';
 import { proposeSuccessRules } from './success-proposals.ts';
+import type { Unsupported } from './unsupported-operations.ts';
 
 export const MAX_OPERATIONS = 120;
 /** The simulated time that a service may take to listen after its set-up. */
@@ -41,6 +42,10 @@ export interface ExploreSettings {
   readonly variables: Readonly<Record<string, string>>;
   /** The result of the simulation's `setup`, once it has run. */
   readonly data?: unknown;
+  /** The operations that must not be sent. */
+  readonly unsupported?: Unsupported;
+  /** Receives the name of an operation before each of its requests. */
+  readonly onSend?: (operation: string) => void;
 }
 
 export interface Exploration extends Learned, Pick<Survey, 'services' | 'notes'> {
@@ -63,6 +68,8 @@ export interface Exploration extends Learned, Pick<Survey, 'services' | 'notes'>
 export interface Trial {
   /** The reason, if the project did not start. */
   readonly exploration: Exploration | StartFailure;
+  /** The latest operation, if a feature that is not simulated ended the run. */
+  readonly unsupported: { readonly operation: string; readonly reason: string } | null;
   /** Whether the simulation has a client that the user wrote or edited. */
   readonly hasOwnClient: boolean;
   /** The first database that a service asked a server for in vain. */
@@ -79,19 +86,26 @@ export async function exploreService(
   draft: SimulationDraft,
   settings: ExploreSettings,
 ): Promise<Trial> {
-  const found: { exploration?: Exploration | string; simulation?: Simulation } = {};
+  const found: { exploration?: Exploration | string; simulation?: Simulation; operation?: string } =
+    {};
+  const onSend = (operation: string): void => {
+    found.operation = operation;
+  };
   const { run, hasOwnClient } = await runDraft(file, draft, (simulation) => {
     found.simulation = simulation;
-    CallLog.of(simulation);
+    CallLog.of(simulation, { sites: true });
     const probe = new ServiceProbe(simulation);
     return async (context) => {
       const data: unknown = context.data;
-      found.exploration = await explore(simulation, probe, context, { ...settings, data });
+      found.exploration = await explore(simulation, probe, context, { ...settings, data, onSend });
       simulation.stop();
     };
   });
+  const { operation } = found;
+  const reason = found.simulation === undefined ? null : describeUnsupported(found.simulation);
   return {
     hasOwnClient,
+    unsupported: operation === undefined || reason === null ? null : { operation, reason },
     successRules: proposeSuccessRules(found.simulation),
     exploration:
       typeof found.exploration === 'object' ? found.exploration : toFailure(run, found.exploration),
@@ -106,6 +120,17 @@ function toFailure(run: RunResult | StartFailure, problem: string | undefined): 
     kind: run.unsupported.length > 0 ? 'unsupported' : 'start',
     problem: problem ?? describeInterruption(run),
   };
+}
+
+/** A server that refuses a statement does not know the line that sent it. */
+function describeUnsupported(simulation: Simulation): string | null {
+  const [use] = simulation.limits.unsupported;
+  if (use === undefined) return null;
+  const last = CallLog.of(simulation).calls.findLast(
+    ({ from }) => simulation.nameOf(from) === use.node,
+  );
+  const site = last?.received === null ? last.site : null;
+  return site === null ? use.message : `${use.message} The call is at ${site}.`;
 }
 
 function findMissingDatabase(simulation: Simulation): Trial['missingDatabase'] {
@@ -232,7 +257,7 @@ function isEntrance(endpoint: Endpoint): boolean {
 async function learn(
   session: Session,
   all: readonly Endpoint[],
-  { apis, seedUsers, variables, data }: ExploreSettings,
+  { apis, seedUsers, variables, data, unsupported = new Map(), onSend }: ExploreSettings,
   sentCount = 0,
 ): Promise<Learned & Pick<Exploration, 'operationCount' | 'untried'>> {
   const relevant = all.filter((one) => !isInfrastructure(one));
@@ -243,7 +268,10 @@ async function learn(
   const selected = [...new Set(ordered)].slice(0, MAX_OPERATIONS);
   const fallback =
     all.length > 0 ? all.slice(0, 1) : listEndpoints([{ method: 'get', path: '/' }], []);
-  const learner = new Learner(session, selected.length > 0 ? selected : fallback, {
+  const endpoints = selected.length > 0 ? selected : fallback;
+  const supported = endpoints.filter(({ name }) => !unsupported.has(name));
+  const learner = new Learner(session, supported, {
+    onSend,
     sentCount,
     seedUsers,
     variables,
@@ -255,7 +283,14 @@ async function learn(
     },
   });
   const learned = await learner.learn();
-  const tried = new Set(learned.lessons.map(({ endpoint }) => endpoint));
+  const refused = endpoints.flatMap((endpoint): Lesson[] => {
+    const reason = unsupported.get(endpoint.name);
+    return reason === undefined
+      ? []
+      : [{ endpoint, attempt: null, ownItem: null, danger: null, unsupported: reason }];
+  });
+  const lessons = [...learned.lessons, ...refused];
+  const tried = new Set(lessons.map(({ endpoint }) => endpoint));
   const untried = all.filter((endpoint) => !tried.has(endpoint)).map(({ name }) => name);
-  return { ...learned, operationCount: relevant.length, untried };
+  return { ...learned, lessons, operationCount: relevant.length, untried };
 }

@@ -91,7 +91,8 @@ export function listOmissions(
   ];
 }
 
-function explainSkipping({ endpoint, danger }: Lesson): string {
+function explainSkipping({ endpoint, danger, unsupported }: Lesson): string {
+  if (unsupported !== undefined) return unsupported;
   if (danger === 'session') return 'It may end the session of `setup`.';
   if (danger === 'data') return 'It may erase shared data. Add it to `client` if that is safe.';
   return endpoint.description?.body === 'unknown'

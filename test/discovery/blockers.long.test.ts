@@ -66,6 +66,37 @@ it('does not call a feature that is not simulated a failed start', async () => {
   expect(await init(route)).toEqual(matchMessage(/Blocked.*simulated/));
 });
 
+it('leaves out the route whose later work is not simulated, and learns the others', async () => {
+  const output = await init(`const notes = [];
+    app.post('/heap', (request, response) => {
+      setTimeout(() => require('node:v8').writeHeapSnapshot(), 30);
+      response.json({});
+    });
+    app.post('/notes', (request, response) => response.status(201).json({ id: notes.push({}) }));
+    app.get('/notes', (request, response) => response.json(notes));`);
+  expect(output).toMatch(/ok +201 +POST \/notes\s+ok +200 +GET \/notes\s+skipped +- +POST \/heap/);
+  const { code, stdout } = await cli.run(shop, ['run', '--set', 'faults=none']);
+  expect(code, stdout).toBe(0);
+});
+
+it('names the route and the line of a statement that is not simulated', async () => {
+  writeFiles(shop.folder, {
+    'package.json': { scripts: { start: 'node api.js' }, dependencies: { express: '5', pg: '8' } },
+    '.env.example': 'DATABASE_URL=postgres://postgres@localhost:5432/postgres',
+    'api.js': `const pool = new (require('pg').Pool)({ connectionString: process.env.DATABASE_URL });
+      const query = (sql) => (request, response) => pool.query(sql).then(() => response.json({}));
+      require('express')()
+        .post('/maintenance', query('ALTER SYSTEM SET track_io_timing = on'))
+        .post('/notes', query('select 1'))
+        .listen(3000);`,
+  });
+  const { code, stdout } = await cli.run(shop, ['init']);
+  expect(code, stdout).toBe(0);
+  expect(stdout).toMatch(
+    /ok +200 +POST \/notes[^]*POST \/maintenance[^]*ALTER SYSTEM[^]*api\.js:2/,
+  );
+});
+
 it('fills a list through its parent, although its last word names another resource', async () => {
   await init(`const links = [];
     app.post('/users/admin', (request, response) => response.status(201).json({ done: true }));

@@ -47,6 +47,8 @@ export interface Lesson {
   readonly prelude?: readonly Template[];
   /** Why the clients must not send it, even if it succeeded. */
   readonly danger: 'session' | 'data' | null;
+  /** Why it was not tried, if it uses a feature that is not simulated. */
+  readonly unsupported?: string;
 }
 
 export interface Learned {
@@ -73,6 +75,7 @@ export interface LearnerSettings extends AccountSettings {
   readonly sentCount: number;
   /** The result of the user's `setup`. */
   readonly data: unknown;
+  readonly onSend?: Sender['onSend'];
   readonly onProgress: (done: number, total: number) => void;
 }
 
@@ -93,6 +96,7 @@ export class Learner {
     this.#settings = settings;
     this.#sender = new Sender(session, settings.variables, settings.data);
     this.#sender.sentCount = settings.sentCount;
+    this.#sender.onSend = settings.onSend;
     this.#links = new Links(this.#sender, {
       templates: endpoints
         .map(({ template }) => template)

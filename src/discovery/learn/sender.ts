@@ -8,6 +8,7 @@ import {
   formatOperation,
   Fresh,
   getAt,
+  getOperationName,
   mapLeaves,
   Given,
   mapTemplate,
@@ -67,6 +68,7 @@ export class Sender {
   visit = ANONYMOUS;
   credentials = ANONYMOUS;
   sentCount = 0;
+  onSend: ((operation: string) => void) | undefined;
   readonly #session: Session;
   #waitedMs = 0;
 
@@ -96,6 +98,7 @@ export class Sender {
       ...this.#readCookies(this.visit),
       ...this.#readCookies(this.credentials),
     };
+    this.onSend?.(getOperationName(template));
     const response = await this.#session.send(toRequest(toHttp(values), cookies));
     const outcome = template.rpc === undefined ? response : interpretResponse(response);
     const waitMs = Number(outcome.headers['retry-after']) * 1_000 || DEFAULT_RETRY_MS;
