@@ -2,7 +2,7 @@
 
 export { toCheckResult } from './checks/check-result.ts';
 export { checkNodes, evaluate, type Evaluation } from './define/evaluate.ts';
-export { ASSERTION_SITE, describeLines, nameStatements } from './checks/failed-assertion.ts';
+export { ASSERTION_SITE, describeLines, locateAssertion } from './checks/failed-assertion.ts';
 export { UNTESTED_HISTORY } from './checks/history-checks.ts';
 export { INFERRED_MODEL, UNCHECKED_HISTORY } from './checks/infer-model.ts';
 export { checkLevels } from './checks/level-checks.ts';
@@ -146,7 +146,11 @@ export type {
   StubRequest,
 } from './spec/invariant-options.ts';
 export { findInvariantRun } from './services/invariants/run-state.ts';
-export { formatAcceptance, REQUESTS_ATOMIC } from './model/experiment.ts';
+export {
+  formatAcceptance,
+  formatAcceptedDifferences,
+  REQUESTS_ATOMIC,
+} from './model/experiment.ts';
 export { listExperiments } from './services/experiments/plan-experiments.ts';
 export { registerServer } from './services/lifecycle/server-states.ts';
 export { SetupError, SetupHookError } from './run/setup-error.ts';
@@ -277,6 +281,7 @@ export { listMetricDefinitions } from './metrics/metric-definitions.ts';
 export type { NextStep } from './run/follow-up.ts';
 export { followUpServices } from './define/service-checks.ts';
 export {
+  ACCEPTANCE,
   DIFFERENCE,
   isReferenceTo,
   type ComparedValues,

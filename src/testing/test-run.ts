@@ -9,7 +9,7 @@ import {
   isCheckName,
   listNodeNames,
   matchRunName,
-  nameStatements,
+  locateAssertion,
   observeBaseline,
   PLAN_SEED,
   runScenarioAsync,
@@ -297,7 +297,7 @@ function toAssertionViolation(error: Error): InvariantViolation {
     assertionSite: describeLines(frames),
     identity: {
       kind: error.name,
-      place: frame === undefined ? {} : { function: nameStatements(frames) },
+      place: frame === undefined ? {} : locateAssertion(frames),
     },
     nodes: [],
   };

@@ -1,4 +1,9 @@
-import { isExperimentCheck, matchExperimentName } from '../../scenario/index.ts';
+import {
+  ACCEPTANCE,
+  formatAcceptedDifferences,
+  isExperimentCheck,
+  matchExperimentName,
+} from '../../scenario/index.ts';
 import {
   countRuns,
   formatIdentity,
@@ -73,17 +78,33 @@ export function listBucketSections(
             style,
           ),
         ]
-      : listShrunkSections(shrunk, story, style, isVerbose, '--shrink-')),
+      : listShrunkSections(withoutAcceptance(shrunk), story, style, isVerbose, '--shrink-')),
     createCommands([
       `  Reproduce   ${formatBucketCommand(result, bucket)}`,
       ...(file === null
         ? []
         : [`  ${shrunk === undefined ? 'Shrunk to ' : 'Written to'}  ${file}`]),
+      ...offerAcceptance(bucket, '  '),
     ]),
     createSection(shrunk === undefined ? 'commands' : 'details', [
       formatNextCommand(result, bucket),
     ]),
   ];
+}
+
+/** The line is never wrapped, so that it can be pasted. */
+function offerAcceptance({ acceptance }: Bucket, indent: string): string[] {
+  return acceptance === undefined
+    ? []
+    : [`${indent}If this is intended, add  ${visible(formatAcceptedDifferences(acceptance))}`];
+}
+
+/** The bucket has a line of its own, which accepts all its runs. */
+function withoutAcceptance(shrunk: ShrunkRun): ShrunkRun {
+  if (shrunk.experiment === undefined) return shrunk;
+  const { violation } = shrunk.experiment;
+  const reasons = (violation.reasons ?? []).filter(({ kind }) => kind !== ACCEPTANCE);
+  return { ...shrunk, experiment: { ...shrunk.experiment, violation: { ...violation, reasons } } };
 }
 
 function relateToKnown({ plan: { known = [] } }: CampaignResult, bucket: Bucket): string[] {
@@ -106,6 +127,7 @@ export function formatAlsoViolated({ tally }: CampaignResult, isVerbose: boolean
   const rows = others.flatMap((bucket) => [
     `    ${bucket.scenario}: ${visible(nameBucket(bucket))}   ${formatCount(bucket.count, 'run')}, for example seed ${bucket.seed}`,
     ...(isVerbose ? wrapAfterLabel('      ', visible(bucket.sentence), WIDTH) : []),
+    ...offerAcceptance(bucket, '      '),
   ]);
   return ['  Also violated in the failed runs', ...rows, ''];
 }

@@ -86,6 +86,7 @@ export function checkRun(
         (node) => world.simulation.nameOf(node),
         (node) => node >= scenario.servers.length,
         services && ((node) => services.nameService(world.simulation, node)),
+        (node) => services?.findEntry(world.simulation, node),
       ),
     ],
     [FAULTS_TOOK_EFFECT, checkFaultEffects(scenario, world.faults)],

@@ -6,8 +6,8 @@ import { getRequestFailure, groupBy, isInternalFrame } from '../../util/index.ts
 import { STACK_FRAME } from '../run/run-result.ts';
 import { formatDuration } from '../spec/units.ts';
 import { combineViolations, type CheckResult } from './check-result.ts';
-import { describeLines, isFailedAssertion, nameStatements } from './failed-assertion.ts';
-import { findFunctionName, nameStatement } from './statement-name.ts';
+import { describeLines, isFailedAssertion, locateAssertion } from './failed-assertion.ts';
+import { findFunctionName, findScript, locateStatements } from './statement-name.ts';
 
 /** The maximum number of stack frames of node code to report for an exception. */
 const MAX_FRAMES = 5;
@@ -21,6 +21,7 @@ export function checkExceptions(
   nameOf: (node: number) => string,
   isClient: (node: number) => boolean = () => false,
   getService: (node: number) => string = (node) => withoutNumber(nameOf(node)),
+  findEntry: (node: number) => string | undefined = () => undefined,
 ): CheckResult {
   // A crash loop repeats one error, whose identity costs reading its source.
   const repeats = groupBy(failures, ({ node, error, socketEvent }) =>
@@ -29,7 +30,12 @@ export function checkExceptions(
   return combineViolations(
     [...repeats.values()].map(([failure]) => ({
       ...reportException(failure!, nameOf, isClient),
-      identity: identifyException(failure!, isClient(failure!.node), getService),
+      identity: identifyException(
+        failure!,
+        isClient(failure!.node),
+        getService,
+        findEntry(failure!.node),
+      ),
     })),
   );
 }
@@ -48,6 +54,7 @@ function identifyException(
   { node, error, socketEvent }: NodeFailure,
   isClient: boolean,
   getService: (node: number) => string,
+  entry: string | undefined,
 ): NonNullable<CheckResult['identity']> {
   const service = getService(node);
   const frames = (error.stack ?? '').split('\n').filter((line) => /^\s+at .*:\d+\)?$/.test(line));
@@ -57,15 +64,18 @@ function identifyException(
   const isLost = isConnectionError(error) || (callers.length === 0 && socketEvent?.isLost === true);
   const kind = isLost ? 'connection error' : error.name;
   if (callers.length > 0) {
-    const statement = nameStatement(callers[0]!);
+    const statement = locateStatements(callers.slice(0, 1), entry ?? findScript(callers.at(-1)!));
     // A helper that asserts, or that passes an error on, fails for the sake of its caller.
     const isHelper =
       isLost ||
       isFailedAssertion(error, isClient) ||
       error.name === 'panic' ||
       callers[0] !== frames[0] ||
-      /Error\((?!'[^']*'\))/.test(statement);
-    return { kind, place: { service, function: isHelper ? nameStatements(callers) : statement } };
+      /Error\((?!'[^']*'\))/.test(statement.function!);
+    return {
+      kind,
+      place: { service, ...(isHelper ? locateAssertion(callers, entry) : statement) },
+    };
   }
   const place = { service, ...(socketEvent && { peer: getService(socketEvent.peer) }) };
   if (isLost) return { kind, place };

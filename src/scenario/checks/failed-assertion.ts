@@ -1,5 +1,6 @@
 import { isInternalFrame } from '../../util/index.ts';
-import { nameStatement } from './statement-name.ts';
+import type { FailurePlace } from '../run/run-result.ts';
+import { findScript, locateStatements } from './statement-name.ts';
 
 /** Enough to get from an assertion through two helpers to their caller. */
 const MAX_STATEMENTS = 3;
@@ -27,10 +28,13 @@ export function describeLines(frames: readonly string[]): string {
 }
 
 /** Like {@link describeLines}, for the place of a failure, which must survive an edit. */
-export function nameStatements(frames: readonly string[]): string {
+export function locateAssertion(frames: readonly string[], entry?: string): FailurePlace {
   // A built-in function has no position, and its caller may be the simulator.
   const located = frames.filter((frame) => /:\d+\)?$/.test(frame));
-  return [...new Set(located)].slice(0, MAX_STATEMENTS).map(nameStatement).join(' from ');
+  return locateStatements(
+    [...new Set(located)].slice(0, MAX_STATEMENTS),
+    entry ?? findScript(located.at(-1) ?? ''),
+  );
 }
 
 /** Matches the end of a signature that identifies an assertion. @own Signatures */

@@ -38,6 +38,8 @@ export interface ServiceChecks {
   checkInvariants(world: World): Findings;
   /** Names a node in the place of a failure. */
   nameService(simulation: Simulation, node: number): string;
+  /** Returns the entry file of a service's node. */
+  findEntry(simulation: Simulation, node: number): string | undefined;
   /** Decides whether the run tested the services. Returns null if it has none. */
   checkCoverage(world: World): CheckResult | null;
   /** @param reports The run's properties, which the notes do not repeat. */

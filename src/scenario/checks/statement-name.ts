@@ -2,6 +2,8 @@
 // @standard V8's stack traces, and the punctuation of ECMAScript
 
 import { AmbientGuard } from '../../sim/index.ts';
+import type { FailurePlace } from '../run/run-result.ts';
+import { toProjectPath } from './project-path.ts';
 
 const FRAME = /^\s*at (?:async )?(?:(.*?) \()?((?:file:|\/|[A-Za-z]:\\).*):(\d+):(\d+)\)?$/;
 const STRING_OR_COMMENT = /(["'`])(?:\\.|(?!\1)[^\\\n])*\1|\/\/.*|\/\*.*?\*\//g;
@@ -9,14 +11,34 @@ const MAX_LINES = 6;
 /** A bundle without a source map has very long lines. */
 const MAX_LENGTH = 200;
 
-/** For example "loadCart (cart.js) `return cart.items.length`". */
-export function nameStatement(frame: string): string {
-  const name = findFunctionName(frame);
-  const [, , script, line, column] = FRAME.exec(frame) ?? [];
-  if (script === undefined) return name ?? 'anonymous';
+/**
+ * Returns the place of a statement and its callers, which survives an edit and a move of the project.
+ * @param entry The entry file of the service, or else the file of the outermost caller.
+ */
+export function locateStatements(frames: readonly string[], entry?: string): FailurePlace {
+  const files = frames
+    .flatMap((frame) => findScript(frame) ?? [])
+    .map((file) => toProjectPath(file, entry));
+  return {
+    function: frames.map(nameStatement).join(' from '),
+    ...(files.length > 0 && { file: files.join(' from ') }),
+  };
+}
+
+export function findScript(frame: string): string | undefined {
+  const script = FRAME.exec(frame)?.[2];
   // The report page includes this file, so it cannot import the modules of Node.js.
-  const { fileURLToPath } = process.getBuiltinModule('node:url');
-  const path = script.startsWith('file:') ? fileURLToPath(script) : script;
+  return script?.startsWith('file:') === true
+    ? process.getBuiltinModule('node:url').fileURLToPath(script)
+    : script;
+}
+
+/** For example "loadCart (cart.js) `return cart.items.length`". */
+function nameStatement(frame: string): string {
+  const name = findFunctionName(frame);
+  const path = findScript(frame);
+  if (path === undefined) return name ?? 'anonymous';
+  const [, , , line, column] = FRAME.exec(frame)!;
   const file = path.split(/[/\\]/).at(-1)!;
   const owner = name === undefined ? file : `${name} (${file})`;
   const [lines, index] = [readLines(path), Number(line) - 1];

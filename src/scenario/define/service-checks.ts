@@ -9,7 +9,7 @@ import type { FollowUps } from '../run/follow-up.ts';
 import type { RunOptions } from '../run/run-options.ts';
 import type { PropertyResult, RunResult } from '../run/run-result.ts';
 import type { World } from '../run/world.ts';
-import { nameService } from '../services/activity/service-activity.ts';
+import { nameService, ServiceActivity } from '../services/activity/service-activity.ts';
 import { listServiceNotes } from '../services/activity/service-notes.ts';
 import { createAutoSchedule } from '../services/auto/auto-schedule.ts';
 import { countAttempts } from '../services/checks/client-attempts.ts';
@@ -39,6 +39,7 @@ export const SERVICE_CHECKS: ServiceChecks = {
   isFinishing,
   checkInvariants: checkUserInvariants,
   nameService,
+  findEntry: (simulation, node) => ServiceActivity.find(simulation)?.services.get(node)?.entry,
   checkCoverage,
   listNotes,
   followUp: followUpServices,

@@ -87,6 +87,13 @@ export function formatAcceptance(
   return [name(first), name(second)].sort(compareText).join(' with ');
 }
 
+/** Returns the option as a line that is valid in both JavaScript and YAML. */
+export function formatAcceptedDifferences(entries: readonly string[]): string {
+  const quote = (entry: string): string =>
+    /['\\]/.test(entry) ? JSON.stringify(entry) : `'${entry}'`;
+  return `acceptedDifferences: [${entries.map(quote).join(', ')}]`;
+}
+
 /** An entry that names no operation, such as `POST /graphql after a fault`, covers all of its path. */
 function listSubjects(experiment: Experiment): string[] {
   const withoutOperation = ({ route }: RequestChoice): string => route.split(' ', 2).join(' ');

@@ -55,6 +55,8 @@ export interface LastRead {
 export interface ExperimentEvidence {
   readonly steps: RaceSteps | InterruptedWrite;
   readonly differences: readonly ComparedValues[];
+  /** The entries of `acceptedDifferences` that accept the failure. */
+  readonly acceptance: readonly string[];
 }
 
 /** @internal */
@@ -113,3 +115,5 @@ export interface ComparedValues {
 
 /** The `kind` of a reason that states one of the `differences` of an experiment. */
 export const DIFFERENCE = 'difference';
+/** The `kind` of the reason that states the `acceptance` of an experiment. */
+export const ACCEPTANCE = 'accept';

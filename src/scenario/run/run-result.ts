@@ -30,12 +30,18 @@ export interface FailurePlace {
   readonly route?: string;
   /** The data that differs, such as `balance in GET /account`, in sorted order. */
   readonly data?: readonly string[];
+  /** After a fault, the fields that differ from a run that never sent the request. */
+  readonly changed?: readonly string[];
+  /** The fields that differ from a run without the fault or the overlap, also those of a Redis hash. */
+  readonly wrong?: readonly string[];
   /** The service or the kind of node, without the number of its replica. */
   readonly service?: string;
   /** The service at the other end of the connection or call. */
   readonly peer?: string;
   /** The function that threw or made the call, without a line number. */
   readonly function?: string;
+  /** The path in the project of each file that `function` names, such as `orders/route.js`. */
+  readonly file?: string;
 }
 
 /** The verdict on one property of a run, with its explanation. */

@@ -1,6 +1,6 @@
 import { getRunEnvironment, describeInjection, type FailurePlace } from '../../scenario/index.ts';
 import { compareText, groupBy } from '../../util/index.ts';
-import { toIdentityKey, type FailureIdentity } from './identity.ts';
+import { isSameIdentity, toIdentityKey, type FailureIdentity } from './identity.ts';
 import type { RunReport } from './seed-runner.ts';
 import { compareSeeds } from './seeds.ts';
 import { coversSignature, type Failure } from './signature.ts';
@@ -34,6 +34,8 @@ export interface Bucket {
   states?: readonly string[];
   /** One sentence on each assumption of the protocol that this run broke. */
   assumptions?: readonly string[];
+  /** The entries of `acceptedDifferences` that accept the failure of an experiment. */
+  acceptance?: readonly string[];
   /** The faults that this run injected, if it is a planned run, or what it did, if it is an experiment. */
   injected?: string;
 }
@@ -59,7 +61,7 @@ export function toBucketKey(failure: StoredFailure): string {
 export function isSameFailure(stored: StoredFailure, other: StoredFailure): boolean {
   return stored.kind === undefined || other.kind === undefined
     ? stored.scenario === other.scenario && coversSignature(stored.signature, other.signature)
-    : toBucketKey(stored) === toBucketKey(other);
+    : isSameIdentity(getIdentity(stored), getIdentity(other));
 }
 
 export function createBucket(
@@ -76,6 +78,7 @@ export function createBucket(
     sentence,
     states,
     assumptions,
+    acceptance,
   }: Failure,
 ): Bucket {
   const injected = result.experiment?.description ?? describeInjection(result);
@@ -95,6 +98,7 @@ export function createBucket(
     ...(assertionSite !== undefined && { assertionSite }),
     ...(checked !== undefined && { checked }),
     ...(assumptions !== undefined && { assumptions }),
+    ...(acceptance !== undefined && { acceptance }),
     ...(injected !== null && { injected }),
   };
 }
@@ -118,12 +122,21 @@ export function addBucket(buckets: Record<string, Bucket>, added: Bucket): void 
     return;
   }
   bucket.count += added.count;
+  // One line must accept all the runs of the bucket.
+  if (added.acceptance !== undefined)
+    bucket.acceptance = [...new Set([...(bucket.acceptance ?? []), ...added.acceptance])].sort(
+      compareText,
+    );
   if (
     added.events > bucket.events ||
     (added.events === bucket.events && compareSeeds(added.seed, bucket.seed) >= 0)
   )
     return;
-  buckets[key] = { ...added, count: bucket.count };
+  buckets[key] = {
+    ...added,
+    count: bucket.count,
+    ...(bucket.acceptance && { acceptance: bucket.acceptance }),
+  };
 }
 
 /** Failures that share a signature are numbered from the second. */

@@ -41,6 +41,8 @@ export interface Failure {
   readonly states?: readonly string[];
   /** One sentence on each assumption of the protocol that the run broke. */
   readonly assumptions?: readonly string[];
+  /** The entries of `acceptedDifferences` that accept the failure of an experiment. */
+  readonly acceptance?: readonly string[];
   /** The event at which it was detected, or null if it was detected after the run. */
   readonly event: number | null;
   /** False if the failure is that an expected violation did not occur. */
@@ -103,14 +105,22 @@ function findFirstInvariantEvent({ world, scenario }: RunResult): number {
   return first?.event ?? Infinity;
 }
 
-function findContext({ reasons = [] }: PropertyResult): Pick<Failure, 'states' | 'assumptions'> {
+function findContext({
+  reasons = [],
+  evidence,
+}: PropertyResult): Pick<Failure, 'states' | 'assumptions' | 'acceptance'> {
   const list = (wanted: string): string[] =>
     reasons.filter(({ kind }) => kind === wanted).map(factText);
   const states = [SERVER_STATE, LAST_ERROR, CLIENT_MOVED, STICKY_ADVICE, RESTART_ADVICE].flatMap(
     list,
   );
   const assumptions = list(BROKEN_ASSUMPTION);
-  return { ...(states.length > 0 && { states }), ...(assumptions.length > 0 && { assumptions }) };
+  const acceptance = evidence?.experiment?.acceptance.map((entry) => maskSecrets(entry));
+  return {
+    ...(acceptance && { acceptance }),
+    ...(states.length > 0 && { states }),
+    ...(assumptions.length > 0 && { assumptions }),
+  };
 }
 
 /**

@@ -170,6 +170,8 @@ export class NodeActivity {
   readonly unknownHosts = new Set<string>();
   readonly exits: ProcessExitRecord[] = [];
   readonly stopRequests: StopRequest[] = [];
+  /** The entry file of the latest process. */
+  entry: string | undefined;
   /** Lists the timers of the latest process's main thread. */
   listTimers: () => readonly PendingTimer[] = () => [];
   /** Whether the latest process's main thread is resolving a host name. */

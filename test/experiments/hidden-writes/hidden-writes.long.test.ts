@@ -1,14 +1,18 @@
 // Stored data that no read shows: lost work fails, and the record of a retry or a refusal does not.
 // Each behaviour has one store here, and each store has a loss and a refusal. The soak has the rest.
-import { test } from 'vitest';
+import { expect, test } from 'vitest';
 
+import { isCoveredBy } from '../../../src/search/campaign/identity.ts';
 import {
+  expectAcceptable,
   expectExitCode,
   expectFailedRefusal,
   expectKept,
   expectLost,
   expectNotedRefusal,
+  findPlace,
   lose,
+  run,
 } from './outcomes.ts';
 
 test.for([
@@ -29,17 +33,56 @@ test.for([
   await expectKept(name, call);
 });
 
-test.for(['counted-redis', 'counted-postgres', 'logged-redis', 'status-redis', 'shown-redis'])(
-  'the refusal of %s is only a note',
-  async (name) => {
-    await expectNotedRefusal(name);
-  },
-);
+test.for([
+  'counted-redis',
+  'counted-postgres',
+  'limited-redis',
+  'traced-mongodb',
+  'logged-redis',
+  'status-redis',
+  'shown-redis',
+])('the refusal of %s is only a note', async (name) => {
+  await expectNotedRefusal(name);
+});
 
 test.for(['sold-redis', 'pending-postgres', 'charged-redis', 'ordered-mongodb'])(
   'the refusal of %s fails beside the deciding run',
   async (name) => {
     await expectFailedRefusal(name);
+  },
+);
+
+test.for([
+  ['ledger-redis', lose('INCR', 'kill'), 'log in redis'],
+  ['fragile-redis', lose('INCR', 'kill'), 'log in redis'],
+  ['ledger-mongodb', lose('insert', 'kill-before'), 'db.log'],
+  ['shown-postgres', lose('update totals', 'kill'), 'db.log'],
+  ['audited-postgres', lose('insert into log'), 'db.log'],
+  ['twice-redis', lose('RPUSH', 'lose-response'), 'log in redis'],
+] as const)('fuzz prints the line that accepts %s', async ([name, experiment, place]) => {
+  const entries = await expectAcceptable(`halves-${name}`, experiment);
+  expect(entries).toBe(`['POST /orders after a fault: ${place}']`);
+});
+
+test('a fault may leave a write that a refused request makes too', async () => {
+  await expectExitCode('halves-traced-redis', lose('RPUSH', 'kill'), 0);
+});
+
+test.for(['shown', 'hidden'])('accepting a %s count accepts no other field', async (variant) => {
+  const name = `moves-${variant}-redis`;
+  const entries = await expectAcceptable(name, lose('HINCRBY', 'kill', 2));
+  const accepted = `acceptedDifferences=${entries}`;
+  expect((await run(name, lose('HINCRBY', 'kill'), accepted)).code).toBe(1);
+});
+
+test.for(['shown', 'hidden'])(
+  'a known loss of a %s count hides no other field',
+  async (variant) => {
+    const [known, other] = [
+      await findPlace(`moves-${variant}-redis`, lose('HINCRBY', 'kill', 2)),
+      await findPlace(`moves-${variant}-redis`, lose('HINCRBY', 'kill')),
+    ].map((place) => ({ scenario: 'moves', property: 'requests-atomic', kind: 'partial', place }));
+    expect(isCoveredBy(other!, [known!])).toBe(false);
   },
 );
 

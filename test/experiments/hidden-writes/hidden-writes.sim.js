@@ -34,6 +34,16 @@ async function orderAndRead(http) {
   await http.get('api', '/log');
 }
 
+async function orderItem(http) {
+  await http.post('api', '/orders', { item: 1 });
+  await http.get('api', '/sold');
+}
+
+async function move(http) {
+  await order(http);
+  await http.get('api', '/shelves');
+}
+
 async function orderAndPay(http, variant) {
   const options = { cookies: true };
   if (variant === 'session') await http.post('api', '/login', {}, options);
@@ -55,10 +65,12 @@ export default [
   ),
   ...define(
     'refusal',
-    'logged status shown counted sold charged ordered pending',
+    'logged status shown counted limited traced sold charged ordered pending',
     SERVERS,
     RACE,
     orderAndRead,
   ),
+  ...define('halves', 'ledger fragile shown audited traced twice', SERVERS, ATOMIC, orderItem),
+  ...define('moves', 'shown hidden', { redis: SERVERS.redis }, ATOMIC, move),
   ...define('cookie', 'write read session fixed', CACHE, ATOMIC, orderAndPay),
 ];

@@ -11,12 +11,12 @@ const RACE = {
   pauseAt: { from: 'api', call: '*', nth: 1 },
 };
 
-export function lose(call: string, fault = 'lose-request'): object {
-  const at = { from: 'api', call: `${call}*`, nth: 1 };
+export function lose(call: string, fault = 'lose-request', nth = 1): object {
+  const at = { from: 'api', call: `${call}*`, nth };
   return { check: 'requests-atomic', request, fault, at };
 }
 
-function run(name: string, experiment: object, ...settings: string[]) {
+export function run(name: string, experiment: object, ...settings: string[]) {
   const options = [`experiment=${JSON.stringify(experiment)}`, ...settings];
   const args = ['run', `${FILE}:${name}`, '--seed', '1', '--no-files'];
   return cliIn(ROOT, [...args, ...options.flatMap((option) => ['--set', option])]);
@@ -35,6 +35,26 @@ export async function expectLost(name: string, call: string, place: string): Pro
   const loss = lose(call, name.endsWith('mongodb') ? 'kill-before' : 'lose-request');
   expect(await expectExitCode(`work-${name}`, loss, 1)).toContain(entries);
   expect((await run(`work-${name}`, loss, `acceptedDifferences=${entries}`)).code).toBe(0);
+}
+
+function fuzz(name: string, experiment: object, ...more: string[]) {
+  const options = ['--seeds', '1', '-j', '0', '--no-state', '--no-files', ...more];
+  const set = ['--set', `experiment=${JSON.stringify(experiment)}`];
+  return cliIn(ROOT, ['fuzz', `${FILE}:${name}`, ...options, ...set]);
+}
+
+export async function findPlace(name: string, experiment: object): Promise<object> {
+  return JSON.parse((await fuzz(name, experiment, '--json')).stdout).buckets[0].place;
+}
+
+/** Expects `fuzz` to fail with one line that accepts the failure, and returns its entries. */
+export async function expectAcceptable(name: string, experiment: object): Promise<string> {
+  const { code, stdout } = await fuzz(name, experiment);
+  const lines = [...stdout.matchAll(/acceptedDifferences: (.*)/g)];
+  expect([code, lines.length], stdout).toEqual([1, 1]);
+  const entries = lines[0]![1]!;
+  expect((await run(name, experiment, `acceptedDifferences=${entries}`)).code).toBe(0);
+  return entries;
 }
 
 export async function expectKept(name: string, call: string): Promise<void> {

@@ -15,6 +15,8 @@ serve({
   'GET /log': async () => [200, VARIANT === 'shown' ? await store.list('log') : []],
   async 'POST /orders'() {
     const seen = await store.readSold();
+    if (VARIANT === 'limited') await store.increment('attempts');
+    if (VARIANT === 'traced') await store.append('orders', 'received');
     if (VARIANT === 'pending') await store.append('orders', 'pending');
     const isSold = await store.sell(seen);
     const status = isSold ? 201 : 409;

@@ -1,23 +1,26 @@
 // An exception keeps its identity when its code moves, and shares it with no other statement.
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { join } from 'node:path';
+import { dirname, join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 
 import { afterAll, expect, it } from 'vitest';
 
 import { checkExceptions } from '../../../src/scenario/checks/exceptions.ts';
 import { isFailedAssertion } from '../../../src/scenario/checks/failed-assertion.ts';
-import { nameStatement } from '../../../src/scenario/checks/statement-name.ts';
+import { locateStatements } from '../../../src/scenario/checks/statement-name.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'splitbrain-identity-'));
 afterAll(() => {
   rmSync(folder, { recursive: true });
 });
 
+const nameStatement = (frame: string): string => JSON.stringify(locateStatements([frame]));
+
 /** Writes the code to a file, and returns the stack frame of its `^`. */
 function createFrame(code: string, name = 'load', file = 'cart.js'): string {
   const path = join(folder, file);
+  mkdirSync(dirname(path), { recursive: true });
   writeFileSync(path, code.replace('^', ''));
   const lines = code.slice(0, code.indexOf('^')).split('\n');
   return `    at ${name} (${pathToFileURL(path).href}:${lines.length}:${lines.at(-1)!.length + 1})`;
@@ -50,6 +53,17 @@ it.each([
   expect(nameStatement(one) === nameStatement(other)).toBe(isSame);
 });
 
+it.each([
+  ['one', 'package.json', '{}', 'route.js'],
+  ['moved/two', 'package.json', '{ "workspaces": ["*"] }', 'users/route.js'],
+  ['three', 'pnpm-workspace.yaml', '', 'users/route.js'],
+])('names a file of %s from the root of its package or workspace', (root, marker, text, file) => {
+  const frame = createFrame('^send();', 'GET', `${root}/users/route.js`);
+  writeFileSync(join(folder, root, marker), text);
+  writeFileSync(join(folder, root, 'users/package.json'), '{}');
+  expect(locateStatements([frame])).toEqual({ function: 'GET (route.js) `send()`', file });
+});
+
 const createError = (frames: readonly string[], fields: object = {}): Error =>
   Object.assign(new Error('broken'), { stack: ['Error: broken', ...frames].join('\n'), ...fields });
 
@@ -77,6 +91,12 @@ it.each([
   ['replicas', crash([HELPER]), crash([HELPER], {}, { node: 1 }), 1],
   ['services', crash([HELPER]), crash([HELPER], {}, { node: 2 }), 2],
   ['classes', crash([HELPER]), crash([HELPER], { name: 'TypeError', stack: `x\n${HELPER}` }), 2],
+  [
+    'files of one name',
+    crash([createFrame('^go();', 'GET', 'orders/route.js')]),
+    crash([createFrame('^go();', 'GET', 'users/route.js')]),
+    2,
+  ],
   ['statements', crash([FIRST]), crash([SECOND]), 2],
   ['callers of a crash', crash([HELPER, FIRST]), crash([HELPER, SECOND]), 1],
   ['callers of a throw', crash([THROWER, FIRST]), crash([THROWER, SECOND]), 2],
@@ -105,7 +125,13 @@ it.each([
     2,
   ],
 ])('two %s count as this many failures: %#', (_, one, other, count) => {
-  const { verdict, others } = checkExceptions([one, other], (node) => NAMES[node]!);
+  const { verdict, others } = checkExceptions(
+    [one, other],
+    (node) => NAMES[node]!,
+    undefined,
+    undefined,
+    () => join(folder, 'helper.js'),
+  );
   expect([verdict, 1 + others!.length]).toEqual(['violated', count]);
 });
 

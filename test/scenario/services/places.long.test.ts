@@ -1,6 +1,6 @@
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { join } from 'node:path';
+import { dirname, join } from 'node:path';
 import { expect, it, onTestFinished } from 'vitest';
 
 import { http, redis } from '../../../src/api/services.ts';
@@ -141,4 +141,18 @@ it('tells the assertions of an invariant apart, and runs the checks after it', a
       procedure: 'resilience check',
     });
   }
+});
+
+it('tells the crashes in two files of one name apart, in a folder without a package', async () => {
+  const crash = async (name: string) => {
+    const entry = serve(`require('./${name}/route.cjs')();`);
+    mkdirSync(join(dirname(entry), name));
+    writeFileSync(join(dirname(entry), name, 'route.cjs'), 'module.exports = (row) => row.name;');
+    const client = ({ http }) => http.get('api', '/').catch(() => null);
+    return (await run({ services: { api: { entry } }, client })).found;
+  };
+  expect(await crash('orders')).toContainEqual(
+    expect.objectContaining({ file: 'orders/route.cjs' }),
+  );
+  expect(await crash('users')).toContainEqual(expect.objectContaining({ file: 'users/route.cjs' }));
 });

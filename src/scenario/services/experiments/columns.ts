@@ -2,16 +2,21 @@
 
 import { compareText, getOrCreate, isRecord } from '../../../util/index.ts';
 import type { Comparison } from './compare.ts';
-import { findKey, nameField } from './locations.ts';
+import { findKey, isHashField, nameField } from './locations.ts';
 import { ANY, toText } from './noise.ts';
 import type { Places } from './observe.ts';
 import type { Outcome } from './trial-runner.ts';
 
 /** The values of one field in all rows of a table, or in all Redis keys of one pattern. */
 export interface Column {
+  readonly name: string;
   readonly place: string;
-  /** Its name in `acceptedDifferences`. */
+  /** The table, or the pattern of Redis keys. */
+  readonly table: string;
+  /** Its name in `acceptedDifferences`. In Redis, that is the whole key. */
   readonly location: string;
+  /** Like `location`, but with the field of a Redis hash. */
+  readonly field: string;
   /** It stands for the rows or list items themselves. Its name begins the names of their fields. */
   readonly isList: boolean;
   /** As JSON. A field that is null has no value. */
@@ -60,11 +65,15 @@ export class ColumnReader {
         const isStable = this.#stableNames?.has(`${place} ${pattern}/`) !== false;
         const key = pattern === null || isStable ? pattern : ANY;
         const add = (name: string, path: string[], value: unknown, isList: boolean): void => {
-          const field = pattern === null ? path.join('.') : isStable ? pattern : '';
-          const location = field === '' ? place : `${field} in ${place}`;
+          const locate = (own: string): string => (own === '' ? place : `${own} in ${place}`);
+          const whole = pattern === null ? path.join('.') : isStable ? pattern : '';
+          const isInHash = pattern !== null && isStable && isHashField(path[0]);
           const column = getOrCreate(columns, name, () => ({
+            name,
             place,
-            location,
+            table: `${place} ${key}`,
+            location: locate(whole),
+            field: locate(isInHash ? `${whole}.${path[0]!}` : whole),
             isList,
             values: [],
           }));
@@ -95,6 +104,14 @@ export function maskNumbers(value: string): string {
 
 export function getValues(columns: Columns, name: string): readonly string[] {
   return columns.get(name)?.values ?? [];
+}
+
+/** Returns NaN if the column is not numeric. Drivers return large numbers and decimals as text. */
+export function sumValues(columns: Columns, name: string): number {
+  return getValues(columns, name).reduce(
+    (sum, value) => sum + Number(value.replaceAll('"', '')),
+    0,
+  );
 }
 
 /** Lists the values that a column has more often in one state than in another. */

@@ -23,7 +23,7 @@ export class Comparison {
   /** The columns in which even a control run shares ids between other items. */
   readonly #unstableColumns = new Set<string>();
   readonly #epochMs: number;
-  readonly #noise: Noise;
+  #noise: Noise;
   readonly #accepted: readonly string[];
 
   /** @param accepted The locations that the user has excluded, as {@link listLocations} names them. */
@@ -37,6 +37,13 @@ export class Comparison {
   /** Returns a copy that ignores only ids, times and what is accepted. */
   withoutLearning(): Comparison {
     return new Comparison(this.#samples, this.#epochMs, this.#accepted);
+  }
+
+  /** Returns a copy that also ignores these locations. */
+  accepting(locations: readonly string[]): Comparison {
+    const copy = new Comparison(this.#samples, this.#epochMs, [...this.#accepted, ...locations]);
+    copy.#noise = this.#noise;
+    return copy;
   }
 
   /** Learns the noise from a serial trial and its control run. */
@@ -79,11 +86,18 @@ export class Comparison {
     other: Outcome,
     parts: readonly Part[],
     isIgnored: (place: string) => boolean = () => false,
+    splitsHashes = false,
   ): string[] {
     const locations = this.listDifferences(one, other, parts)
       .filter(([, place]) => !isIgnored(place))
       .flatMap(([part, place]) =>
-        listLocations(place, this.clean(one, part)[place], this.clean(other, part)[place], part),
+        listLocations(
+          place,
+          this.clean(one, part)[place],
+          this.clean(other, part)[place],
+          part,
+          splitsHashes,
+        ),
       );
     return [...new Set(locations)];
   }
@@ -96,8 +110,22 @@ export class Comparison {
     return this.listDifferences(one, other, parts).length === 0;
   }
 
+  /**
+   * Whether the user accepts a difference in a read or a mock, but names no stored data. That
+   * difference is stored somewhere, so the stored data cannot decide.
+   */
+  acceptsUnnamedData(one: Outcome, other: Outcome): boolean {
+    const isNamed = (place: string): boolean =>
+      this.#accepted.some((location) => location === place || location.endsWith(` in ${place}`));
+    return (
+      this.matches(one, other, VISIBLE) &&
+      this.#needsAcceptance(one, other, VISIBLE) &&
+      !Object.keys({ ...one.stored, ...other.stored }).some(isNamed)
+    );
+  }
+
   /** Whether two outcomes that match in these parts do so only because of what the user accepts. */
-  needsAcceptance(one: Outcome, other: Outcome, parts: readonly Part[]): boolean {
+  #needsAcceptance(one: Outcome, other: Outcome, parts: readonly Part[]): boolean {
     return parts.some((part) => {
       const [ours, theirs] = [toParts(one)[part], toParts(other)[part]];
       const show = (places: Places, place: string): string =>

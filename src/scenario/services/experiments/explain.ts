@@ -6,7 +6,12 @@ import { compareText, maskSecrets } from '../../../util/index.ts';
 import type { CheckResult } from '../../checks/check-result.ts';
 import type { TrialRunner, Outcome } from './trial-runner.ts';
 import { describeDifference } from './describe-difference.ts';
-import { formatAcceptance, REQUESTS_ATOMIC, type Experiment } from '../../model/experiment.ts';
+import {
+  formatAcceptance,
+  formatAcceptedDifferences,
+  REQUESTS_ATOMIC,
+  type Experiment,
+} from '../../model/experiment.ts';
 import { findRoot } from '../systematic/call-roles.ts';
 import { getStepKey, isBookkeeping, mayWrite } from './call-relations.ts';
 import type { Difference, Finding } from './finding.ts';
@@ -14,6 +19,7 @@ import { DEADLOCK_CODES, suggestForRace, suggestForWrite } from './fixes.ts';
 import { listOperations, type Operation } from './operations.ts';
 import { findOwnLine } from './shared-lines.ts';
 import {
+  ACCEPTANCE,
   DIFFERENCE,
   type ComparedValues,
   type InterruptedWrite,
@@ -64,14 +70,21 @@ export function explainFailure(
     ? suggestForWrite(finding)
     : suggestForRace(experiment, finding, operations);
   const route = formatAcceptance(experiment);
-  const data = [...new Set(difference.locations)].sort(compareText);
+  const sort = (names: readonly string[] = []): string[] => [...new Set(names)].sort(compareText);
+  const data = sort(difference.locations);
+  const acceptance = listAcceptances(route, sort(difference.acceptance ?? data));
+  const { changed, wrong } = difference.fields ?? {};
+  const fields = {
+    ...(changed && { changed: sort(changed) }),
+    ...(wrong && { wrong: sort(wrong) }),
+  };
   const reasons = [
     ...differences.map(stateDifference),
     ...(difference.effect === 'error' ? explainError(runner, operations) : []),
     ...(fix === null ? [] : [because('fix', fact`${fix}`)]),
     because(
-      'accept',
-      fact`If this is intended, add \`acceptedDifferences: [${listAcceptances(route, data).join(', ')}]\` to the simulation.`,
+      ACCEPTANCE,
+      fact`If this is intended, add \`${formatAcceptedDifferences(acceptance)}\` to the simulation.`,
     ),
   ];
   const anomaly = {
@@ -82,17 +95,16 @@ export function explainFailure(
   return {
     verdict: 'violated',
     ...renderViolation(anomaly, reasons),
-    identity: { kind: KINDS[difference.effect ?? 'other'], place: { route, data } },
+    identity: { kind: KINDS[difference.effect ?? 'other'], place: { route, data, ...fields } },
     nodes: [runner.getName(call?.from ?? samples[0]!.call.to)],
     procedure: 'experiment',
-    evidence: { experiment: { steps, differences } },
+    evidence: { experiment: { steps, differences, acceptance } },
   };
 }
 
-/** Lists the entries that accept exactly this data, as string literals. */
+/** Lists the entries that accept exactly this data. */
 function listAcceptances(route: string, data: readonly string[]): string[] {
-  const entries = data.length > 0 ? data.map((location) => `${route}: ${location}`) : [route];
-  return entries.map((entry) => `'${entry.replaceAll(/['\\]/g, '\\$&')}'`);
+  return data.length > 0 ? data.map((location) => `${route}: ${location}`) : [route];
 }
 
 /** Names the call that failed, and for a deadlock the call that waited for it. */

@@ -1,4 +1,5 @@
 import type { Call } from '../../../sim/index.ts';
+import type { FailurePlace } from '../../run/run-result.ts';
 import type { Comparison, Part } from './compare.ts';
 import type { Sample } from './recording.ts';
 import type { Outcome, Reference } from './trial-runner.ts';
@@ -28,6 +29,10 @@ export interface Difference {
   readonly places: readonly (readonly [Part, string])[];
   /** The fields, keys, mocks and statuses whose acceptance ends the failure. A note needs none. */
   readonly locations?: readonly string[];
+  /** The entries to print for `acceptedDifferences`, if they are narrower than `locations` or complete it. */
+  readonly acceptance?: readonly string[];
+  /** What tells it from another failure at the same `locations`. */
+  readonly fields?: Pick<FailurePlace, 'changed' | 'wrong'>;
   /** The serial trial that allows the responses of a race, and that `places` compares it with. */
   readonly reference?: Reference | undefined;
 }

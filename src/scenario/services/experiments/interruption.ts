@@ -2,33 +2,33 @@
 
 import type { Interruption } from '../../model/experiment.ts';
 import { getStartDateMs } from '../../spec/dates.ts';
-import { ColumnReader, type Column } from './columns.ts';
 import { Comparison, VISIBLE, type Part } from './compare.ts';
 import { findClosest, findIdDifference, type Difference, type Finding } from './finding.ts';
+import {
+  findHiddenChange,
+  isOnlyCounted,
+  type InterruptedRequest,
+  type References,
+} from './hidden-change.ts';
 import { generalize } from './locations.ts';
-import { listLostWrites } from './lost-writes.ts';
-import { toText } from './noise.ts';
 import { ErrorResponse } from './observe.ts';
 import { atLook, stillShows } from './repair.ts';
 import { hasIdempotencyHeader, mayHaveIdempotencyKey } from './request-text.ts';
-import type { Row } from './stores/stored-data.ts';
 import { Traces } from './traces.ts';
 import {
   NotCovered,
+  tryTrials,
   type Outcome,
   type Reference,
   type Steps,
   type TrialRunner,
 } from './trial-runner.ts';
 import { isServerError } from './trial.ts';
-import { hasSameTexts, WriteTrials, type WriteOptions } from './write-trials.ts';
+import { WriteTrials, type WriteOptions } from './write-trials.ts';
 
 /** The parts that clients and mocks see before any further write. */
 const STATE: readonly Part[] = ['reads', 'effects'];
 const HANDLED = 'was undone or marked as failed, which left traces';
-
-/** The trial that sends the request without a fault, the one that never sends it, and their variants. */
-type References = [done: Reference, omitted: Reference, ...Reference[]];
 
 export function* runInterruption(
   runner: TrialRunner,
@@ -89,18 +89,25 @@ class WriteCheck {
         difference = { severity: 'note', summary: excuse, places: difference.places };
       else difference = yield* this.#judgeLater(references, difference, { isRetried, restarted });
     }
-    const isDecided = difference?.severity === 'failure' || difference?.summary === HANDLED;
-    const lost = isDecided ? null : yield* this.#findLostWrite(outcome, references, isRetried);
+    const { recording } = this.#runner;
+    const request = { recording, trials, outcome, references, isRetried, restarted };
+    if (difference?.severity === 'failure')
+      difference = yield* this.#addStoredData(difference, request);
+    const isDecided =
+      difference?.severity === 'failure' ||
+      difference?.summary === HANDLED ||
+      listPossible(outcome, references).some((one) => comparison.acceptsUnnamedData(outcome, one));
+    const hidden = isDecided ? null : yield* findHiddenChange(comparison, request);
     const samples = [trials.sample];
     return {
       description,
       samples,
       outcome,
       references: [done, omitted],
-      // The noise of other Redis keys could hide the lost write from the report.
-      comparison: lost === null ? comparison : comparison.withoutLearning(),
+      // The noise of other Redis keys could hide the change from the report.
+      comparison: hidden === null ? comparison : comparison.withoutLearning(),
       call,
-      difference: lost ?? difference,
+      difference: hidden ?? difference,
     };
   }
 
@@ -121,50 +128,24 @@ class WriteCheck {
     return this.#comparison.matches(repeated, done, STATE);
   }
 
-  /** Finds a write that the acknowledged request always makes, and that is missing at every look. */
-  *#findLostWrite(
-    outcome: Outcome,
-    references: References,
-    isRetried: boolean,
-  ): Steps<Difference | null> {
-    const trials = this.#trials;
+  /** Adds the stored data to a failure, so that its entries accept it there too and nowhere else. */
+  *#addStoredData(failure: Difference, request: InterruptedRequest): Steps<Difference> {
+    const { outcome, references } = request;
+    const [done, omitted] = references;
     const comparison = this.#comparison;
-    const [serial, omitted] = references;
-    const { isSuccess, status } = outcome.responses[0]!;
-    // A difference that the user accepts in a read or a mock is stored somewhere.
-    const isAccepted =
-      comparison.matches(outcome, serial, VISIBLE) &&
-      comparison.needsAcceptance(outcome, serial, VISIBLE);
-    if (!isSuccess || isAccepted) return null;
-    const done = listPossible(outcome, references);
-    let reader = new ColumnReader(comparison, [serial]);
-    const list = (atFault: Outcome['stored']): Column[] =>
-      listLostWrites(reader, { outcome, done, omitted, atFault });
-    // At worst, nothing has changed since the fault. Most outcomes then need no further trial.
-    if (list(outcome.stored).length === 0) return null;
-    const atFault = yield* trials.readAtFault(serial);
-    if (list(atFault).length === 0) return null;
-    for (const control of [1, 2]) done.push(yield* trials.runSerial(true, { control }));
-    reader = new ColumnReader(comparison, [serial, ...done.slice(-2)]);
-    const lost = list(atFault);
-    if (lost.length === 0 || (yield* this.#isOnlyCounted(serial, outcome))) return null;
-    const late = yield* trials.runInterruptedLate(serial, isRetried);
-    const [lateDone, lateOmitted] = yield* this.#runSerial({ isLate: true });
-    for (const look of late.later.keys()) {
-      const remaining = listLostWrites(reader, {
-        outcome: atLook(late, look),
-        done: [atLook(lateDone, look)],
-        omitted: atLook(lateOmitted, look),
-        atFault,
-      });
-      if (remaining.length === 0) return null;
-    }
+    const { acceptance = failure.locations! } = failure;
+    const hidden = yield* tryTrials(findHiddenChange(comparison.accepting(acceptance), request));
+    const list = (serial: Reference, stored: readonly string[] = []): string[] => [
+      ...comparison.listLocations(outcome, serial, VISIBLE),
+      ...stored,
+    ];
     return {
-      severity: 'failure',
-      summary: `got ${status!}, but one of its writes is still missing an hour later`,
-      effect: 'unfinished',
-      places: [...new Set(lost.map(({ place }) => place))].map((place) => ['stored', place]),
-      locations: lost.map(({ location }) => location),
+      ...failure,
+      acceptance: [...acceptance, ...(hidden?.acceptance ?? [])],
+      fields: {
+        changed: outcome.responses[0]!.isSuccess ? [] : list(omitted, hidden?.fields!.changed),
+        wrong: list(done, hidden?.fields!.wrong),
+      },
     };
   }
 
@@ -174,7 +155,8 @@ class WriteCheck {
     if (yield* this.#lacksOnlyIgnoredEffects(outcome, references))
       return 'did not reach a mock that it does not wait for';
     const [done, omitted] = references;
-    return (yield* this.#isOnlyCounted(outcome, outcome.responses[0]!.isSuccess ? done : omitted))
+    const serial = outcome.responses[0]!.isSuccess ? done : omitted;
+    return (yield* isOnlyCounted(this.#comparison, this.#trials, outcome, serial))
       ? 'only counted against a rate limit'
       : null;
   }
@@ -223,24 +205,6 @@ class WriteCheck {
       if (!(yield* this.#trials.ignoresMock(done, mock))) return false;
     }
     return true;
-  }
-
-  /** Each attempt may count against a rate limit, also one that fails or that a driver repeats. */
-  *#isOnlyCounted(outcome: Outcome, serial: Outcome): Steps<boolean> {
-    const comparison = this.#comparison;
-    const places = comparison.listDifferences(outcome, serial, ['effects', 'stored']);
-    if (places.length !== 1 || places[0]![0] !== 'stored') return false;
-    const place = places[0]![1];
-    const [ours, theirs] = [outcome, serial].map(
-      (one) => comparison.clean(one, 'stored')[place] as Row[],
-    ) as [Row[], Row[]];
-    const listOwn = (rows: Row[], others: Row[]): Row[] =>
-      rows.filter((row) => others.every((other) => toText(other) !== toText(row)));
-    const [counter, ...others] = listOwn(ours, theirs);
-    if (counter === undefined || others.length > 0) return false;
-    if (!listOwn(theirs, ours).every((row) => hasSameTexts(counter, row))) return false;
-    if (!Object.values(counter).some((value) => typeof value === 'number')) return false;
-    return yield* this.#trials.isRateLimit(place, counter);
   }
 
   /** Returns what remains of a failure once sweepers have run, and what is pending has expired. */
@@ -336,8 +300,7 @@ function findDifference(
     const closest = findClosest(comparison, outcome, visible, ['stored']);
     return {
       severity: 'note',
-      summary:
-        'left stored data that is neither complete nor unchanged, although no read showed it',
+      summary: 'left other stored data, such as a count of attempts or a record of the failure',
       places: comparison.listDifferences(outcome, closest, ['stored']),
     };
   }
@@ -350,6 +313,10 @@ function findDifference(
     const closest = findClosest(comparison, outcome, serial, VISIBLE);
     // Accepting a mock hides less than accepting a read, which also shows the other writes.
     const narrowest = findClosest(comparison, outcome, [closest, ...serial], ['reads']);
+    const [fewest] = [narrowest, ...serial]
+      .filter((one) => one === narrowest || !comparison.matches(outcome, narrowest, ['reads']))
+      .map((one) => comparison.listLocations(outcome, one, VISIBLE))
+      .sort((one, other) => one.length - other.length);
     const differing = [done, closest].flatMap((one) =>
       comparison.listDifferences(outcome, one, parts),
     );
@@ -361,6 +328,7 @@ function findDifference(
       effect,
       places,
       locations: comparison.listLocations(outcome, narrowest, VISIBLE),
+      acceptance: fewest!,
     };
   };
   if (possible.some((one) => comparison.matches(outcome, one, STATE)))

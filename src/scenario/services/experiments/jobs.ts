@@ -20,6 +20,17 @@ export function feeds(write: Call, poll: Call): boolean {
   return isWrite(write) && (isBroker ? write.to === poll.to : conflictsInKind(write, poll));
 }
 
+/** Whether workers take jobs from this table or Redis server, which then records their order. */
+export function isQueue({ background, nodes }: Recording, place: string): boolean {
+  const [server] = place.split(/[./]/);
+  return background.polls.some(
+    ({ intake, to, protocol, data }) =>
+      intake !== null &&
+      nodes[to]!.service === server &&
+      (protocol === 'redis' || data.some(({ table }) => place.endsWith(`.${table}`))),
+  );
+}
+
 export function listJobs(
   { background, nodes }: Recording,
   routes: readonly (readonly Sample[])[],

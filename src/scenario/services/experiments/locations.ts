@@ -18,6 +18,11 @@ export function findKey(row: unknown): string | null {
   return isRecord(row) && typeof row['key'] === 'string' ? maskIdentifiers(row['key']) : null;
 }
 
+/** Whether a field in the row of a Redis key is that of a hash, and not the key or its whole value. */
+export function isHashField(field: string | undefined): boolean {
+  return field !== undefined && field !== 'key' && field !== 'value';
+}
+
 /** Returns the route of a request that a mock has executed, or null for any other value. */
 function findRoute(row: unknown): string | null {
   return isRecord(row) && typeof row['request'] === 'string' ? generalize(row['request']) : null;
@@ -30,18 +35,23 @@ export function nameField(keys: readonly string[]): string {
     .join('.');
 }
 
-/** Names the narrowest locations in which two values of one place differ. */
+/**
+ * Names the narrowest locations in which two values of one place differ.
+ * @param splitsHashes Whether to name the fields of a Redis hash. Stored identities have its key.
+ */
 export function listLocations(
   place: string,
   ours: unknown,
   theirs: unknown,
   part: string,
+  splitsHashes = false,
 ): string[] {
   const name = generalize(place);
   const candidates =
     part === 'effects'
       ? [listChangedRows(ours, theirs, findRoute)]
       : [
+          part === 'stored' && splitsHashes ? listChangedHashFields(ours, theirs) : [],
           part === 'stored' ? listChangedRows(ours, theirs, findKey) : [],
           listChangedColumns(ours, theirs),
           listChanges([ours, theirs]).map(({ field }) => nameField(field)),
@@ -62,6 +72,22 @@ function listChangedRows(
     groupBy([theirs].flat(), findName),
   );
   return changed.filter((name) => name !== null);
+}
+
+function listChangedHashFields(ours: unknown, theirs: unknown): string[] {
+  const split = (rows: unknown): Map<string, unknown[]> => {
+    const fields = [rows].flat().flatMap((row) => {
+      const key = findKey(row);
+      if (key === null) return [];
+      const { key: own, ...rest } = row as Record<string, unknown>;
+      return Object.entries(rest).map(([field, value]) => ({
+        name: isHashField(field) ? `${key}.${nameField([field])}` : key,
+        item: [own, field, value],
+      }));
+    });
+    return groupBy(fields, ({ name }) => name);
+  };
+  return listChangedKeys(split(ours), split(theirs));
 }
 
 /** Finds the fields that differ even if the items of two lists cannot be paired up. */
@@ -95,16 +121,27 @@ export function omitLocations(places: Places, locations: readonly string[]): Pla
 
 function omitFields(value: unknown, name: string, locations: readonly string[]): unknown {
   const isOmitted = (field: string | null): boolean => locations.includes(`${field} in ${name}`);
+  // A hash without fields does not exist.
+  const isOmittedHash = (row: unknown): boolean => {
+    const hash = findKey(row);
+    const fields = hash === null ? [] : Object.keys(row as object).filter((key) => key !== 'key');
+    return fields.length > 0 && fields.every((key) => isOmitted(`${hash}.${nameField([key])}`));
+  };
   const visit = (item: unknown, path: readonly string[]): unknown => {
     if (Array.isArray(item))
       return item
         .filter((row) => ![findKey(row), findRoute(row)].some(isOmitted))
+        .filter((row) => path.length > 0 || !isOmittedHash(row))
         .map((row) => visit(row, path))
         .sort((one, other) => compareText(toText(one), toText(other)));
     if (!isRecord(item)) return item;
-    const kept = Object.entries(item).filter(
-      ([key]) => ![[...path, key].join('.'), nameField([...path, key])].some(isOmitted),
-    );
+    const hash = path.length === 0 ? findKey(item) : null;
+    const listNames = (key: string): string[] => [
+      [...path, key].join('.'),
+      nameField([...path, key]),
+      ...(hash === null ? [] : [`${hash}.${nameField([key])}`]),
+    ];
+    const kept = Object.entries(item).filter(([key]) => !listNames(key).some(isOmitted));
     return Object.fromEntries(kept.map(([key, field]) => [key, visit(field, [...path, key])]));
   };
   return visit(value, []);

@@ -6,6 +6,8 @@ import { getStartDateMs } from '../../spec/dates.ts';
 import { getStepKey, isBookkeeping, mayWrite } from './call-relations.ts';
 import { Comparison, VISIBLE, type Part } from './compare.ts';
 import { findClosest, findIdDifference, type Difference, type Finding } from './finding.ts';
+import { isQueue } from './jobs.ts';
+import type { Places } from './observe.ts';
 import { RaceTrials, type Order, type SerialOptions } from './race-trials.ts';
 import { TAIL_US, type Recording, type Sample } from './recording.ts';
 import { RefusalRecords, type Progress } from './refusal-records.ts';
@@ -24,7 +26,7 @@ const OBSERVE_AFTER_US = 4_000_000;
 const SERVICE_UNAVAILABLE = 503;
 const UNEXPLAINED_STATE = 'left a state that no serial order explains';
 const UNEXPLAINED_DATA = 'stored data that no serial order explains, although no read showed it';
-const RECORDED_REFUSAL = 'stored a record of a refusal that no serial order has';
+const RECORDED_REFUSAL = 'counted or logged a refused request, which no serial order has';
 
 export function* runRace(
   runner: TrialRunner,
@@ -175,19 +177,21 @@ class RaceCheck {
     for (const control of [0, 1])
       controls.push(yield* this.#trials.runSerial(orders[0], { control }));
     const successes: Progress[] = [];
+    const steps: Places[][] = [];
     // Only a request that succeeds somewhere shows what its effect is.
     const unknown = new Set(samples.filter((_, index) => partial.responses[index] === null));
     for (const order of orders)
       for (const [index, states] of yield* this.#trials.runStepwise(order)) {
         if (states === null) continue;
         unknown.delete(samples[index]!);
+        if (partial.responses[index] === null || this.#race.burst !== undefined) steps.push(states);
         // The serial trials also have the writes of slower background work.
         const ends = index === order[0] ? successful.map(({ stored }) => stored) : [];
         successes.push(...[...states, ...ends].map((state): Progress => [states[0]!, state]));
       }
     return (
       unknown.size === 0 &&
-      new RefusalRecords(comparison, controls, successes).explain(outcome, partial)
+      new RefusalRecords(comparison, controls, successes).explain(outcome, partial, steps)
     );
   }
 
@@ -214,17 +218,6 @@ class RaceCheck {
     }
     return false;
   }
-}
-
-/** Whether workers take jobs from this table or Redis server, which then records their order. */
-function isQueue({ background, nodes }: Recording, place: string): boolean {
-  const [server] = place.split(/[./]/);
-  return background.polls.some(
-    ({ intake, to, protocol, data }) =>
-      intake !== null &&
-      nodes[to]!.service === server &&
-      (protocol === 'redis' || data.some(({ table }) => place.endsWith(`.${table}`))),
-  );
 }
 
 /** Whether a pause alone made the service give up on a call, or take another path. */
@@ -306,16 +299,19 @@ function findDifference(
   ): Difference => {
     const closest = findClosest(comparison, outcome, among, deciding);
     const shown = deciding.includes('stored') ? deciding : [...VISIBLE, 'stored' as const];
+    const list = (splitsHashes: boolean): string[] => [
+      ...statuses,
+      ...comparison.listLocations(outcome, closest, seen),
+      ...comparison.listLocations(outcome, closest, ['stored'], holdsJobs, splitsHashes),
+    ];
     return {
       severity: 'failure',
       summary,
       reference: allowed.includes(closest) ? closest : undefined,
       places: comparison.listDifferences(outcome, closest, shown),
-      locations: [
-        ...statuses,
-        ...comparison.listLocations(outcome, closest, seen),
-        ...comparison.listLocations(outcome, closest, ['stored'], holdsJobs),
-      ],
+      locations: list(false),
+      acceptance: list(true),
+      fields: { wrong: list(true) },
     };
   };
   const statuses = nameStatuses(outcome.responses).join(' and ');
@@ -336,12 +332,7 @@ function findDifference(
       'stored',
     ]);
   const hidden = describe(UNEXPLAINED_DATA, visible, ['stored']);
-  // A difference that the user accepts in a read is stored somewhere, unless an entry says where.
-  const isAccepted = visible.every(
-    (one) =>
-      comparison.needsAcceptance(outcome, one, VISIBLE) &&
-      !comparison.needsAcceptance(outcome, one, ['stored']),
-  );
+  const isAccepted = visible.every((one) => comparison.acceptsUnnamedData(outcome, one));
   return isAccepted ? { ...hidden, severity: 'note' } : hidden;
 }
 

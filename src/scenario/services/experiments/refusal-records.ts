@@ -1,12 +1,13 @@
 // Tells the record of a refused request from a part of its effect. A record is something that no
-// step of a successful request writes. What it is called never matters.
+// step of a successful request writes, or that every request writes before it can be refused. What
+// it is called never matters.
 
 import {
   ColumnReader,
-  getValues,
   listDifferingColumns,
   listSurplus,
   maskNumbers,
+  sumValues,
   type Columns,
 } from './columns.ts';
 import type { Comparison } from './compare.ts';
@@ -38,8 +39,11 @@ export class RefusalRecords {
     this.#successes = successes.map(([before, after]) => [reader.read(before), reader.read(after)]);
   }
 
-  /** Whether records are all that the outcome adds to a trial without its refused requests. */
-  explain(outcome: Outcome, serial: Outcome): boolean {
+  /**
+   * Whether records are all that the outcome adds to a trial without its refused requests.
+   * @param steps For each of those requests, the stored data after each write when it succeeds.
+   */
+  explain(outcome: Outcome, serial: Outcome, steps: readonly (readonly Places[])[]): boolean {
     const statuses = outcome.responses.flatMap((one) => (one!.isSuccess ? [] : `${one!.status}`));
     const listRest = (reader: ColumnReader, part: 'stored' | 'reads', isMark: MarkTest) => {
       const [ours, theirs] = [reader.read(outcome[part]), reader.read(serial[part])];
@@ -54,9 +58,36 @@ export class RefusalRecords {
     });
     const countsRefusals = ({ name, increase }: Unrecorded): boolean =>
       increase === statuses.length && this.#listWritten(name).length === 0;
-    if (!rest.every(countsRefusals)) return false;
+    const common = this.#listCommonWrites(outcome, serial, steps);
+    const isCommon = ({ name, increase, isAdded }: Unrecorded): boolean =>
+      common.includes(name) && (isAdded || Math.abs(increase) === statuses.length);
+    if (!rest.every((one) => countsRefusals(one) || isCommon(one))) return false;
     const reads = new ColumnReader(this.#comparison, this.#controls, 'reads');
     return listRest(reads, 'reads', (_, value) => marks.has(value)).length === 0;
+  }
+
+  /**
+   * Lists the columns that the refused requests wrote exactly as successful ones do, before the
+   * first write that they left out. A write after the refusal is a part of the effect.
+   */
+  #listCommonWrites(
+    outcome: Outcome,
+    serial: Outcome,
+    steps: readonly (readonly Places[])[],
+  ): string[] {
+    const listChanged = (one: Places, other: Places): string[] =>
+      listDifferingColumns(this.#reader.read(one), this.#reader.read(other)).map(([name]) => name);
+    const unlikeSuccess = listChanged(outcome.stored, this.#controls[0]!.stored);
+    const written = listChanged(outcome.stored, serial.stored);
+    const isLeftOut = (name: string): boolean =>
+      unlikeSuccess.includes(name) && !written.includes(name);
+    return steps
+      .flatMap((states) => {
+        const changes = states.map((state) => listChanged(states[0]!, state));
+        const refusedAt = changes.findIndex((names) => names.some(isLeftOut));
+        return changes[refusedAt - 1] ?? [];
+      })
+      .filter((name) => !unlikeSuccess.includes(name));
   }
 
   /** Lists what successes add or remove. A refusal that puts a value back is no record. */
@@ -84,6 +115,8 @@ interface Unrecorded {
   readonly name: string;
   /** The growth of the column's sum, or NaN if it is not numeric. */
   readonly increase: number;
+  /** Whether it differs only by added values. */
+  readonly isAdded: boolean;
 }
 
 /** Lists the differences in these places, except for added rows and list items that each have a mark. */
@@ -107,18 +140,20 @@ function listUnrecorded(
           name.startsWith(list.name) && markCount >= Math.max(list.added.length, added.length),
       ),
   );
-  const sum = (columns: Columns, name: string): number =>
-    getValues(columns, name).reduce((total, value) => total + Number(value), 0);
   // Rows that only exchange values differ in no column.
   const exchanged = places.filter((place) => changes.every((one) => one.place !== place));
   return [
-    ...exchanged.map((name) => ({ name, increase: NaN })),
+    ...exchanged.map((name) => ({ name, increase: NaN, isAdded: false })),
     ...changes
       .filter(({ place }) => places.includes(place))
       .filter(
         ({ name, removed }) =>
           removed.length > 0 || !records.some((list) => name.startsWith(list.name)),
       )
-      .map(({ name }) => ({ name, increase: sum(ours, name) - sum(theirs, name) })),
+      .map(({ name, removed }) => ({
+        name,
+        increase: sumValues(ours, name) - sumValues(theirs, name),
+        isAdded: removed.length === 0,
+      })),
   ];
 }

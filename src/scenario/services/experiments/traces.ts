@@ -99,10 +99,12 @@ function count(
 }
 
 /** A label is a boolean or a text without a digit. An amount or a serial number is new in any partial write. */
+export function isLabel(json: string): boolean {
+  return !/\d/.test(json) && json !== toText(null) && json !== toText(ANY);
+}
+
 function listLabels(value: unknown): string[] {
   return [...listValues(value)].flatMap(([field, values]) =>
-    values
-      .filter((text) => !/\d/.test(text) && text !== toText(null) && text !== toText(ANY))
-      .map((text) => `${field} ${text}`),
+    values.filter(isLabel).map((text) => `${field} ${text}`),
   );
 }

@@ -50,6 +50,16 @@ export interface Reference extends Outcome {
 /** The run ended before the experiment was decided, or the experiment cannot be carried out. */
 export class NotCovered extends Error {}
 
+/** Returns null if the steps cannot be carried out, for trials that only refine a failure. */
+export function* tryTrials<Result>(steps: Steps<Result>): Steps<Result | null> {
+  try {
+    return yield* steps;
+  } catch (error) {
+    if (!(error instanceof NotCovered)) throw error;
+    return null;
+  }
+}
+
 export function reportUnsent({ from, call }: CallChoice): NotCovered {
   return new NotCovered(`${from} did not send \`${call}\``);
 }

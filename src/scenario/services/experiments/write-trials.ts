@@ -11,6 +11,8 @@ import { ANY } from './noise.ts';
 import { observe, type Places, type Read } from './observe.ts';
 import { chooseReads, listCreatedReads } from './reads.ts';
 import { canBeSent, withoutLaterCookies, type Sample } from './recording.ts';
+import type { Progress } from './refusal-records.ts';
+import { editRequest, withPath } from './request-text.ts';
 import {
   readStoredData,
   watchSqliteCommits,
@@ -20,12 +22,20 @@ import {
 import {
   NotCovered,
   perturb,
+  tryTrials,
   type Outcome,
   type Reference,
   type Steps,
   type TrialRunner,
 } from './trial-runner.ts';
-import { address, isServerError, type Addressed, type Response, type Trial } from './trial.ts';
+import {
+  address,
+  isServerError,
+  mayBeServerError,
+  type Addressed,
+  type Response,
+  type Trial,
+} from './trial.ts';
 
 /** The time for recovery, which exceeds the usual intervals of redelivery. */
 const RECOVERY_US = 75_000_000;
@@ -160,6 +170,33 @@ export class WriteTrials {
       return trial.send(this.#request).status === TOO_MANY_REQUESTS;
     };
     return yield* this.#share(['rate limit', place, row], script);
+  }
+
+  /**
+   * Sends the request in ways that services refuse: without its fields, to an unknown path, and a
+   * second time. Returns the stored data before and after each refusal.
+   */
+  *runRefused(): Steps<Progress[]> {
+    const { bytes } = this.#request;
+    const variants = [
+      editRequest(bytes, (text) => text.replace(/(?<=\r\n\r\n)[^]+/, '{}')),
+      withPath(bytes, `${this.sample.path.split('?')[0]!}/-/-`),
+      bytes,
+      bytes,
+    ];
+    const script = (trial: Trial): Progress[] =>
+      variants.flatMap((variant): Progress[] => {
+        const before = readStoredData(trial.world);
+        const { isSuccess, status } = trial.send({ ...this.#request, bytes: variant });
+        // The response to a malformed request says nothing about those of the clients.
+        trial.doubt = null;
+        trial.settle();
+        const after = readStoredData(trial.world);
+        // What an accepted variant sets off must not count as a write of the next one.
+        if (isSuccess) trial.wait(RECOVERY_US);
+        return isSuccess || mayBeServerError({ isSuccess, status }) ? [] : [[before, after]];
+      });
+    return (yield* tryTrials(this.#share(['refused'], script))) ?? [];
   }
 
   runInterrupted(

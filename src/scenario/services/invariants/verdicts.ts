@@ -1,6 +1,6 @@
 import { because, fact, renderViolation } from '../../../checker/index.ts';
 import { cutShort, skip, type CheckResult, type Findings } from '../../checks/check-result.ts';
-import { nameStatements } from '../../checks/failed-assertion.ts';
+import { locateAssertion } from '../../checks/failed-assertion.ts';
 import { STACK_FRAME, type FailurePlace } from '../../run/run-result.ts';
 import type { World } from '../../run/world.ts';
 import { formatDuration } from '../../spec/units.ts';
@@ -83,8 +83,8 @@ function toResult({ name, kind, withinUs }: Check, outcome: Outcome): CheckResul
 
 /** A check that returns `false` has only its last read to tell where it did. */
 function locate({ frames, origin = frames }: Outcome): FailurePlace {
-  const name = typeof origin === 'string' ? origin : nameStatements(origin);
-  return name === '' ? {} : { function: name };
+  const place = typeof origin === 'string' ? { function: origin } : locateAssertion(origin);
+  return place.function === '' ? {} : place;
 }
 
 /** Campaigns show only the sentence, so it has to name the line. */
