@@ -99,7 +99,9 @@ function createSelector(
       (one) => (one.responses[0] !== null) === isSent && comparison.matches(outcome, one, VISIBLE),
     );
   const mustBeComplete = isSuccess || (looksLike(true) && !looksLike(false));
-  const mustBeUnchanged = !isSuccess && looksLike(false) && !looksLike(true);
+  // A client that got no response cannot read a new item, so only a mock proves a missing effect.
+  const mustBeUnchanged =
+    !isSuccess && looksLike(false) && !comparison.matches(outcome, references[0], ['effects']);
   return (writes, common) => {
     const isCompared = ({ name }: Column): boolean => !common.includes(name);
     const isData = (one: Column): boolean => isCompared(one) && !isQueue(recording, one.place);
