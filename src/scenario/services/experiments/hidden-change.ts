@@ -102,8 +102,20 @@ function createSelector(
   // A client that got no response cannot read a new item, so only a mock proves a missing effect.
   const mustBeUnchanged =
     !isSuccess && looksLike(false) && !comparison.matches(outcome, references[0], ['effects']);
+  // Only a response leads to the reads of a new item, and such a read may write to other tables.
+  const [{ reads, calls }] = references;
+  const lacksReads = !isSuccess && Object.keys(reads).some((place) => !(place in outcome.reads));
+  const mayFollowRead = ({ place }: Column): boolean => {
+    const tables = calls
+      .filter(
+        ({ to, protocol }) =>
+          protocol !== 'redis' && place.startsWith(`${recording.nodes[to]!.service}.`),
+      )
+      .flatMap(({ data }) => data.map(({ table }) => `.${table}`));
+    return lacksReads && tables.length > 0 && !tables.some((table) => place.endsWith(table));
+  };
   return (writes, common) => {
-    const isCompared = ({ name }: Column): boolean => !common.includes(name);
+    const isCompared = (one: Column): boolean => !common.includes(one.name) && !mayFollowRead(one);
     const isData = (one: Column): boolean => isCompared(one) && !isQueue(recording, one.place);
     // A job that was acknowledged must not get lost, but a queue also records each delivery.
     const lost = mustBeUnchanged ? [] : writes.lost.filter(isSuccess ? isCompared : isData);
