@@ -145,6 +145,7 @@ describe.each([
     rmSync(join(project.folder, '.splitbrain'), { recursive: true });
     project.move(`${kind}, cloned`);
     expectReproduced(project.follow(markdown));
+    // Not product wording: the test runs this command.
     const verify = project.paste('cd "my app" && npx splitbrain corpus verify --dir ../corpus');
     expect(verify.stdout, verify.stderr).toContain('ids: still failing');
   });
