@@ -281,14 +281,16 @@ export class HistoryBuilder {
     this.#position += 1;
   }
 
-  /** Whether the open operation of a process was invoked without a key. @internal */
-  lacksKey(p: number): boolean {
-    return this.#key[this.#open[p]!] === NO_KEY;
+  /** Whether the open operation of a process was invoked with this key. @internal */
+  hasOpenKey(p: number, keyCode: number): boolean {
+    return this.#keys.codes[this.#key[this.#open[p]!]!] === keyCode;
   }
 
-  /** Sets the key of an operation, unless its invocation had one. @internal */
-  supplyKey(index: number, key: unknown): void {
-    if (this.#key[index] === NO_KEY) this.#key[index] = this.#keys.index(this.values.intern(key));
+  /** Sets the key of an operation. Returns false if its invocation had another one. @internal */
+  supplyKey(index: number, key: unknown): boolean {
+    const code = this.values.intern(key);
+    if (this.#key[index] === NO_KEY) this.#key[index] = this.#keys.index(code);
+    return this.#keys.codes[this.#key[index]!] === code;
   }
 
   /** Sets the error message of an operation. */

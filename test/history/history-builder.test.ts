@@ -215,8 +215,8 @@ it('a completion supplies a key only if the invocation had none', () => {
   const builder = new HistoryBuilder();
   for (const [process, key] of ['x', undefined].entries()) {
     const index = builder.invoke(process, 'read', key, null);
-    expect(builder.lacksKey(process)).toBe(key === undefined);
-    builder.supplyKey(index, 'y');
+    expect(builder.hasOpenKey(process, builder.values.intern('x'))).toBe(key === 'x');
+    expect(builder.supplyKey(index, 'y')).toBe(key === undefined);
   }
   expect(builder.build().operations()).toMatchObject([{ key: 'x' }, { key: 'y' }]);
 });

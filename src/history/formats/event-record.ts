@@ -147,7 +147,13 @@ export function recordEvent(
   const value = open === 'txn' ? normalizeTransaction(split.value) : split.value;
   const error = event.error === undefined ? null : formatError(event.error);
   const index = builder.complete(process, type as Status, value, event.timeUs, error, line, column);
-  if ((split.key ?? null) !== null) builder.supplyKey(index, split.key);
+  if ((split.key ?? null) !== null && !builder.supplyKey(index, split.key))
+    throw new HistoryError(
+      position,
+      `process ${process} completes an operation on the key ${canonicalJson(split.key)}, but invoked it on another`,
+      'the same key on both lines',
+      'Correct the key, or give each concurrent request its own process.',
+    );
   if (event.restUs) builder.refineTime(index, true, event.restUs);
   if (event.final === true) builder.markFinal(index);
   return true;

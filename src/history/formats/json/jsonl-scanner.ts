@@ -139,7 +139,7 @@ export class JsonlScanner {
       return true;
     }
     if (builder.openFunctionIndex(process) !== piece.f) return false;
-    if (piece.hasKey && builder.lacksKey(process)) return false;
+    if (key !== ABSENT && !builder.hasOpenKey(process, key)) return false;
     const index = builder.completeIndexed(process, type, value, time, line, EVENT_COLUMN);
     if (this.#error !== undefined) builder.explain(index, this.#error);
     this.line = line;

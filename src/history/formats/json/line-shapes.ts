@@ -35,7 +35,6 @@ export interface Piece {
   readonly type: number;
   readonly name: string;
   readonly isTransaction: boolean;
-  readonly hasKey: boolean;
   /** The index of the operation name in the history, or -1 until its first use. */
   f: number;
 }
@@ -44,7 +43,6 @@ interface Shape {
   readonly pieces: readonly (readonly [text: string, next: number])[];
   readonly type: number;
   readonly f: string;
-  readonly hasKey: boolean;
 }
 
 const TYPES = new Map([
@@ -111,7 +109,6 @@ export class LineShapes {
           type,
           name,
           isTransaction: name === 'txn',
-          hasKey: shape.hasKey,
           f: -1,
         };
         pieces.push(piece);
@@ -136,9 +133,7 @@ function parseShape(bytes: Buffer, reader: FieldReader): Shape | undefined {
     if (at < 0 || fields.has(name!)) return undefined;
     fields.set(name!, line.slice(value, at));
     if (name === 'type' || name === 'f') continue;
-    // The key of a completion is skipped, because its invocation normally gave it.
-    const isRepeated = name === 'key' && fields.has('type') && fields.get('type') !== '"invoke"';
-    pieces.push([line.slice(piece, value), isRepeated ? OTHER : (HOLES.get(name!) ?? OTHER)]);
+    pieces.push([line.slice(piece, value), HOLES.get(name!) ?? OTHER]);
     piece = at;
   }
   LINE_END.lastIndex = at;
@@ -153,7 +148,7 @@ function parseShape(bytes: Buffer, reader: FieldReader): Shape | undefined {
   // The parser reports an error without a failure, and drops an echo if the results are mapped.
   if (fields.has('error') && (type === OK || type === INVOKE)) return undefined;
   if (type !== INVOKE && reader.maps('output')) return undefined;
-  return { pieces, type, f, hasKey: fields.has('key') };
+  return { pieces, type, f };
 }
 
 function toDoubles(text: Buffer): Float64Array {
