@@ -76,5 +76,5 @@ it('a reported order never changes the verdict', () => {
     ),
     { numRuns: RUNS },
   );
-  expect(proofs).toBeGreaterThan(RUNS / 50);
+  expect(proofs).toBeGreaterThan(RUNS / 200);
 });

@@ -12,7 +12,7 @@ import { findModel, selectVariant } from '../../src/checker/models/catalogue.ts'
 import { listEventsInOrder } from '../../src/history/formats/write-jsonl.ts';
 import { HistoryBuilder, type History } from '../../src/history/index.ts';
 import { RandomStream } from '../../src/sim/engine/random.ts';
-import { listSeeds } from '../support/seeds.ts';
+import { countCases, listSeeds } from '../support/seeds.ts';
 import { oracle } from './consistency/causal/memory-oracle.ts';
 import { randomMemory } from './consistency/causal/random-memory.ts';
 import { bruteForce, inClientOrder } from './oracle/brute-force.ts';
@@ -229,7 +229,10 @@ it.each([
 });
 
 it.each(ORACLES)('the workload $model', (workload) => {
-  const { holds, violated, differences } = compareWithOracle(workload, 30);
+  const { holds, violated, differences } = compareWithOracle(
+    workload,
+    countCases({ gate: 30, soak: 600 }),
+  );
   expect(differences.slice(0, 1)).toEqual([]);
   expect(Math.min(holds, violated)).toBeGreaterThan(0);
 });

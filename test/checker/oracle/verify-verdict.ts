@@ -35,7 +35,11 @@ export function verifyVerdict(
   object: VerifiedObject,
 ): Verification {
   const { certificate } = verdict;
-  if (certificate === undefined) return { accepted: false, reason: 'there is no certificate' };
+  if (certificate === undefined)
+    // If no operation had to take effect, there is nothing to order.
+    return verdict.verdict === 'holds' && verifyOrders(history, [], object).accepted
+      ? { accepted: true, reason: 'replayed 0 operations' }
+      : { accepted: false, reason: 'there is no certificate' };
   if (certificate.kind === 'core')
     return verifyCore(history, certificate.core, object, certificate.settledBefore ?? 0);
   return verifyOrders(history, certificate.orders, object);
