@@ -63,3 +63,4 @@ export type { HistoryGap, UndividedValue } from './history.ts';
 export { classifySteps, isReadStep, normalizeTransaction } from './interpret/transaction-values.ts';
 export { assignLanes } from './lanes.ts';
 export { fromCompletion } from './interpret/missing-values.ts';
+export { contradictsSuccess } from './fields/usual-names.ts';

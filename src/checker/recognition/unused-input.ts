@@ -1,4 +1,12 @@
-import { ABSENT, canonicalJson, History, NULL_VALUE, OK } from '../../history/index.ts';
+import {
+  ABSENT,
+  canonicalJson,
+  contradictsSuccess,
+  History,
+  NULL_VALUE,
+  OK,
+} from '../../history/index.ts';
+import { CheckError } from '../check-error.ts';
 import { READS } from './independent-keys.ts';
 
 const LOCKS: readonly string[] = ['lock', 'mutex'];
@@ -13,6 +21,7 @@ interface Described {
 /**
  * Puts the warnings about unused input first in a verdict's evidence: the fields that the reader did
  * not use, and the arguments that the model does not.
+ * @throws CheckError if a result that the model does not read may be a refusal.
  */
 export function warnOfUnusedInput<T extends Described>(
   verdict: T,
@@ -21,12 +30,32 @@ export function warnOfUnusedInput<T extends Described>(
 ): T {
   const { fields } = history.columns;
   if (fields === undefined) return verdict;
+  if (!isOwn) rejectUnreadRefusals(history);
   const warnings = [
     ...fields.warnings,
     ...(isOwn ? [] : describeUnusedArguments(history, verdict.model)),
   ];
   if (warnings.length === 0) return verdict;
   return { ...verdict, evidence: [...warnings, ...(verdict.evidence ?? [])] };
+}
+
+function rejectUnreadRefusals({ columns, values }: History): void {
+  const { input, output, status, f, completeLine } = columns;
+  const names = columns.functions.map((name) => name.toLowerCase());
+  const isRead = names.map((name) => READS.includes(name) || name === 'txn');
+  for (let index = 0; index < output.length; index++) {
+    const code = output[index]!;
+    if (status[index] !== OK || code === ABSENT || code === input[index] || isRead[f[index]!]!)
+      continue;
+    const [name, result] = [names[f[index]!]!, values.decode(code)];
+    if (contradictsSuccess(name, result))
+      throw new CheckError(
+        { file: columns.file, line: completeLine[index]! },
+        `this ${name} counts as a success, but its result is ${canonicalJson(result)}`,
+        'the outcome in a field of its own, such as "status": "fail"',
+        'If the result is the outcome, pass --field NAME=status. If it is irrelevant, pass --field NAME=ignore.',
+      );
+  }
 }
 
 function describeUnusedArguments({ columns, values }: History, model: string): string[] {

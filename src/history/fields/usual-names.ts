@@ -1,12 +1,13 @@
 // Recognizes an unused field that probably matters. A name is only a guess, so it never makes a
 // verdict: it withholds one until the user maps the field or declares it irrelevant.
 
+import { isRecord } from '../../util/index.ts';
 import { isSameJson } from '../canonical-json.ts';
 import { COLUMNS } from '../formats/timed-operation.ts';
 import type { SourcePlace } from '../history-error.ts';
 import { isTransaction, returnsValue } from '../interpret/divide-value.ts';
 import { isNumeric } from '../numeric.ts';
-import type { FieldRole } from './field-roles.ts';
+import { normalizeFieldName, type FieldRole } from './field-roles.ts';
 import { isError, parseOutcome, parseSuccess } from './status.ts';
 
 /** What was read from the record that has the unused field. */
@@ -162,3 +163,16 @@ const RULES: ReadonlyMap<string, Rule> = new Map(
 
 /** Returns the rule for a normalized name, or undefined if no value makes the field suspicious. */
 export const findRule = (name: string): Rule | undefined => RULES.get(name);
+
+/** Whether the result of a successful write or lock operation says that it did not succeed. */
+export function contradictsSuccess(f: string, result: unknown): boolean {
+  const isLock = LOCKING.includes(f) || UNLOCKING.includes(f);
+  if (result === false) return isLock;
+  if (!isRecord(result) || !(isLock || f === 'cas' || BLIND_WRITES.includes(f))) return false;
+  const operation = { f, position: {}, isRequest: false, hasSucceeded: true, key: f, value: null };
+  return Object.entries(result).some(([spelled, cell]) => {
+    const name = normalizeFieldName(spelled);
+    const rule = COLUMNS.error.includes(name) ? suspectError : findRule(name);
+    return rule?.(cell, operation)?.meaning === OUTCOME.meaning;
+  });
+}
