@@ -21,6 +21,7 @@ export default {
     // Vitest loads these.
     'test/**/*.{test,browser,config}.ts',
     'test/support/{ci-reporter.ts,register-hooks.ts,seed-fast-check.ts,source-hooks.mjs,unload-user-code.ts}',
+    'test/entrances/project/*.mjs',
     // Tests run these by path, as programs or as simulated services.
     'test/**/{clients,programs,services,life,visits}/*.{js,mjs}',
     'test/{packages,renaming}/*.sim.js',

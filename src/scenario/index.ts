@@ -13,7 +13,6 @@ export {
   BUILT_IN_PROPERTIES,
   COVERAGE,
   DECLARABLE_PROPERTIES,
-  ENDS,
   CHECKERS_AGREE,
   EXPECTATIONS_MET,
   FAULTS_TOOK_EFFECT,
@@ -44,12 +43,7 @@ export { hasProtocolFile, hasServices } from './compile/has-services.ts';
 export { omitUntolerated } from './compile/nemesis.ts';
 export { compileLatency, compileLink } from './compile/network.ts';
 export { expandNames } from './compile/node-names.ts';
-export {
-  findPrograms,
-  listNodeNames,
-  type NodeBuilder,
-  type NodeSource,
-} from './model/node-source.ts';
+export { listNodeNames, type NodeBuilder, type NodeSource } from './model/node-source.ts';
 export {
   computeRecoveryBound,
   createRecoveryContext,

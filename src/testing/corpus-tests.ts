@@ -63,7 +63,7 @@ function verify(dir: string, timeout: number): Promise<Verification> {
   const args = [packagePath('bin/splitbrain.js'), 'corpus', 'verify', '--dir', dir, '--json'];
   return new Promise((resolve) => {
     execFile(process.execPath, args, { timeout, maxBuffer: Infinity }, (error, stdout, stderr) => {
-      const errors = stderr.trim() || String(error);
+      const errors = stderr.trim() || (error?.message ?? '');
       try {
         resolve({ entries: (JSON.parse(stdout) as Verification).entries, errors });
       } catch {

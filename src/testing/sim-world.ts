@@ -250,7 +250,11 @@ export class SimWorld implements RunningSimulation {
     } else this.goals.set(name, reached());
   }
 
-  at(time: string): FaultPlan {
+  at(time: string, ...unused: never[]): FaultPlan {
+    if (unused.length > 0)
+      throw new TypeError(
+        "sim.at() takes only a time, and returns the faults: sim.at('2s').kill('n1', '1s')",
+      );
     return this.#plan({ atUs: durationUs(time) });
   }
 

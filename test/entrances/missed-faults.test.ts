@@ -59,7 +59,7 @@ it('both kinds of test print the count', async () => {
   const notes = [
     await runTest((runner) => campaignWith(runner)('x', SPLIT, seeds)),
     await runTest((runner) =>
-      simTestWith(runner)('x', { nodes: { a: class {}, b: pinger }, ...seeds }, body),
+      simTestWith(runner)('x', { nodes: { a: () => ({}), b: pinger }, ...seeds }, body),
     ),
   ];
   for (const printed of notes)

@@ -71,6 +71,40 @@ describe('a node waits', () => {
   });
 });
 
+describe('a promise that a handler settles', () => {
+  const createTicker = (start) => (env) => ({
+    ticks: 0,
+    onStart() {
+      start(env, async () => {
+        for (;;) {
+          await new Promise((resolve) => {
+            this.wake = resolve;
+            env.setTimer('tick', 100_000);
+          });
+          this.ticks += 1;
+        }
+      });
+    },
+    onTimer() {
+      this.wake();
+    },
+  });
+
+  it.each([(env, loop) => env.spawnAsync(loop), (_env, loop) => void loop()])(
+    'continues before the rules see that event: %#',
+    async (start) => {
+      const always = { few: (sim) => sim.nodes('n').every(({ ticks }) => ticks < 3) };
+      const run = await simulateAsync({ nodes: { n: createTicker(start) }, always, seed: 1 });
+      expect(run.broken).toMatchObject({ name: 'few', timeUs: 300_000 });
+    },
+  );
+});
+
+it('a timer without a handler gets a note', async () => {
+  const { notes } = await runClient((env) => env.setTimer('tick', 50_000));
+  expect(notes).toMatchObject([{ kind: 'no-handler' }]);
+});
+
 const MISTAKES: [fix: string, start: (env, record) => unknown][] = [
   ['The id of server is 0', (env) => env.send('server', PING)],
   ['The id of server is 0', async (env) => await env.call('server', PING, 50_000)],

@@ -4,7 +4,7 @@ import { expect, it } from 'vitest';
 import { campaignWith, simTestWith, simulate, simulation } from '../../src/api/index.ts';
 import { ScenarioError } from '../../src/util/index.ts';
 
-const nodes = { n: class {} };
+const nodes = { n: () => ({}) };
 const runner = { register: () => undefined, rerun: () => '' };
 const adapter = { contract: 'store', entry: import.meta.filename, timeout: '1s' };
 
@@ -31,7 +31,7 @@ function findProblems(enter, options) {
 
 it.each([
   [{ nodes: { n: {} } }, PROGRAMS],
-  [{ nodes: { n: [class {}, '3'] } }, PROGRAMS],
+  [{ nodes: { n: [() => ({}), '3'] } }, PROGRAMS],
   [{ always: { rule: true } }, PROGRAMS],
   [{ eventually: [() => true] }, PROGRAMS],
   [{ model: 'none' }, PROGRAMS],
@@ -72,6 +72,7 @@ it.each<[string, (sim) => unknown]>([
   ["'n1'", (sim) => sim.at('1s').kill(0, '1s')],
   ['a name and a function', (sim) => sim.always(() => true)],
   ['a name and a function', (sim) => sim.sometimes('seen', true)],
+  ['only a time', (sim) => sim.at('1s', () => undefined)],
   ['its unit', (sim) => sim.at(1_000)],
 ])('a mistake in the body fails at its line, and names %s', async (fix, body) => {
   await expect(runTest((own) => simTestWith(own)('x', { nodes }, body))).rejects.toMatchObject({

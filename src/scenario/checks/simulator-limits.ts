@@ -82,7 +82,7 @@ function findSuspect(
     .sort((a, b) => a.event - b.event)[0];
 }
 
-export function createLimitProperty(
+function createLimitProperty(
   unsupported: readonly UnsupportedFeature[],
   event: number | null,
 ): PropertyResult {

@@ -69,7 +69,7 @@ const SIMULATE: EntryPoint = {
     seeds: 'simulate() runs one `seed`: use simTest() for many',
     sometimes: 'it spans many seeds: call sim.sometimes() in a simTest()',
   },
-  olderKeys: ['durationUs', 'healUs', 'network', 'disk', 'capacity', 'faults'],
+  olderKeys: ['seed', 'durationUs', 'healUs', 'network', 'disk', 'capacity', 'faults'],
 };
 
 /** The programs that are running, by node name. A node that is down has no entry. */

@@ -17,7 +17,7 @@ export interface Message {
  * The event handlers of a node. A crash discards the object, and a restart creates a new one.
  *
  * A handler may be a generator, or async. It then continues before the next event, and may await only
- * `env.sleep()` and `env.call()`. Run such nodes with `simulateAsync()` or `simTest()`.
+ * `env.sleep()`, `env.call()` and promises that a handler settles. Run such nodes with `simulateAsync()` or `simTest()`.
  */
 export interface NodeProgram {
   /**

@@ -44,8 +44,8 @@ export class IncarnationEnv implements NodeEnv {
 
   /** Turns on the checks that take time, and that only a node of the user needs. */
   static watchCalls(env: NodeEnv): void {
-    const { simulation } = IncarnationEnv.hostOf(env);
-    (env as IncarnationEnv).#watcher = simulation.callWatcher ??= new CallWatcher();
+    if (env instanceof IncarnationEnv)
+      env.#watcher = env.#host.simulation.callWatcher ??= new CallWatcher();
   }
 
   constructor(host: NodeHost, disk: Disk) {

@@ -387,6 +387,11 @@ export class NodeHost {
   }
 
   fireTimer(name: string): void {
+    if (this.program?.onTimer === undefined && this.simulation.callWatcher !== null)
+      this.simulation.limits.note({
+        kind: 'no-handler',
+        message: `A timer of ${this.name} fired, but the node has no onTimer(name).`,
+      });
     try {
       this.#trackIfAsync('onTimer', this.program?.onTimer?.(name));
     } catch (error) {

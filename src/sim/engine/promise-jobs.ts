@@ -40,10 +40,19 @@ export function runPromiseJobs(): boolean {
 /** The real `setImmediate`, captured before a test can install fake timers. */
 const hostImmediate = globalThis.setImmediate;
 
+// eslint-disable-next-line determinism/no-module-state -- It is false again when the macrotask ends.
+let isInOwnMacrotask = false;
+
+/** True inside {@link onNextMacrotask}, where no promise job of the host program is pending. */
+export function ownsJobQueue(): boolean {
+  return isInOwnMacrotask;
+}
+
 /** Calls `work` in a new macrotask of the real event loop, where {@link runPromiseJobs} works. */
 export function onNextMacrotask<T>(work: () => T | Promise<T>): Promise<T> {
   return new Promise((resolve, reject) => {
     hostImmediate(() => {
+      isInOwnMacrotask = true;
       try {
         resolve(work());
       } catch (error) {
@@ -51,6 +60,7 @@ export function onNextMacrotask<T>(work: () => T | Promise<T>): Promise<T> {
         // eslint-disable-next-line @typescript-eslint/prefer-promise-reject-errors
         reject(error);
       }
+      isInOwnMacrotask = false;
     });
   });
 }
