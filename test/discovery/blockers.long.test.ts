@@ -15,7 +15,9 @@ beforeEach(() => {
   shop = new Workshop();
   symlinkSync(join(import.meta.dirname, '../packages/node_modules'), shop.path('node_modules'));
 });
-afterEach(() => {
+afterEach(async () => {
+  // The next simulation has the same name.
+  await cli.restart();
   shop.remove();
 });
 

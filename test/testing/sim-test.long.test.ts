@@ -167,7 +167,7 @@ describe('simTest', () => {
       sim.always('asks too much', () => sim.nodes<Counter>('nobody')[0]!.heard > 0);
       await sim.run('1s');
     });
-    expect(error!.message).toEqual(matchMessage('TypeError'));
+    expect(error!.message).toEqual(matchMessage('RangeError', 'nobody'));
     expect(error!.message).toContain('SPLITBRAIN_SEED=1');
   });
 
@@ -284,7 +284,7 @@ describe('simTest', () => {
     const error = await outcome((sim) => sim.run('1s').then(() => undefined), {
       nodes: { mistaken },
     });
-    expect(error!.message).toMatch(/setTimer\('x', NaN\)[^]*\n\s+in .*sim-test\.long\.test\.ts/);
+    expect(error!.message).toMatch(/setTimer\(\)[^]*NaN[^]*\n\s+in .*sim-test\.long\.test\.ts/);
   });
 
   it('runs async handlers between events and observes their effects', async () => {

@@ -3,7 +3,7 @@ import { parentPort, workerData } from 'node:worker_threads';
 
 import { toSavedRun } from '../../report/index.ts';
 import { PROTOCOLS, SetupError } from '../../scenario/index.ts';
-import { AmbientGuard, NodeOutput } from '../../sim/index.ts';
+import { AmbientGuard, NodeOutput, onNextMacrotask } from '../../sim/index.ts';
 import {
   BLOCKING_STEP,
   forwardPhases,
@@ -43,13 +43,21 @@ async function start(): Promise<void> {
 }
 
 async function perform(performer: TaskPerformer, task: Task): Promise<WorkerReply> {
+  const steps = performer.perform(task);
+  const runToPart = (): IteratorResult<unknown, void> => {
+    for (;;) {
+      const step = steps.next();
+      if (step.done === true || (step.value !== undefined && step.value !== BLOCKING_STEP))
+        return step;
+    }
+  };
   try {
-    for (const part of performer.perform(task)) {
-      if (part === undefined || part === BLOCKING_STEP) continue;
-      reply({ part });
+    for (;;) {
+      const step = await onNextMacrotask(runToPart);
+      if (step.done === true) return { done: true };
+      reply({ part: step.value });
       if (performer.heap.isHigh() && (await performer.heap.isNearlyFull())) return { isFull: true };
     }
-    return { done: true };
   } finally {
     // A worker is killed when the campaign ends, so Node.js would not write its coverage for c8.
     if (process.env['NODE_V8_COVERAGE']) takeCoverage();

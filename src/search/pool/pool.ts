@@ -93,7 +93,8 @@ class InlinePool implements Pool {
         next = held.value.value;
         if (next === undefined || next === BLOCKING_STEP) continue;
         onPart(next);
-        if (this.#standby !== null && heap.isHigh()) return 'heap-high';
+        // It may have settled a promise, whose jobs must not run inside the next simulation.
+        return this.#standby !== null && heap.isHigh() ? 'heap-high' : 'paused';
       } while (performance.now() < endMs);
       return 'paused';
     };

@@ -213,7 +213,7 @@ test('the requests of a check do not count as requests of the clients', async ()
   ]);
 });
 
-test('invariants need neither clients nor a model', async () => {
+test('invariants need no clients, and do not replace a model', async () => {
   const invariants: Invariants = {
     up: async ({ http }) => (await http.get('api', '/')).status === 200,
   };
@@ -229,9 +229,8 @@ test('invariants need neither clients nor a model', async () => {
   });
   expect([getOutcome(alone.properties), getOutcome(recorded.properties)]).toEqual([
     'passed',
-    'passed',
+    'inconclusive',
   ]);
-  expect(recorded.notes).toEqual([]);
 });
 
 describe('a clients file', () => {

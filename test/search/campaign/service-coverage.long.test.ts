@@ -200,7 +200,7 @@ describe('a simTest', () => {
     );
   });
 
-  it('infers the model, unless the body reads the history or opts out', async () => {
+  it('infers the model, even if the body reads the history, unless it opts out', async () => {
     const options = { ...withApi(), client: recordIds('generate') };
     const restart = (sim: SimWorld) => {
       sim.at('400ms').kill('api', '100ms');
@@ -208,10 +208,10 @@ describe('a simTest', () => {
     };
     expect(await runSimTest(options, restart)).toContain('1 was generated twice');
     expect(await runSimTest({ ...options, model: null }, restart)).toBe('');
-    const checkItself = async (sim: SimWorld): Promise<void> => {
+    const readHistory = async (sim: SimWorld): Promise<void> => {
       expect((await restart(sim)).history).toHaveLength(3);
     };
-    expect(await runSimTest(options, checkItself)).toBe('');
+    expect(await runSimTest(options, readHistory)).toContain('1 was generated twice');
     expect(await runSimTest({ ...options, client: recordIds('checkout') })).toContain(
       'were not checked',
     );
