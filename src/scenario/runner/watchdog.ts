@@ -165,7 +165,8 @@ function runWithTimeout<T>(limitMs: number, work: () => T): { readonly value: T 
   };
   Object.defineProperty(scriptGlobal, WORK, { value, configurable: true });
   try {
-    return { value: script.runInThisContext({ timeout: limitMs }) as T };
+    // `displayErrors` would put a line of our minified source before the stack of an error.
+    return { value: script.runInThisContext({ timeout: limitMs, displayErrors: false }) as T };
   } catch (error) {
     if (state.hasEnded || (error as NodeJS.ErrnoException).code !== TIMED_OUT) throw error;
     return null;
