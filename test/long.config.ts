@@ -10,7 +10,7 @@ export const ISOLATED = [
   'test/project/compose/{files,simulation}.long.test.ts',
   // Its replacements of the globals stay installed until the process ends.
   'test/sim/guard/guard-in-place.long.test.ts',
-  // These load so many packages that garbage collection would slow down the later files.
+  // These load large packages, whose garbage collection would slow down the later files.
   'test/experiments/**/*.long.test.ts',
   'test/renaming/*.long.test.ts',
   'test/packages/{correct,lock,postgres,races}.long.test.ts',

@@ -38,7 +38,7 @@ export interface HistoryGap {
   readonly isByName?: true;
 }
 
-/** What a reader found out about the fields of its input. */
+/** A reader's findings about the fields of its input. */
 interface FieldUse {
   /** One sentence about the fields that were not used, and one for each mapping without effect. */
   readonly warnings: readonly string[];

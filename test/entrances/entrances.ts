@@ -53,7 +53,7 @@ export async function fuzz(...args: string[]): Promise<Answer> {
   return { outcome, verdicts: listVerdicts(rows) };
 }
 
-/** Only a failure can be saved, so the other outcomes cannot be told apart. */
+/** Only a failure can be saved, so all other outcomes give false. */
 export async function addToCorpus(name: string, file: string): Promise<boolean> {
   const options = ['--seed', '1', '--dir', `corpus-${name}`, '--name', name];
   return (await workshop.cli(['corpus', 'add', file, ...options])).code === 0;

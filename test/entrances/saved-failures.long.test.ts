@@ -5,7 +5,7 @@ import { afterAll, beforeAll, expect, it } from 'vitest';
 
 import { Installed } from '../runners/installed.ts';
 
-/** Of the first hundred seeds, only a few show the stale read. */
+/** Seed 73 shows the stale read, and seeds 1 and 2 do not. */
 const SAVED = `seed: '73'
 protocol: raft
 config: { reads: leaderLocal }

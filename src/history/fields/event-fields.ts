@@ -95,7 +95,7 @@ function selectResult(f: string, take: Take, argument: unknown, reader: FieldRea
   if (reader.maps('output')) {
     const result = take(['output']);
     if (result !== undefined) return result;
-    // What remains is an echo of the argument, which a counter would take for its count.
+    // The remaining value echoes the argument, which a counter would take for its count.
     if (takesArgument(f) && !requiresArgument(f)) return undefined;
   }
   if ((value ?? null) !== null) return value;

@@ -10,7 +10,7 @@ import { isNumeric } from '../numeric.ts';
 import { normalizeFieldName, type FieldRole } from './field-roles.ts';
 import { isError, parseOutcome, parseSuccess } from './status.ts';
 
-/** What was read from the record that has the unused field. */
+/** The operation that was read from the record with the unused field. */
 export interface ReadOperation {
   /** In lower case. */
   readonly f: string;

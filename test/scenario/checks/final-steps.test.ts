@@ -1,4 +1,4 @@
-// What the liveness phase does when reads differ or writes fail, and what a run may leave unchecked.
+// Tests the liveness phase when reads differ or writes fail, and the checks that a run may skip.
 import { describe, expect, it } from 'vitest';
 
 import { getOutcome } from '../../../src/scenario/index.ts';

@@ -1,4 +1,4 @@
-// What one run adds to a tally, and what a campaign concludes from the sum.
+// Tests the tally of one run, and the verdict that a campaign derives from the sum.
 import { describe, expect, it } from 'vitest';
 
 import { REQUESTS_ATOMIC } from '../../../src/scenario/index.ts';

@@ -31,7 +31,7 @@ export interface Difference {
   readonly locations?: readonly string[];
   /** The entries to print for `acceptedDifferences`, if they are narrower than `locations` or complete it. */
   readonly acceptance?: readonly string[];
-  /** What tells it from another failure at the same `locations`. */
+  /** Distinguishes it from another failure at the same `locations`. */
   readonly fields?: Pick<FailurePlace, 'changed' | 'wrong'>;
   /** The serial trial that allows the responses of a race, and that `places` compares it with. */
   readonly reference?: Reference | undefined;

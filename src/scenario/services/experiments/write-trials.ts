@@ -192,7 +192,7 @@ export class WriteTrials {
         trial.doubt = null;
         trial.settle();
         const after = readStoredData(trial.world);
-        // What an accepted variant sets off must not count as a write of the next one.
+        // Work that an accepted variant starts must not count as a write of the next one.
         if (isSuccess) trial.wait(RECOVERY_US);
         return isSuccess || mayBeServerError({ isSuccess, status }) ? [] : [[before, after]];
       });

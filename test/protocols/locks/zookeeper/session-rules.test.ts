@@ -1,4 +1,4 @@
-// What a client's session accepts from its server, and in which order.
+// Tests which messages a client's session accepts from its server, and in which order.
 import { expect, it } from 'vitest';
 
 import { ZkSession } from '../../../../src/protocols/locks/zookeeper/client/session.ts';
