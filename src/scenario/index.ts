@@ -244,6 +244,7 @@ export {
   SIGNED_DURATION_PATTERN,
   writeDuration,
 } from './spec/units.ts';
+export { listProtocolRoles } from './compile/protocol-roles.ts';
 export { toFaultEntry } from './compile/write-fault.ts';
 export { formatValue } from './compile/write-values.ts';
 export { instantiateRules, RuleMonitor } from './define/rule-monitor.ts';

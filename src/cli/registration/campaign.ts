@@ -70,6 +70,14 @@ function addFuzz(program: Command, setExit: SetExit): void {
     .addOption(campaignStrategyOption())
     .addOption(
       new Option(
+        '--depth <faults>',
+        'try every run of a protocol or an adapter with up to this many faults, and then stop',
+      )
+        .choices(['1', '2'])
+        .implies({ strategy: 'systematic' }),
+    )
+    .addOption(
+      new Option(
         '--changed [revision]',
         "run only the part of the systematic plan that changes since this git revision can affect (default: the pull request's target, or the default branch)",
       )

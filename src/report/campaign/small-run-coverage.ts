@@ -28,6 +28,9 @@ export function formatSmallRunCoverage({ tally, plan, subjects }: CampaignResult
     const settings =
       length > titles.length ? ` (${length} small runs with different settings)` : '';
     const rows = [...describeProgress(coverage), ...describeOmissions(coverage)];
+    const { from, until } = typeof document.nemesis === 'object' ? document.nemesis : {};
+    if (from !== undefined) rows.push(['left out', `the steps before ${from} (\`faults.from\`)`]);
+    if (until !== undefined) rows.push(['left out', `the steps after ${until} (\`faults.until\`)`]);
     if (document.require !== undefined && document.properties?.['expectations-met'] === undefined)
       rows.push(['left out', '`require`, which describes the run without these faults']);
     return [
@@ -45,10 +48,13 @@ export function formatSmallRunCoverage({ tally, plan, subjects }: CampaignResult
   return [
     ...lines,
     '',
-    '  Repeated heartbeats and retries count as one step. Latencies come from one seed, and a partial',
-    '  loss of unsynced writes is only sampled.',
+    '  Repeated heartbeats and retries count as one step, and an outage ends only when some node waits',
+    '  for it. Latencies come from one seed, and a partial loss of unsynced writes is only sampled.',
     ...(all.some(({ completeFaults }) => completeFaults < 2)
-      ? ['', '  To continue the search, use --resume with --time.']
+      ? [
+          '',
+          '  To try every pair of faults, add --depth 2 --resume. To limit that, also add --time.',
+        ]
       : []),
   ];
 }
@@ -58,13 +64,14 @@ function describeProgress({
   smallRuns,
   runs,
   maxSampledFaults,
+  coveredFaults = [],
 }: SmallRunCoverage): Row[] {
   const rows: Row[] = [];
   const count = runs.singles + (completeFaults === 2 ? runs.pairs : 0);
   if (completeFaults > 0)
     rows.push([
       'complete',
-      `every run with ${DEPTHS[completeFaults]!} (${formatCount(count, 'run')})`,
+      `every run with ${DEPTHS[completeFaults]!} of the kinds below (${formatCount(count, 'run')})`,
     ]);
   for (const [depth, stage] of (['singles', 'pairs'] as const).entries()) {
     if (depth < completeFaults) continue;
@@ -81,6 +88,7 @@ function describeProgress({
       runs[stage] === 0 ? ['not run', name] : ['incomplete', `${name}: ${parts.join(', ')}`],
     );
   }
+  if (coveredFaults.length > 0) rows.push(['faults', coveredFaults.join(', ')]);
   if (runs.samples > 0)
     rows.push([
       'sampled',
@@ -89,8 +97,11 @@ function describeProgress({
   return rows;
 }
 
-function describeOmissions({ omittedFaults, omittedRuns, runs }: SmallRunCoverage): Row[] {
+function describeOmissions(coverage: SmallRunCoverage): Row[] {
+  const { unenumeratedFaults = [], omittedFaults, omittedRuns, runs } = coverage;
   return [
+    unenumeratedFaults.length > 0 &&
+      `only random seeds inject these: ${unenumeratedFaults.join(', ')}`,
     omittedFaults.length > 0 &&
       `where the settings or \`faults\` exclude them (\`faults.weights\` overrides both): ${omittedFaults.join(', ')}`,
     omittedRuns.length > 0 && `small runs that do not fit the settings: ${omittedRuns.join('; ')}`,

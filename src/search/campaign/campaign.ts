@@ -47,6 +47,8 @@ export interface CampaignOptions {
   readonly workers?: number | null;
   /** Wall-clock time limit, including set-up and planning, or null for none. */
   readonly timeMs?: number | null;
+  /** The systematic search tries every run with up to this many faults, and takes no samples. */
+  readonly depth?: 1 | 2 | undefined;
   readonly shard?: Shard | null;
   /** With the systematic strategy, only the runs that these changes can affect are numbered. */
   readonly changes?: Changes | null;
@@ -155,6 +157,7 @@ export async function runCampaign(options: CampaignOptions): Promise<CampaignRes
   requireDistinctNames(subjects);
   for (const subject of subjects) compileDocument(subject);
   if (options.plan?.errorHandlers === true) requireServices(subjects);
+  if (options.depth !== undefined) requireSmallRuns(options);
   const strategy = resolveStrategy(options.plan ?? {}, subjects, options.seeds);
   const plan: RunPlan = { ...DEFAULT_PLAN, ...options.plan, strategy };
   const stateFile = options.stateFile ?? null;
@@ -231,7 +234,7 @@ async function runOnPool(
   dispatcher.ownSeeds = listOwnSeeds(options, plan);
   dispatcher.samplesSmallRuns =
     plan.strategy === 'systematic'
-      ? !isUnlimited(options)
+      ? !endsWithPlan(options)
       : (options.plan?.strategy ?? 'auto') === 'auto' && seeds.isNumbered === true;
   dispatcher.onFailure = (bucket) => options.onFailure?.(bucket, plan);
   await dispatcher.run();
@@ -317,8 +320,21 @@ interface PlannedSeeds {
   readonly lastBatch?: number;
 }
 
-function isUnlimited({ seeds, timeMs = null }: CampaignOptions): boolean {
-  return seeds.count === Infinity && timeMs === null;
+/** Whether the enumeration decides where a systematic campaign ends. It then takes no samples. */
+function endsWithPlan({ seeds, timeMs = null, depth }: CampaignOptions): boolean {
+  return seeds.count === Infinity && (timeMs === null || depth !== undefined);
+}
+
+function requireSmallRuns({ subjects, plan, seeds }: CampaignOptions): void {
+  const other = subjects.find((subject) => !hasSmallRuns(subject));
+  if (other !== undefined)
+    throw new CampaignError(
+      `--depth applies to a protocol or an adapter, but ${other.document.name} has services. Use --strategy systematic without it`,
+    );
+  if (plan?.strategy !== 'systematic' || seeds.count !== Infinity)
+    throw new CampaignError(
+      '--depth selects the runs of --strategy systematic. Remove it, or --seeds and the other strategy',
+    );
 }
 
 /**
@@ -335,9 +351,12 @@ async function planRuns(
   const signals = [limit.signal, options.signal ?? []].flat();
   const parts: PlansPart[] = [];
   const tasks = Array.from({ length: pool.size }, () =>
-    pool.perform({ kind: 'plans', changes, isUnlimited: isUnlimited(options) }, (part) => {
-      parts.push(part as PlansPart);
-    }),
+    pool.perform(
+      { kind: 'plans', changes, depth: endsWithPlan(options) ? options.depth : 1 },
+      (part) => {
+        parts.push(part as PlansPart);
+      },
+    ),
   );
   const aborted = signals.map((signal) => signal.aborted || once(signal, 'abort'));
   await Promise.race([Promise.all(tasks), ...aborted]);
@@ -356,7 +375,7 @@ async function planRuns(
   if (isEndless && seeds.at(0) === '0')
     throw new CampaignError(`--seeds ${seeds.text}: the batches are numbered from 1`);
   if (isEndless && seeds.count === Infinity)
-    return { seeds, lastBatch: isUnlimited(options) ? Math.max(...runCounts) : Infinity };
+    return { seeds, lastBatch: endsWithPlan(options) ? Math.max(...runCounts) : Infinity };
   if (changes === null) return { seeds };
   return { seeds, selection: { revision: changes.revision, commit: changes.commit, plans } };
 }

@@ -84,7 +84,13 @@ export function* runBatch(
     pairs: stage === 'pairs' ? progress : {},
     runs,
     maxSampledFaults: isSampled ? maxFaults : 0,
-    omittedFaults: isSampled ? [] : menu.omitted.toSorted(compareText),
+    coveredFaults: sort(stage === 'singles' ? parent.nextFaults.map(({ kind }) => kind) : []),
+    unenumeratedFaults: sort(isSampled ? [] : menu.unenumerated),
+    omittedFaults: sort(isSampled ? [] : menu.omitted),
     omittedRuns: search.smallRuns.omitted,
   };
+}
+
+function sort(kinds: readonly string[]): string[] {
+  return [...new Set(kinds)].sort(compareText);
 }

@@ -14,6 +14,10 @@ export interface SmallRunProgress {
   readonly pairs: Readonly<Record<number, StageProgress>>;
   readonly runs: Readonly<Record<RunCounter, number>>;
   readonly maxSampledFaults: number;
+  /** The kinds of fault that strike some step of a small run. */
+  readonly coveredFaults?: readonly string[];
+  /** The faults that some small run tolerates, but that only random seeds inject. */
+  readonly unenumeratedFaults?: readonly string[];
   /** The kinds of fault that some small run does not tolerate or ask for. */
   readonly omittedFaults: readonly string[];
   /** The small runs that do not fit the scenario's own settings. */
@@ -49,13 +53,17 @@ function addProgress(sum: SmallRunProgress, part: SmallRunProgress): SmallRunPro
       };
     return added;
   };
+  const join = (list: 'coveredFaults' | 'unenumeratedFaults' | 'omittedFaults'): string[] =>
+    [...new Set([...(sum[list] ?? []), ...(part[list] ?? [])])].sort(compareText);
   return {
     titles: sum.titles.length > 0 ? sum.titles : part.titles,
     singles: addStage('singles'),
     pairs: addStage('pairs'),
     runs,
     maxSampledFaults: Math.max(sum.maxSampledFaults, part.maxSampledFaults),
-    omittedFaults: [...new Set([...sum.omittedFaults, ...part.omittedFaults])].sort(compareText),
+    coveredFaults: join('coveredFaults'),
+    unenumeratedFaults: join('unenumeratedFaults'),
+    omittedFaults: join('omittedFaults'),
     omittedRuns: part.omittedRuns,
   };
 }

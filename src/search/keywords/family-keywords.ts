@@ -15,6 +15,7 @@ export const FAMILY_KEYWORDS: Readonly<Record<string, string>> = {
   replication: 'replica copy failover consistency store database redis mysql cassandra regions',
   saga: 'distributed transaction compensation seata',
   shootout: 'comparison cost distributed transaction',
+  small: 'systematic exhaustive every fault pair complete',
   stores: 'matrix smallest run consistency level replica copy',
   tcc: 'try confirm cancel distributed transaction compensation seata',
   'three-phase': 'three-phase commit 3pc distributed transaction coordinator',

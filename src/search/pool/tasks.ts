@@ -60,8 +60,8 @@ export interface SeedsTask {
 interface PlansTask {
   readonly kind: 'plans';
   readonly changes: Changes | null;
-  /** True if neither seeds nor time limit the campaign, so that the plan decides where it ends. */
-  readonly isUnlimited?: boolean;
+  /** The number of faults up to which the batches are counted. By default, the search chooses. */
+  readonly depth?: 1 | 2 | undefined;
 }
 
 export interface PlansPart {
@@ -154,7 +154,7 @@ export class TaskPerformer {
     yield* task.kind === 'plans' ? this.#computePlans(task) : this.#runSeeds(task);
   }
 
-  *#computePlans({ changes, isUnlimited = false }: PlansTask): Generator<unknown, void> {
+  *#computePlans({ changes, depth }: PlansTask): Generator<unknown, void> {
     yield BLOCKING_STEP;
     let runCounts: number[] | null = null;
     let selections: PlanSelection[] = [];
@@ -164,7 +164,7 @@ export class TaskPerformer {
         if (this.#context.plan.strategy === 'experiments') return runner.listExperiments().length;
         if (!hasSmallRuns(this.#context.subjects[index]!))
           return runner.getPlan(changes !== null).runCount;
-        return runner.search.findLastBatch(isUnlimited);
+        return runner.search.findLastBatch(depth);
       });
       if (changes !== null)
         selections = this.#context.subjects.map((subject, index) =>

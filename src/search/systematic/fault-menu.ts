@@ -2,35 +2,54 @@
 
 import { omitUntolerated, type Scenario } from '../../scenario/index.ts';
 import { NEMESIS_KINDS, selectFaults, type FaultSelector } from '../../sim/index.ts';
+import { listCuts, type Cut } from './cuts.ts';
+import { listNodeActions, type NodeAction } from './node-actions.ts';
+import { readTopology } from './topology.ts';
 
-const ONE_CRASH: FaultSelector = [
-  'restarts',
-  '!hits-many',
-  '!sends-sigterm',
-  '!needs-disk',
-  '!interrupts-recovery',
-];
+const CRASH: FaultSelector = ['restarts', '!sends-sigterm', '!needs-disk', '!interrupts-recovery'];
+const ONE_CRASH: FaultSelector = [...CRASH, '!hits-many'];
+const GROUP_CRASH: FaultSelector = [...CRASH, 'hits-many'];
 
-/** Each kind, with the random faults that have its effect. The names are those of the summary. */
+/**
+ * Each kind, with the random faults that have its effect. The names are those of the summary, which
+ * also names each random fault that no selector here matches.
+ */
 const KINDS = {
   'lost message': [['drops-messages']],
   'late message': [['delays-messages'], ['reorders-messages']],
   'held connection': [['delays-messages'], ['holds-messages']],
   'copied message': [['duplicates-messages']],
-  'reset connection': [['needs-sockets']],
+  'reset connection': [['resets-connections']],
+  isolation: [['isolates']],
+  'one-way cut': [['cuts-one-way']],
+  partition: [['splits-servers'], ['overlaps-majorities']],
   kill: [[...ONE_CRASH, '!loses-unsynced-data']],
   'kill between writes': [['interrupts-write', '!loses-unsynced-data']],
-  'power loss': [[...ONE_CRASH, 'loses-unsynced-data']],
+  'kill of a minority': [[...GROUP_CRASH, '!loses-unsynced-data']],
+  'power loss': [
+    [...ONE_CRASH, 'loses-unsynced-data'],
+    ['interrupts-write', 'loses-unsynced-data'],
+  ],
+  'power loss of a majority': [[...GROUP_CRASH, 'loses-unsynced-data']],
   pause: [['pauses']],
-  'held fsync': [['blocks-fsync']],
-  isolation: [['isolates']],
+  'held fsync': [['delays-fsync']],
   'failed fsync': [['fails-fsync']],
+  'lost disk': [['empties-disk']],
+  'clock drift': [['drifts-clock']],
+  'clock step': [['steps-clock', '!jumps-clock']],
+  'clock jump': [['jumps-clock']],
+  'frozen clock': [['freezes-clock']],
 } as const satisfies Record<string, readonly FaultSelector[]>;
 
 export type StepFaultKind = keyof typeof KINDS;
 export type Side = 'servers' | 'clients';
 
-const SAMPLED_ONLY: readonly StepFaultKind[] = ['isolation', 'failed fsync'];
+/** The number of these faults grows exponentially with the number of servers. */
+const GROUPED: readonly StepFaultKind[] = [
+  'partition',
+  'kill of a minority',
+  'power loss of a majority',
+];
 
 const ENTRIES = (Object.keys(KINDS) as StepFaultKind[])
   .flatMap((kind) =>
@@ -43,6 +62,9 @@ const ENTRIES = (Object.keys(KINDS) as StepFaultKind[])
     })),
   )
   .filter(({ random }) => random.length > 0);
+const UNMATCHED = NEMESIS_KINDS.filter(
+  (one) => !ENTRIES.some(({ random }) => random.includes(one)),
+);
 const EVERY_KIND = Object.fromEntries(NEMESIS_KINDS.map((kind) => [kind, 1]));
 
 /** The random faults that a scenario asks for. */
@@ -55,27 +77,64 @@ export interface FaultWishes {
 
 export interface FaultMenu extends Pick<FaultWishes, 'fromUs' | 'untilUs'> {
   readonly allowed: Readonly<Record<Side, ReadonlySet<StepFaultKind>>>;
-  /** Such as `pause of clients`. */
+  readonly cuts: readonly Cut[];
+  readonly nodeActions: readonly NodeAction[];
+  /** The kinds that the scenario does not tolerate or ask for, such as `pause of clients`. */
   readonly omitted: readonly string[];
+  /** The faults that it tolerates and asks for, but that the search cannot enumerate. */
+  readonly unenumerated: readonly string[];
 }
 
-/** As for random faults, explicit weights may ask for what the settings do not tolerate. */
+/**
+ * As for random faults, explicit weights may ask for what the settings do not tolerate.
+ * @param isSampled A sample leaves clocks, groups and lost disks to the random seeds.
+ */
 export function createFaultMenu(
-  { subject, config }: Scenario,
+  scenario: Scenario,
   { weights, hasOwnWeights, fromUs, untilUs }: FaultWishes,
   isSampled: boolean,
 ): FaultMenu {
-  const tolerated = omitUntolerated(EVERY_KIND, subject.fatal?.(config) ?? []);
-  const allowed = { servers: new Set<StepFaultKind>(), clients: new Set<StepFaultKind>() };
-  const omitted: string[] = [];
-  for (const { kind, side, random } of ENTRIES) {
-    if (!isSampled && SAMPLED_ONLY.includes(kind)) continue;
+  const { subject, config } = scenario;
+  const topology = readTopology(scenario);
+  const { clients, expendable } = topology;
+  const tolerated = omitUntolerated(EVERY_KIND, [
+    ...(subject.fatal?.(config) ?? []),
+    ...(expendable === undefined ? selectFaults(['loses-synced-data']) : []),
+    ...(expendable?.length === 0 ? selectFaults(['empties-disk']) : []),
+  ]);
+  const isChosen = (random: readonly string[]): boolean => {
     const wanted = random.filter((one) => (weights[one] ?? 0) > 0);
     const fatal = random.filter((one) => !(one in tolerated));
     const isTolerated =
       fatal.length === 0 || (hasOwnWeights && fatal.some((one) => wanted.includes(one)));
-    if (wanted.length > 0 && isTolerated) allowed[side].add(kind);
-    else omitted.push(side === 'servers' ? kind : `${kind} of clients`);
-  }
-  return { allowed, omitted, fromUs, untilUs };
+    return wanted.length > 0 && isTolerated;
+  };
+  const entries = ENTRIES.filter(({ side }) => side === 'servers' || clients.length > 0);
+  const allowed = { servers: new Set<StepFaultKind>(), clients: new Set<StepFaultKind>() };
+  for (const { kind, side, random } of entries) if (isChosen(random)) allowed[side].add(kind);
+  const isAllowed = ({ kind, side }: Pick<NodeAction, 'kind' | 'side'>): boolean =>
+    allowed[side].has(kind);
+  const omitted = entries
+    .filter((entry) => !isAllowed(entry))
+    .map(({ kind, side }) =>
+      allowed.servers.has(kind) || allowed.clients.has(kind) ? `${kind} of ${side}` : kind,
+    );
+  const isPlainCrash = ({ kind, nodes }: NodeAction): boolean =>
+    GROUPED.includes(kind) &&
+    nodes.length === 1 &&
+    allowed.servers.has(kind === 'kill of a minority' ? 'kill' : 'power loss');
+  return {
+    allowed,
+    cuts: listCuts(topology, (cut) => isAllowed(cut) && !(isSampled && GROUPED.includes(cut.kind))),
+    nodeActions: isSampled
+      ? []
+      : listNodeActions(topology).filter((one) => isAllowed(one) && !isPlainCrash(one)),
+    omitted: [...new Set(omitted)],
+    unenumerated: [
+      ...UNMATCHED.filter((one) => isChosen([one])),
+      ...(topology.isGroupable ? [] : GROUPED.filter((kind) => allowed.servers.has(kind))),
+    ],
+    fromUs,
+    untilUs,
+  };
 }

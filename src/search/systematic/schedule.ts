@@ -28,7 +28,7 @@ export function toSchedule(
     ),
     ...faults.flatMap((fault): UnnamedFault[] => {
       const { kind, atUs, endUs } = fault;
-      const action = toAction(fault, names);
+      const action = fault.action ?? toAction(fault, names);
       const forUs = INSTANT.includes(kind) ? 1 : endUs === undefined ? null : endUs - atUs;
       return action === null
         ? []
@@ -74,16 +74,13 @@ function listMessageActions(
   return [...actions.values()];
 }
 
+/** Returns null for the fault of one message. */
 function toAction(
   { kind, step, messages, nthChange }: StepFault,
   names: readonly string[],
 ): FaultAction | null {
   const target = { kind: 'nodes', names: [names[step.node]!] } as const;
   switch (kind) {
-    case 'lost message':
-    case 'late message':
-    case 'copied message':
-      return null;
     case 'held connection':
       return {
         kind: 'clog',
@@ -105,7 +102,7 @@ function toAction(
       return { kind: 'stalled-disk', target };
     case 'failed fsync':
       return { kind: 'failed-sync', target, failPpm: 1_000_000 };
-    case 'isolation':
-      return { kind: 'isolate', target };
+    default:
+      return null;
   }
 }

@@ -25,7 +25,7 @@ export interface Batch {
 const FAULTS_PER_BATCH = 4;
 const WALKS_PER_SAMPLE = 4;
 /** Without a limit, a campaign includes the pairs if there are at most this many first faults. */
-const MAX_FAULTS_FOR_PAIRS = 300;
+const MAX_FAULTS_FOR_PAIRS = 200;
 
 export class SystematicSearch {
   readonly smallRuns: SmallRuns;
@@ -59,16 +59,17 @@ export class SystematicSearch {
   }
 
   /**
-   * Returns the number of the last batch that a campaign without a limit runs.
-   * @param includesPairs If false, it is that of the single faults, which takes no runs to count.
+   * Returns the number of the last batch with up to `depth` faults. Counting the pairs takes runs.
+   * @param depth By default 2 if the first faults are few, and otherwise 1.
    */
-  findLastBatch(includesPairs: boolean): number {
+  findLastBatch(depth?: 1 | 2): number {
     const sum = (count: (root: Trial) => number): number =>
       this.roots.reduce((total, root) => total + count(root), 0);
     const hasPairs =
-      includesPairs &&
-      !this.roots[0]!.isCostly &&
-      sum(({ nextFaults }) => nextFaults.length) <= MAX_FAULTS_FOR_PAIRS;
+      depth === undefined
+        ? !this.roots[0]!.isCostly &&
+          sum(({ nextFaults }) => nextFaults.length) <= MAX_FAULTS_FOR_PAIRS
+        : depth === 2;
     const batches = sum(countSlices) + (hasPairs ? sum((root) => this.#countPairBatches(root)) : 0);
     return 2 * batches - this.#countLeadingBatches();
   }
@@ -119,7 +120,12 @@ export class SystematicSearch {
 
   #countPairBatches(root: Trial): number {
     if (!this.#singles.has(root))
-      this.#singles.set(root, Array.from(listSlice(root, 0, 1), ({ name }) => name).slice(1));
+      this.#singles.set(
+        root,
+        root.nextFaults.flatMap((_, index) =>
+          Array.from(root.withFault(index).listPairParents(), ({ name }) => name),
+        ),
+      );
     return this.#singles.get(root)!.length * countPairSlices(root);
   }
 

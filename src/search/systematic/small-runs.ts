@@ -17,7 +17,7 @@ import {
   type SmallRunName,
   type StepEntry,
 } from '../../scenario/index.ts';
-import { NEMESIS_KINDS, RandomStream, selectFaults } from '../../sim/index.ts';
+import { RandomStream, selectFaults } from '../../sim/index.ts';
 import { omit, ScenarioError } from '../../util/index.ts';
 import {
   compileDocument,
@@ -27,6 +27,7 @@ import {
 } from '../documents/document.ts';
 import { isSuite, selectHints, withoutSuiteTag } from '../documents/suite.ts';
 import { isPinned, restorePins } from '../strategies/pins.ts';
+import { PROTOCOL_KINDS } from '../strategies/swarm-faults.ts';
 import { adjustLivenessBound, drawLiveness } from '../strategies/swarm-liveness.ts';
 import { findAcceptedSize } from '../strategies/swarm.ts';
 import { createFaultMenu, type FaultMenu, type FaultWishes } from './fault-menu.ts';
@@ -38,6 +39,8 @@ import { deriveSmallRuns } from './workload-runs.ts';
 /** A small run with its settings and seed, before the search adds faults. */
 export interface BaseRun extends Omit<SmallRunName, 'path'> {
   readonly title: string;
+  /** False for a small run that replaces a workload. */
+  readonly isOwnScript: boolean;
   readonly document: ScenarioDocument;
   readonly scenario: Scenario;
   readonly menu: FaultMenu;
@@ -131,7 +134,17 @@ export class SmallRuns {
     const menu = createFaultMenu(scenario, this.#readWishes(), isSampled);
     const title = script?.name ?? (document.script === undefined ? 'the simulation' : 'the script');
     const noise = mode === 'noisy' ? drawNoise(scenario, menu, stream!) : [];
-    return { seed, mode, number, title, document, scenario, menu, noise };
+    return {
+      seed,
+      mode,
+      number,
+      title,
+      isOwnScript: script === null,
+      document,
+      scenario,
+      menu,
+      noise,
+    };
   }
 
   #drawValues(script: Script, stream: RandomStream): Row {
@@ -271,9 +284,15 @@ export class SmallRuns {
     const from = typeof written === 'object' ? written.from : undefined;
     const { nemesis, subject } = this.#original;
     const hasOwnWeights = nemesis?.hasOwnWeights === true;
-    // The clients of a simulation of nodes hold what its rules count, so they stay up.
-    const kinds =
-      subject.kind === 'protocol' ? NEMESIS_KINDS : selectFaults(['hits-servers'], ['!restarts']);
+    const excluded = selectFaults(
+      // The clients of a simulation of nodes hold what its rules count, so they stay up.
+      ...(subject.kind === 'protocol' ? [] : [['restarts', 'hits-clients'] as const]),
+      // No lease survives this, and only a protocol with a suite says whether it has any.
+      ...(subject.campaign === undefined ? [['freezes-clock'] as const] : []),
+    );
+    const kinds = [...PROTOCOL_KINDS, ...selectFaults(['resets-connections'])].filter(
+      (kind) => !excluded.includes(kind),
+    );
     return {
       weights: this.#allowsAnyFault()
         ? Object.fromEntries(kinds.map((kind) => [kind, 1]))

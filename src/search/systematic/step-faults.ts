@@ -1,10 +1,12 @@
 // The faults that can strike at the steps of a run, and the moments at which they can end.
 
 import type { Scenario } from '../../scenario/index.ts';
-import type { NodeId } from '../../sim/index.ts';
+import type { FaultAction, NodeId } from '../../sim/index.ts';
 import { addToGroup } from '../../util/index.ts';
+import { listCutStarts, selectCutEndings, sendsAcross, type Cut } from './cuts.ts';
 import type { FaultMenu, StepFaultKind } from './fault-menu.ts';
 import type { SentMessage, Step } from './steps.ts';
+import type { NodeAction } from './node-actions.ts';
 
 export interface StepFault {
   readonly kind: StepFaultKind;
@@ -16,6 +18,9 @@ export interface StepFault {
   readonly messages: readonly SentMessage[];
   /** A crash within the step precedes this change of the disk, counted from 1. */
   readonly nthChange?: number;
+  /** Present if it does not follow from the kind and the step. */
+  readonly action?: FaultAction;
+  readonly cut?: Cut;
   /** When an outage ends, or a late message arrives. Missing means at the heal. */
   readonly endUs?: number;
 }
@@ -31,15 +36,25 @@ export const INSTANT: readonly StepFaultKind[] = [
   'copied message',
   'reset connection',
   'failed fsync',
+  'clock step',
+  'clock jump',
 ];
-const CRASHES: readonly StepFaultKind[] = ['kill', 'kill between writes', 'power loss'];
+const CRASHES: readonly StepFaultKind[] = [
+  'kill',
+  'kill between writes',
+  'kill of a minority',
+  'power loss',
+  'power loss of a majority',
+  'lost disk',
+];
 /** Quicker than a message or an fsync, so that the others are still in the same state. */
 const QUICK_RESTART_US = 10;
 /** Timers that fire closer together than this count as one round. */
 const MIN_QUIET_US = 3000;
 
+/** Whether the search has yet to choose its end. A drift always lasts until the heal. */
 export function isOpen({ kind, endUs }: StepFault): boolean {
-  return endUs === undefined && !INSTANT.includes(kind);
+  return endUs === undefined && !INSTANT.includes(kind) && kind !== 'clock drift';
 }
 
 /**
@@ -50,7 +65,7 @@ export function listStepFaults(
   steps: readonly Step[],
   earlier: readonly StepFault[],
   { servers }: Scenario,
-  { allowed, fromUs, untilUs }: FaultMenu,
+  { allowed, cuts, nodeActions, fromUs, untilUs }: FaultMenu,
 ): StepFault[] {
   const sinceUs = Math.max(fromUs, findLatestUs(earlier));
   const isAllowed = ({ kind, step, messages }: StepFault): boolean => {
@@ -58,21 +73,41 @@ export function listStepFaults(
     const last = message === undefined ? step.node : Math.max(message.from, message.to);
     return allowed[last < servers.length ? 'servers' : 'clients'].has(kind);
   };
+  const isInTime = ({ timeUs }: Step): boolean => timeUs + 1 >= sinceUs && timeUs <= untilUs;
   const sentTo = new Map<NodeId, SentMessage[]>();
-  return steps.flatMap((step) => {
+  const own = steps.flatMap((step) => {
+    if (step.isRepeat) return [];
     const sent = step.sent.filter(({ from, to }) => from !== to);
     for (const message of sent) addToGroup(sentTo, message.to, message);
-    if (step.timeUs + 1 < sinceUs || step.timeUs > untilUs) return [];
+    if (!isInTime(step)) return [];
     return [
       ...listMessageFaults(step, sent, sentTo.get(step.node) ?? []),
       ...listNodeFaults(step, sent),
-    ].filter(
-      (fault) =>
-        fault.atUs >= sinceUs &&
-        isAllowed(fault) &&
-        earlier.every((other) => canFollow(fault, other)),
-    );
+    ].filter(isAllowed);
   });
+  const ofTopology = [
+    ...nodeActions.flatMap((action) => listActionFaults(steps, action)),
+    ...cuts.flatMap((cut) =>
+      listCutStarts(steps, cut).map((step): StepFault => {
+        const { kind, action } = cut;
+        return { kind, step, atUs: step.timeUs, messages: [], action, cut };
+      }),
+    ),
+  ].filter(({ step }) => isInTime(step));
+  return [...own, ...ofTopology]
+    .filter((fault) => fault.atUs >= sinceUs && earlier.every((other) => canFollow(fault, other)))
+    .sort((a, b) => a.step.timeUs - b.step.timeUs);
+}
+
+function listActionFaults(
+  steps: readonly Step[],
+  { kind, nodes, action }: NodeAction,
+): StepFault[] {
+  const isCrash = CRASHES.includes(kind);
+  return steps
+    .filter((step) => !step.isRepeat && nodes.includes(step.node) && (step.hasOutput || !isCrash))
+    .filter((step, index, all) => step.timeUs !== all[index - 1]?.timeUs)
+    .map((step) => ({ kind, step, atUs: step.timeUs + 1, messages: [], action }));
 }
 
 function findLatestUs(faults: readonly StepFault[]): number {
@@ -107,7 +142,7 @@ function listNodeFaults(step: Step, sent: readonly SentMessage[]): StepFault[] {
   const faults: StepFault[] = step.isBoot ? [] : [{ kind: 'pause', ...within }];
   // A crash forgets a step without output, as if it had struck before it.
   if (!step.hasOutput) return faults;
-  faults.push({ kind: 'kill', ...after }, { kind: 'isolation', ...after });
+  faults.push({ kind: 'kill', ...after });
   if (step.needsPower) faults.push({ kind: 'power loss', ...after });
   if (step.beginsSync)
     faults.push({ kind: 'held fsync', ...after }, { kind: 'failed fsync', ...within });
@@ -131,16 +166,18 @@ export function identifyMessage({ from, to, type, nth }: SentMessage): string {
 /** Returns false if the pair is covered in its other order, or if one fault voids the other. */
 function canFollow(fault: StepFault, earlier: StepFault): boolean {
   const isSameNode = fault.step.node === earlier.step.node;
-  if (isSameNode && fault.kind === 'held fsync' && earlier.kind === fault.kind && isOpen(earlier))
-    return false;
+  const isSameKind = fault.kind === earlier.kind;
+  // A quorum survives the loss of one disk, but not of two.
+  if (isSameKind && fault.kind === 'lost disk') return false;
+  const holdsNode = fault.kind === 'held fsync' || fault.kind === 'frozen clock';
+  if (isSameNode && isSameKind && holdsNode && isOpen(earlier)) return false;
   if (fault.step.timeUs !== earlier.step.timeUs) return true;
   if (isSameNode && [fault, earlier].every(stopsProcess)) return false;
   const [own, other] = [fault.messages.map(identifyMessage), earlier.messages.map(identifyMessage)];
   if (own.some((id) => other.includes(id))) return false;
-  return (
-    fault.atUs > earlier.atUs ||
-    [fault.step.node, fault.kind, own].join() > [earlier.step.node, earlier.kind, other].join()
-  );
+  const toKey = ({ step, kind, action }: StepFault, ids: readonly string[]): string =>
+    [step.node, kind, ids, JSON.stringify(action)].join();
+  return fault.atUs > earlier.atUs || toKey(fault, own) > toKey(earlier, other);
 }
 
 function stopsProcess({ kind }: StepFault): boolean {
@@ -149,8 +186,8 @@ function stopsProcess({ kind }: StepFault): boolean {
 
 /**
  * Lists the moments at which an open fault can end, in the run in which it lasts: whenever the
- * other nodes are left waiting, and after each step of the node that awaits a message or an fsync.
- * A crash can also end at once.
+ * other nodes are left waiting, after each step of the node that awaits a message or an fsync, and
+ * after each step that sends across a cut. A crash can also end at once.
  * @param isAnyStep Whether it can end after every step of every node.
  */
 export function listEndings(
@@ -159,23 +196,28 @@ export function listEndings(
   isAnyStep: boolean,
 ): Ending[] {
   const sinceUs = findLatestUs(faults);
+  const distinct = steps.filter(({ isRepeat }) => !isRepeat);
   return faults.flatMap((fault, index) => {
     if (!isOpen(fault)) return [];
+    const { cut } = fault;
     const isCrash = CRASHES.includes(fault.kind);
-    const waiting = isCrash ? null : (fault.messages[0]?.to ?? fault.step.node);
-    const timesUs = steps
+    const isUnawaited = isCrash || fault.kind === 'frozen clock';
+    const waiting = isUnawaited ? null : (fault.messages[0]?.to ?? fault.step.node);
+    const isAffected = (step: Step): boolean =>
+      cut === undefined ? step.node === waiting : sendsAcross(step, cut);
+    const stepsUs = distinct
       .filter(
         (step, position) =>
           step.timeUs > fault.atUs &&
-          (isAnyStep || step.node === waiting || isQuiet(step, steps[position + 1])),
+          (isAnyStep || isAffected(step) || isQuiet(step, distinct[position + 1])),
       )
       .map(({ timeUs }) => timeUs + 1);
-    if (isCrash) timesUs.unshift(fault.atUs + QUICK_RESTART_US);
+    if (isCrash) stepsUs.unshift(fault.atUs + QUICK_RESTART_US);
+    const laterUs = [...new Set(stepsUs)].filter((atUs) => atUs >= sinceUs);
+    const timesUs = cut === undefined ? laterUs : selectCutEndings(steps, cut, laterUs);
     const isRepeated = (atUs: number): boolean =>
       faults.some((other, position) => position > index && other.endUs === atUs);
-    return [...new Set(timesUs)]
-      .filter((atUs) => atUs >= sinceUs && !isRepeated(atUs))
-      .map((atUs) => ({ index, atUs }));
+    return timesUs.filter((atUs) => !isRepeated(atUs)).map((atUs) => ({ index, atUs }));
   });
 }
 

@@ -23,6 +23,11 @@ export interface Step {
   /** The inputs and outputs of the node, without ids, counters and times. */
   signature: string;
   readonly sent: SentMessage[];
+  /** The senders and receivers of its messages, including the segments that its kernel handled. */
+  readonly heardFrom: NodeId[];
+  readonly sentTo: NodeId[];
+  /** A heartbeat, a retry or the work of the kernel, at which no fault of a node strikes. */
+  isRepeat: boolean;
   /** The number of writes and fsyncs. */
   diskChanges: number;
   /** Whether other nodes, the disk or the checks can tell that the step happened. */
@@ -39,7 +44,6 @@ export interface Step {
 interface DraftStep extends Step {
   /** False if only the kernel acted, as when it acknowledges a TCP segment. */
   hasInput: boolean;
-  isRepeat: boolean;
   beginsOperation: boolean;
   readonly causes: (DraftStep | undefined)[];
 }
@@ -99,7 +103,7 @@ export class StepRecorder {
     return this.#world.simulation.originUs;
   }
 
-  /** Returns the steps of the fault phase in order, without repeats. Call it once, after the run. */
+  /** Returns the steps of the fault phase in order. Call it once, after the run. */
   listSteps(): Step[] {
     const { simulation, scenario } = this.#world;
     for (let index = this.#firstRow; index < simulation.trace.rows; index += 1) {
@@ -110,7 +114,8 @@ export class StepRecorder {
     this.#addDiskActivity();
     const drafts = [...this.#drafts.values()];
     markRepeats(drafts);
-    return drafts.filter(({ hasInput, isRepeat }) => hasInput && !isRepeat);
+    for (const draft of drafts) draft.isRepeat ||= !draft.hasInput;
+    return drafts;
   }
 
   #toKey(node: NodeId, timeUs: number): number {
@@ -125,6 +130,8 @@ export class StepRecorder {
     this.#draftByRow.set(index, step);
     if (kind === Kind.CRASH || kind === Kind.PAUSE) this.#stopped.add(node);
     if (kind === Kind.START || kind === Kind.RESUME) this.#stopped.delete(node);
+    if (kind === Kind.SEND) step.sentTo.push(peer);
+    if (kind === Kind.DELIVER) step.heardFrom.push(peer);
     if (kind === Kind.DELIVER) this.#noteArrival(row, node);
     if (kind === Kind.DROP && row.a === NODE_DOWN) this.#noteArrival(row, peer);
     const isMessage = kind === Kind.SEND || kind === Kind.DELIVER;
@@ -210,6 +217,8 @@ function createDraft(node: NodeId, timeUs: number): DraftStep {
     timeUs,
     signature: '',
     sent: [],
+    heardFrom: [],
+    sentTo: [],
     diskChanges: 0,
     hasOutput: false,
     isSpontaneous: false,

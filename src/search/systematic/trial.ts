@@ -28,6 +28,8 @@ export class Trial {
   #originUs: number;
   #recorder: StepRecorder | null = null;
   #steps: readonly Step[] | null = null;
+  /** The steps with their repeats, up to {@link MAX_STEPS}. */
+  #searched: readonly Step[] = [];
   #nextFaults: readonly StepFault[] | null = null;
   #endings: readonly Ending[] | null = null;
 
@@ -72,7 +74,7 @@ export class Trial {
     return toSchedule(this.faults, this.base, this.#originUs);
   }
 
-  /** Runs the trial, unless an earlier run has recorded them. */
+  /** Without repeats. Runs the trial, unless an earlier run has recorded them. */
   get steps(): readonly Step[] {
     if (this.#steps !== null) return this.#steps;
     if (this.#recorder === null) {
@@ -80,10 +82,16 @@ export class Trial {
       const faultPhase: Scenario = { ...this.base.scenario, livenessUs: null };
       runScenario(faultPhase, this.createRunOptions());
     }
-    this.#steps = this.#recorder!.listSteps();
+    const all = this.#recorder!.listSteps();
+    this.#steps = all.filter(({ isRepeat }) => !isRepeat);
+    this.#searched = this.isTooLong ? all.slice(0, all.indexOf(this.#steps[MAX_STEPS]!)) : all;
     this.#originUs = this.#recorder!.originUs;
     this.#recorder = null;
     return this.#steps;
+  }
+
+  #listSearched(): readonly Step[] {
+    return this.steps.length === 0 ? [] : this.#searched;
   }
 
   /** An adapter starts processes in each run. Its batches are smaller, to end within a time limit. */
@@ -98,20 +106,30 @@ export class Trial {
 
   get nextFaults(): readonly StepFault[] {
     const { scenario, menu } = this.base;
-    this.#nextFaults ??= listStepFaults(
-      this.steps.slice(0, MAX_STEPS),
-      this.faults,
-      scenario,
-      menu,
-    );
+    this.#nextFaults ??= listStepFaults(this.#listSearched(), this.faults, scenario, menu);
     return this.#nextFaults;
   }
 
   get endings(): readonly Ending[] {
     this.#endings ??= this.faults.some(isOpen)
-      ? listEndings(this.steps.slice(0, MAX_STEPS), this.faults, this.base.mode !== 'systematic')
+      ? listEndings(this.#listSearched(), this.faults, this.#endsAtAnyStep)
       : [];
     return this.#endings;
+  }
+
+  /** Suites and pairs have too many runs for that, so their outages end only when a node waits. */
+  get #endsAtAnyStep(): boolean {
+    const { mode, isOwnScript } = this.base;
+    return mode !== 'systematic' || (isOwnScript && this.faults.length === 1);
+  }
+
+  /** Yields the variants of this run with one fault to which the search adds a second. */
+  *listPairParents(): Generator<Trial, void> {
+    yield this;
+    if (this.endings.length === 0) return;
+    const awaited = listEndings(this.#listSearched(), this.faults, false).map(({ atUs }) => atUs);
+    for (const [position, { atUs }] of this.endings.entries())
+      if (awaited.includes(atUs)) yield this.withEnding(position);
   }
 
   /** @param index A position in {@link nextFaults}. */

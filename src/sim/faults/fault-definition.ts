@@ -92,6 +92,7 @@ export interface FaultOutcome {
 export type DeclaredTrait =
   | 'loses-unsynced-data'
   | 'loses-synced-data'
+  | 'empties-disk'
   | 'sends-sigterm'
   | 'interrupts-write'
   | 'interrupts-recovery'
@@ -101,6 +102,7 @@ export type DeclaredTrait =
   | 'fails-fsync'
   | 'changes-clock'
   | 'drifts-clock'
+  | 'freezes-clock'
   | 'steps-clock'
   /** A step of more than 2 s, which ends any usual lease. */
   | 'jumps-clock'
@@ -108,7 +110,10 @@ export type DeclaredTrait =
   | 'isolates'
   /** Divides the servers into groups. */
   | 'splits-servers'
+  /** Lets each server reach a different majority. */
+  | 'overlaps-majorities'
   | 'cuts-one-way'
+  | 'resets-connections'
   | 'drops-messages'
   | 'delays-messages'
   /** Delivers nothing until the fault ends, and then everything. */

@@ -28,7 +28,7 @@ type Trait = Parameters<typeof hasTrait>[1];
 const MAX_ORIGINAL_FAULTS = 6;
 
 /** A fault is tried if the failing run had one of these effects. */
-const EFFECTS: Readonly<Record<StepFaultKind, readonly Trait[]>> = {
+const EFFECTS: Readonly<Partial<Record<StepFaultKind, readonly Trait[]>>> = {
   'lost message': ['drops-messages', 'cuts-links'],
   'late message': ['delays-messages', 'reorders-messages', 'holds-messages'],
   'held connection': ['delays-messages', 'holds-messages'],
@@ -40,6 +40,7 @@ const EFFECTS: Readonly<Record<StepFaultKind, readonly Trait[]>> = {
   pause: ['pauses'],
   'held fsync': ['blocks-fsync'],
   isolation: ['cuts-links'],
+  'one-way cut': ['cuts-one-way'],
   'failed fsync': ['fails-fsync'],
 };
 
@@ -65,9 +66,10 @@ export function selectSimilarFaults(
     const similar = schedule.filter(({ id }) => hits.some((hit) => hit.id === id));
     const occurred = (trait: Trait): boolean =>
       (linkPpm[trait] ?? 0) > 0 || similar.some(({ action }) => hasTrait(action, trait));
-    return new Set([...menu.allowed[side]].filter((kind) => EFFECTS[kind].some(occurred)));
+    return new Set([...menu.allowed[side]].filter((kind) => EFFECTS[kind]?.some(occurred)));
   };
-  return { ...menu, allowed: { servers: select('servers'), clients: select('clients') } };
+  const allowed = { servers: select('servers'), clients: select('clients') };
+  return { ...menu, allowed, cuts: menu.cuts.filter(({ kind, side }) => allowed[side].has(kind)) };
 }
 
 /** Yields the run without faults, and then runs with one fault. The kinds of fault take turns. */
@@ -93,7 +95,9 @@ export function* listFaultyRuns(
   const all = stream.shuffle(listStepFaults(steps, [], scenario, menu));
   const byKind = [...groupBy(all, ({ kind }) => kind).values()];
   const originals = listOriginalFaults(trials.best.result);
-  const moments = steps.filter(({ timeUs, hasOutput }) => hasOutput && timeUs >= menu.fromUs);
+  const moments = steps.filter(
+    (step) => step.hasOutput && !step.isRepeat && step.timeUs >= menu.fromUs,
+  );
   // A fault ends as soon as it can, or after most of the run, which leaves time for its consequences.
   const findLateUs = (atUs: number): number => Math.ceil((atUs + 3 * scenario.durationUs) / 4);
   for (let turn = 0; turn < Math.max(all.length, moments.length); turn += 1) {
@@ -113,7 +117,7 @@ export function* listFaultyRuns(
   }
 }
 
-/** Returns the last faults of the failing run. The search has no damaged disks or clocks of its own. */
+/** Returns the last faults of the failing run. A sample has no damaged disks or clocks of its own. */
 function listOriginalFaults({ faults, schedule }: RunResult): FaultEntry[] {
   return faults
     .filter(({ effect }) => effect > 0)

@@ -5,7 +5,12 @@ import { defineFault, RANDOM_SERVER, RANDOM_CLIENT, SERVERS } from '../fault-def
 import { omittableKey, requiredKey } from '../fault-keys.ts';
 import { NO_OP, applyToTargets, type TargetNode } from '../node-faults.ts';
 
-const MAX_STEP_US = 2_000_000;
+/** The largest changes that the random faults draw. */
+export const MAX_DRIFT_PPM = 100_000;
+export const MAX_STEP_US = 2_000_000;
+export const MAX_JUMP_US = 3_600_000_000;
+export const MAX_SHARED_JUMP_US = 60_000_000;
+
 const TARGET = requiredKey('target', 'target', 'the nodes whose clocks are affected');
 
 /** Clock faults, which change the time that a node reads and the rate of its timers. */
@@ -85,12 +90,12 @@ export const CLOCKS = {
       'clock-jump': {
         description:
           'the wall clock of one server jumps by up to an hour, as after a VM suspend or a wrong time zone',
-        draw: generateStep(RANDOM_SERVER, 3_600_000_000),
+        draw: generateStep(RANDOM_SERVER, MAX_JUMP_US),
       },
       'clock-jump-all': {
         description:
           'the wall clocks of all servers jump forward by up to a minute, as after a correction of their time source',
-        draw: (stream) => ({ target: SERVERS, byUs: stream.between(1, 60_000_000) }),
+        draw: (stream) => ({ target: SERVERS, byUs: stream.between(1, MAX_SHARED_JUMP_US) }),
       },
       'clock-step-client': {
         description: 'the wall clock of one client jumps forward or back by up to 2 s',
@@ -102,7 +107,7 @@ export const CLOCKS = {
     description: 'the clocks stop, and resume when the last freeze ends',
     on: 'clock',
     keys: { target: TARGET },
-    traits: ['changes-clock'],
+    traits: ['changes-clock', 'freezes-clock'],
     begin: ({ target }, context) =>
       applyToTargets(target, context, (hit) => {
         hit.effect.count += 1;
@@ -176,7 +181,7 @@ type FieldGenerator<Fields> = (
 ) => { readonly target: TargetSelector } & Fields;
 
 function drift(target: TargetSelector): FieldGenerator<{ readonly ppm: number }> {
-  return (stream) => ({ target, ppm: stream.between(-100_000, 100_000) });
+  return (stream) => ({ target, ppm: stream.between(-MAX_DRIFT_PPM, MAX_DRIFT_PPM) });
 }
 
 function generateStep(

@@ -19,7 +19,7 @@ export const DISKS = {
     atOnce: true,
     takesDown: true,
     seenInLane: true,
-    traits: ['loses-unsynced-data', 'loses-synced-data'],
+    traits: ['loses-unsynced-data', 'loses-synced-data', 'empties-disk'],
     begin: ({ target }, context) =>
       applyToTargets(target, context, (hit) =>
         takeDown(hit, () => {

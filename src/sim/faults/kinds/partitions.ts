@@ -144,6 +144,7 @@ export const PARTITIONS = {
     on: 'links',
     keys: {},
     leastServers: 4,
+    traits: ['overlaps-majorities'],
     begin: (_, context) => {
       const order = context.stream.shuffle(getLinkedNodes(context.world));
       return cut(context, majorityRing(order), order);

@@ -11,6 +11,7 @@ export const SOCKETS = {
     on: 'sockets',
     keys: { target: requiredKey('target', 'target', 'the nodes whose connections are reset') },
     atOnce: true,
+    traits: ['resets-connections'],
     begin: ({ target }, context) =>
       applyToTargets(target, context, ({ host, effect }) => {
         effect.count += host.sockets?.resetConnections() ?? 0;
