@@ -100,9 +100,11 @@ export class Durability implements WithInnerState {
   /**
    * Starts an fsync of a log that ends at `lastIndex` and returns its token. Returns 0 if every
    * write is already covered or `limit` fsyncs are in flight.
+   * @param isForced The store has writes of its own, which no message waits for.
    */
-  beginSync(lastIndex: number, limit: number): number {
-    if (this.#written === this.#covered || this.#syncs.length >= limit) return 0;
+  beginSync(lastIndex: number, limit: number, isForced = false): number {
+    const isCovered = this.#written === this.#covered && !isForced;
+    if (isCovered || this.#syncs.length >= limit) return 0;
     this.#covered = this.#written;
     this.#syncs.push({ write: this.#written, logIndex: lastIndex });
     this.#lastToken += 1;

@@ -38,7 +38,7 @@ function measureLog(raft: Raft): TableSize {
 }
 
 /** Counts the segment files before the first that this process wrote and still needs. */
-function measureSegments({ port, store, log, durability }: Raft): TableSize {
+function measureSegments({ port, store, log }: Raft): TableSize {
   const isLive = (record: SegmentRecord): boolean =>
     typeof record === 'object' &&
     ('baseIndex' in record ? record.baseIndex : 'index' in record ? record.index : 0) >
@@ -50,10 +50,7 @@ function measureSegments({ port, store, log, durability }: Raft): TableSize {
     if (isOwn && records.some(isLive)) break;
     if (records.length > 0) size += 1;
   }
-  const table = { name: 'obsolete log segments', size, maxSize: 0 };
-  return durability.lastWrite > 1
-    ? table
-    : { ...table, keptBecause: 'a restarted server deletes them after its next write' };
+  return { name: 'obsolete log segments', size, maxSize: 0 };
 }
 
 function measureSessions({ machine, config }: KeyValueReplica, clients: number): TableSize[] {

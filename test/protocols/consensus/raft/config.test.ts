@@ -104,6 +104,7 @@ describe('the Raft protocol definition', () => {
       'checkers-agree',
       'liveness',
       'linearizable',
+      'state-bounded',
     ]);
     for (const bug of raft.bugs)
       for (const property of bug.caughtBy) expect(known, bug.id).toContain(property);

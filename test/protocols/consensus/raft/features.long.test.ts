@@ -55,6 +55,25 @@ it.each([
 });
 
 it.each([
+  [1, '', []],
+  [4, '', []],
+  [1, 'bug: old-segment-stays', ['state-bounded']],
+])('an idle server deletes the segments of its last life: %d, %s', (syncs, bug, violated) => {
+  const text = `protocol: raft
+${bug}
+config: { syncsInFlight: ${syncs} }
+topology: { servers: 3, clients: 0 }
+duration: 100ms
+liveness: { check: full }
+faults:
+  - { at: 2ms, kind: fire-timer, timer: election, target: n1 }
+  - { at: 50ms, for: 10ms, kind: kill, target: n2 }
+`;
+  const result = runScenario(compileScenario(text, 'idle.yaml', PROTOCOLS), { seed: '1' });
+  expect(listViolations(result).map(({ property }) => property)).toEqual(violated);
+});
+
+it.each([
   [300, []],
   [Infinity, ['logs-are-compacted']],
 ])('a changed rule that compacts after %d entries violates %j', (entries, violated) => {

@@ -40,6 +40,12 @@ export class TermBehindLogStore extends RaftStore {
   }
 }
 
+class UnsyncedCleanUpStore extends RaftStore {
+  override needsSync(): boolean {
+    return false;
+  }
+}
+
 class DamageIgnoringStore extends RaftStore {
   protected override readFile(file: string): readonly unknown[] {
     return readDamageAsTorn(this.disk, file);
@@ -129,6 +135,17 @@ export const restartBugs: readonly PlantedBug<RaftClasses>[] = [
         { id: 'outage', at: '600ms', kind: 'power-loss', target: 'n1', for: '10ms' },
       ],
     },
+  },
+  {
+    id: 'old-segment-stays',
+    mutation:
+      'A restarted server deletes its old log segments only if a later write starts an fsync.',
+    source: 'an earlier version of this implementation',
+    caughtBy: ['state-bounded'],
+    needs: ['a restart after the last write'],
+    rarity: 'hard',
+    classes: withStore(UnsyncedCleanUpStore),
+    setup: { config: { syncsInFlight: 4 }, byScript: true },
   },
   {
     id: 'wiped-server-rejoins',
