@@ -15,7 +15,7 @@ export interface Cut {
 
 /** Lists each set of cut links once, under the first kind that has it. */
 export function listCuts(topology: SmallTopology, isAllowed: (cut: Cut) => boolean): Cut[] {
-  const { names, servers, clients, linked, peers, isGroupable } = topology;
+  const { names, servers, clients, peers, isGroupable } = topology;
   const all = [...servers, ...clients];
   const toNames = (nodes: Nodes): string[] => nodes.map((node) => names[node]!);
   const toReceivers = (isCut: (from: NodeId, to: NodeId) => boolean): Cut['receivers'] =>
@@ -49,7 +49,7 @@ export function listCuts(topology: SmallTopology, isAllowed: (cut: Cut) => boole
     const cut = majorityRing(order);
     const isCut = (from: NodeId, to: NodeId): boolean =>
       cut.some(([a, b]) => a === from && b === to);
-    const kept = listSubsets(linked, 2).filter(([a, b]) => !isCut(a!, b!));
+    const kept = listSubsets(peers, 2).filter(([a, b]) => !isCut(a!, b!));
     return {
       kind: 'partition',
       side: 'servers',
@@ -60,7 +60,7 @@ export function listCuts(topology: SmallTopology, isAllowed: (cut: Cut) => boole
 
   const grouped = isGroupable ? peers : [];
   const cuts = [
-    ...servers.map((node) => isolate('servers', node, linked)),
+    ...servers.map((node) => isolate('servers', node, peers)),
     ...clients.map((node) => isolate('clients', node, all)),
     ...servers.map((node) => split('isolation', 'clients', [node], without(all, [node]))),
     ...peers.flatMap((node) => cutEachWay('servers', node, without(peers, [node]))),
@@ -91,18 +91,25 @@ function listOrders(nodes: Nodes): Nodes[] {
 }
 
 /**
- * Lists the steps before which a cut can start. It drops whatever has not arrived, so all starts
- * between two arrivals across it are the same. Of several repeats in a row, only the first counts.
+ * Lists the moments at which a cut can start, each with the first step that it prevents. A cut drops
+ * whatever has not arrived, so all starts between two arrivals across it are like the earliest. Of
+ * several repeats in a row, only the first counts.
  * @param steps With the repeats.
  */
-export function listCutStarts(steps: readonly Step[], { receivers }: Cut): Step[] {
-  const arrivals = steps.filter(({ node, heardFrom }) =>
-    heardFrom.some((from) => receivers[from]!.includes(node)),
+export function listCutStarts(
+  steps: readonly Step[],
+  { receivers }: Cut,
+  sinceUs: number,
+): { readonly step: Step; readonly atUs: number }[] {
+  const arrivals = steps.filter(
+    ({ node, heardFrom, timeUs }) =>
+      timeUs >= sinceUs && heardFrom.some((from) => receivers[from]!.includes(node)),
   );
-  return arrivals.filter((step, index) => {
+  return arrivals.flatMap((step, index) => {
     const previous = arrivals[index - 1];
-    if (previous === undefined) return true;
-    return previous.timeUs < step.timeUs && !(previous.isRepeat && step.isRepeat);
+    if (previous === undefined) return [{ step, atUs: sinceUs }];
+    const isSame = previous.timeUs === step.timeUs || (previous.isRepeat && step.isRepeat);
+    return isSame ? [] : [{ step, atUs: previous.timeUs + 1 }];
   });
 }
 
@@ -111,10 +118,9 @@ export function sendsAcross({ node, sentTo }: Step, { receivers }: Cut): boolean
 }
 
 /**
- * Moves each ending of a cut to the next message across it, and drops the duplicates. Only such a
- * message can tell that the cut has ended.
+ * Moves each ending of a cut to just before the next message across it, and drops the duplicates.
+ * Only such a message can tell that the cut has ended.
  * @param steps With the repeats.
- * @param timesUs In ascending order.
  */
 export function selectCutEndings(
   steps: readonly Step[],
@@ -122,8 +128,6 @@ export function selectCutEndings(
   timesUs: readonly number[],
 ): number[] {
   const sendsUs = steps.filter((step) => sendsAcross(step, cut)).map(({ timeUs }) => timeUs);
-  const firstPassing = timesUs.map((atUs) => sendsUs.find((sendUs) => sendUs >= atUs));
-  return firstPassing
-    .filter((atUs) => atUs !== undefined)
-    .filter((atUs, i, all) => atUs !== all[i - 1]);
+  const nextSendsUs = timesUs.flatMap((atUs) => sendsUs.find((sendUs) => sendUs > atUs) ?? []);
+  return [...new Set(nextSendsUs)].map((sendUs) => sendUs - 1);
 }

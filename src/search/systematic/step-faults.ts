@@ -86,14 +86,15 @@ export function listStepFaults(
     ].filter(isAllowed);
   });
   const ofTopology = [
-    ...nodeActions.flatMap((action) => listActionFaults(steps, action)),
+    ...nodeActions
+      .flatMap((action) => listActionFaults(steps, action))
+      .filter(({ step }) => isInTime(step)),
     ...cuts.flatMap((cut) =>
-      listCutStarts(steps, cut).map((step): StepFault => {
-        const { kind, action } = cut;
-        return { kind, step, atUs: step.timeUs, messages: [], action, cut };
-      }),
+      listCutStarts(steps, cut, sinceUs)
+        .filter(({ atUs }) => atUs <= untilUs)
+        .map((start) => ({ ...start, kind: cut.kind, messages: [], action: cut.action, cut })),
     ),
-  ].filter(({ step }) => isInTime(step));
+  ];
   return [...own, ...ofTopology]
     .filter((fault) => fault.atUs >= sinceUs && earlier.every((other) => canFollow(fault, other)))
     .sort((a, b) => a.step.timeUs - b.step.timeUs);
@@ -144,8 +145,9 @@ function listNodeFaults(step: Step, sent: readonly SentMessage[]): StepFault[] {
   if (!step.hasOutput) return faults;
   faults.push({ kind: 'kill', ...after });
   if (step.needsPower) faults.push({ kind: 'power loss', ...after });
-  if (step.beginsSync)
-    faults.push({ kind: 'held fsync', ...after }, { kind: 'failed fsync', ...within });
+  if (step.beginsSync) faults.push({ kind: 'held fsync', ...after });
+  // The nodes boot before the first fault can start.
+  if (step.beginsSync && step.timeUs > 0) faults.push({ kind: 'failed fsync', ...within });
   if (sent.some(({ transport }) => transport === 'tcp'))
     faults.push({ kind: 'reset connection', ...after });
   else
@@ -213,6 +215,7 @@ export function listEndings(
       )
       .map(({ timeUs }) => timeUs + 1);
     if (isCrash) stepsUs.unshift(fault.atUs + QUICK_RESTART_US);
+    if (cut !== undefined && isAnyStep) stepsUs.unshift(fault.atUs + 1);
     const laterUs = [...new Set(stepsUs)].filter((atUs) => atUs >= sinceUs);
     const timesUs = cut === undefined ? laterUs : selectCutEndings(steps, cut, laterUs);
     const isRepeated = (atUs: number): boolean =>

@@ -10,9 +10,7 @@ export interface SmallTopology {
   readonly names: readonly string[];
   readonly servers: Nodes;
   readonly clients: Nodes;
-  /** The nodes from which `isolate` cuts a server off. */
-  readonly linked: Nodes;
-  /** The linked nodes without the resource of a lock, which talks only to clients. */
+  /** The nodes that a partition divides, without the resource of a lock, which talks only to clients. */
   readonly peers: Nodes;
   readonly quorum: Nodes;
   /** The servers that may lose their disks. Missing if the protocol does not say. */
@@ -37,7 +35,6 @@ export function readTopology(scenario: Scenario): SmallTopology {
     names,
     servers: toIds(scenario.servers),
     clients: toIds(clients),
-    linked,
     peers,
     quorum: toIds(quorum),
     expendable: expendable && toIds(expendable),

@@ -57,14 +57,23 @@ describe('the tree of a small run', () => {
       expect(listBefore(trial, atUs)).toEqual(listBefore(root, atUs));
     }
     expect([...new Set(root.nextFaults.map(({ kind }) => kind))].sort()).toEqual([
+      'clock drift',
+      'clock jump',
+      'clock step',
       'copied message',
+      'failed fsync',
+      'frozen clock',
       'held fsync',
+      'isolation',
       'kill',
       'kill between writes',
       'late message',
       'lost message',
+      'one-way cut',
+      'partition',
       'pause',
       'power loss',
+      'power loss of a majority',
     ]);
   });
 
@@ -116,22 +125,30 @@ describe('the tree of a small run', () => {
   });
 });
 
+/** The pairs of every kind of fault would take seconds. */
+const FEW = {
+  faults: { weights: { 'kill-one': 1, duplicate: 1, drop: 1, reorder: 1, 'pause-one': 1 } },
+};
+
 describe('a systematic campaign of a protocol', () => {
   it('runs each single fault and pair once, and says so', async () => {
-    const subject = definePayment(false);
-    const singles = listChildren(new SystematicSearch(subject, false).roots[0]!);
+    const subject = definePayment(false, FEW);
+    const root = new SystematicSearch(subject, false).roots[0]!;
+    const parents = root.nextFaults.flatMap((_, index) => [
+      ...root.withFault(index).listPairParents(),
+    ]);
     const result = await search(subject);
     expect(result.tally).toMatchObject({
       failed: 0,
       errorCount: 0,
-      runs: 1 + singles.length + singles.flatMap(listChildren).length,
+      runs: 1 + listChildren(root).length + parents.flatMap(listChildren).length,
     });
     expect(formatCampaign(result, PLAIN).join('\n')).toEqual(matchMessage('two faults'));
   });
 
   it('finds a bug that needs a second fault at a step which the first creates', async () => {
-    const subject = definePayment(true);
-    const last = new SystematicSearch(subject, false).findLastBatch(false);
+    const subject = definePayment(true, FEW);
+    const last = new SystematicSearch(subject, false).findLastBatch(1);
     const singles = await search(subject, { seeds: parseSeeds(String(last)) });
     expect(singles.tally.failed).toBe(0);
     expect(formatCampaign(singles, PLAIN).join('\n')).toEqual(
@@ -143,8 +160,28 @@ describe('a systematic campaign of a protocol', () => {
     expect(runScenario(compileDocument(withDocument(subject, document)), { seed }).hash).toBe(hash);
   });
 
+  it.each([1, 2] as const)('ends at the depth %d, without samples', async (depth) => {
+    const { tally, ended } = await search(definePayment(false, FEW), { depth, timeMs: 600_000 });
+    const [{ completeFaults, runs }] = listSmallRunCoverage(tally);
+    expect([ended, completeFaults, runs.samples, runs.pairs > 0]).toEqual([
+      'complete',
+      depth,
+      0,
+      depth === 2,
+    ]);
+  });
+
+  it.each([{ seeds: parseSeeds('5') }, { plan: { strategy: 'random' } }])(
+    'refuses a depth with other runs: %#',
+    async (options) => {
+      await expect(search(definePayment(false, FEW), { depth: 1, ...options })).rejects.toThrow(
+        '--depth',
+      );
+    },
+  );
+
   it('is inconclusive with required coverage while single faults are left', async () => {
-    const result = await search(definePayment(false), { seeds: parseSeeds('1') });
+    const result = await search(definePayment(false, FEW), { seeds: parseSeeds('1') });
     expect(serializeCampaign(result, true)).toMatchObject({
       verdict: 'inconclusive',
       reasons: expect.arrayContaining([expect.stringContaining('single fault')]),
@@ -159,7 +196,7 @@ describe('a systematic campaign of a protocol', () => {
   });
 
   it('is complete only with all its shards', async () => {
-    const subject = definePayment(true);
+    const subject = definePayment(true, FEW);
     const shards = [];
     for (const index of [1, 2, 3]) {
       const json = serializeCampaign(await search(subject, { shard: { index, of: 3 } }), false);
@@ -174,7 +211,7 @@ describe('a systematic campaign of a protocol', () => {
     onTestFinished(() => {
       rmSync(folder, { recursive: true });
     });
-    const [subject, stateFile] = [definePayment(true), join(folder, 'state.jsonl')];
+    const [subject, stateFile] = [definePayment(true, FEW), join(folder, 'state.jsonl')];
     expect((await search(subject, { stateFile, bail: true })).ended).toBe('bail');
     const { tally } = await search(subject, { stateFile, resume: true });
     expect(tally).toEqual((await search(subject)).tally);
@@ -206,7 +243,7 @@ describe('a systematic campaign of a protocol', () => {
 
   it.each([
     [{ ties: 'shuffled' }, '--set ties=fifo'],
-    [{ faults: { weights: { 'clock-step': 1 } } }, 'found no step'],
+    [{ faults: { weights: { flapping: 1 } } }, 'found no step'],
   ])('refuses %j', async (options, advice) => {
     await expect(search(definePayment(false, options))).rejects.toThrow(advice);
   });

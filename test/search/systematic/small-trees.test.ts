@@ -21,6 +21,10 @@ import { definePayment } from './payment.ts';
 const listRoots = (subject, swarm = false) => new SystematicSearch(subject, swarm).roots;
 const listChildren = (parent: Trial) =>
   parent.nextFaults.flatMap((_, index) => [...parent.withFault(index).listVariants()]);
+const listPairs = (root: Trial) =>
+  root.nextFaults
+    .flatMap((_, index) => [...root.withFault(index).listPairParents()])
+    .flatMap(listChildren);
 const listNames = (trials: Iterable<Trial>) => Array.from(trials, ({ name }) => name);
 const search = (subject, seeds = endlessSeeds()) =>
   runCampaign({ subjects: [subject], seeds, plan: { strategy: 'systematic' }, workers: 0 });
@@ -36,11 +40,9 @@ describe('the batches', () => {
       Array.from({ length: last }, (_, index) => systematic.findBatch(index + 1))
         .flatMap((batch) => listNames(batch?.trials ?? []))
         .sort();
-    expect(listUpTo(systematic.findLastBatch(false))).toEqual(
-      listNames([root!, ...singles]).sort(),
-    );
-    const last = systematic.findLastBatch(true);
-    const all = [root!, ...singles, ...singles.flatMap(listChildren)];
+    expect(listUpTo(systematic.findLastBatch(1))).toEqual(listNames([root!, ...singles]).sort());
+    const last = systematic.findLastBatch(2);
+    const all = [root!, ...singles, ...listPairs(root!)];
     expect(listUpTo(last)).toEqual(listNames(all).sort());
     expect([last - 1, last, last + 2].map((number) => systematic.findBatch(number)?.stage)).toEqual(
       [undefined, 'pairs', undefined],
@@ -184,7 +186,8 @@ describe('the small runs', () => {
   });
 
   it.each([
-    [{}, ['copied message', 'kill', 'late message', 'lost message', 'pause', 'power loss']],
+    [{ faults: { weights: { 'one-way': 1, 'clock-freeze': 1 } } }, ['frozen clock', 'one-way cut']],
+    [{ faults: { weights: { 'kill-minority': 1 } } }, ['kill of a minority']],
     [CRASH_AND_COPY, ['copied message', 'kill']],
     [{ faults: { weights: { 'kill-one': 1, duplicate: 1 }, from: '50ms' } }, null],
     [{ ties: 'shuffled' }, null],

@@ -7,7 +7,13 @@ import { describeShape } from '../../../src/search/systematic/steps.ts';
 
 const SCENARIO = { servers: ['a', 'b'], clients: ['c'], faults: [], script: [], durationUs: 9000 };
 const [ALL, NONE] = [{ has: () => true }, { has: () => false }];
-const MENU = { allowed: { servers: ALL, clients: ALL }, fromUs: 0, untilUs: Infinity };
+const MENU = {
+  allowed: { servers: ALL, clients: ALL },
+  cuts: [],
+  nodeActions: [],
+  fromUs: 0,
+  untilUs: Infinity,
+};
 
 const createMessage = (fields = {}) => ({
   from: 0,
@@ -38,7 +44,7 @@ const format = ({ kind, atUs, messages, nthChange }) =>
   ].join(' ');
 const sendTwo = (transport: string) => [1, 2].map((nth) => createMessage({ nth, transport }));
 
-const BASIC = ['pause 10', 'kill 11', 'isolation 11'];
+const BASIC = ['pause 10', 'kill 11'];
 
 it.each([
   ['no output', { hasOutput: false }, ['pause 10']],
@@ -86,7 +92,7 @@ it.each([
 });
 
 it.each([
-  [{ fromUs: 11 }, ['kill 11', 'isolation 11']],
+  [{ fromUs: 11 }, ['kill 11']],
   [{ fromUs: 12 }, []],
   [{ untilUs: 9 }, []],
   [{ untilUs: 10, allowed: { servers: ALL, clients: NONE } }, BASIC],
@@ -94,6 +100,34 @@ it.each([
 ])('a message to a client, under the menu %#', (menu, expected) => {
   const step = createStep({ sent: [createMessage({ to: 2 })] });
   expect(list([step], [], menu).map(format)).toEqual(expected);
+});
+
+it.each([
+  ['clock step', [11, 21, 31]],
+  ['power loss of a majority', [11, 31]],
+])('a %s follows the steps of its nodes once', (kind, timesUs) => {
+  const steps = [
+    createStep(),
+    createStep({ node: 1 }),
+    createStep({ timeUs: 20, hasOutput: false }),
+    createStep({ timeUs: 25, isRepeat: true }),
+    createStep({ timeUs: 27, node: 2 }),
+    createStep({ timeUs: 30, node: 1 }),
+  ];
+  const menu = {
+    allowed: { servers: NONE, clients: NONE },
+    nodeActions: [{ kind, nodes: [0, 1] }],
+  };
+  expect(list(steps, [], menu).map(({ atUs }) => atUs)).toEqual(timesUs);
+});
+
+it('a run loses at most one disk', () => {
+  const menu = { nodeActions: [0, 1].map((node) => ({ kind: 'lost disk', nodes: [node] })) };
+  const steps = [createStep(), createStep({ node: 1, timeUs: 20 })];
+  const isLoss = ({ kind }) => kind === 'lost disk';
+  const losses = list(steps, [], menu).filter(isLoss);
+  expect(losses).toHaveLength(2);
+  expect(list(steps, [losses[0]], menu).filter(isLoss)).toEqual([]);
 });
 
 it('each pair of faults occurs in one order, unless one voids the other', () => {
@@ -141,6 +175,8 @@ describe('an open fault', () => {
     [[create('kill')], false, [20, 301, 10_000]],
     [[create('pause')], true, [101, 201, 301, 3301, 6300, 10_000]],
     [[create('lost message')], true, []],
+    [[create('clock drift')], true, []],
+    [[create('frozen clock')], false, [301, 10_000]],
     [[create('pause'), create('kill', { endUs: 301 })], false, [10_000]],
     [[create('kill', { endUs: 301 }), create('pause')], false, [301, 10_000]],
   ])('can end whenever others wait for it: %#', (faults, isAnyStep, timesUs) => {
@@ -153,7 +189,12 @@ describe('an open fault', () => {
   it.each([
     [[create('kill', { endUs: 30 })], { kind: 'kill', target: A }, { forUs: 20 }],
     [[create('pause')], { kind: 'pause', target: A }, null],
-    [[create('isolation')], { kind: 'isolate', target: A }, null],
+    [[create('isolation', { action: { kind: 'isolate' } })], { kind: 'isolate' }, null],
+    [
+      [create('clock step', { action: { kind: 'clock-step' } })],
+      { kind: 'clock-step' },
+      { forUs: 1 },
+    ],
     [[create('power loss')], { kind: 'power-loss', target: A }, null],
     [
       [create('power loss', { nthChange: 2 })],
