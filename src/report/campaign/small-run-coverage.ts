@@ -48,8 +48,9 @@ export function formatSmallRunCoverage({ tally, plan, subjects }: CampaignResult
   return [
     ...lines,
     '',
-    '  Repeated heartbeats and retries count as one step, and an outage ends only when some node waits',
-    '  for it. Latencies come from one seed, and a partial loss of unsynced writes is only sampled.',
+    '  Repeated heartbeats and retries count as one step. Latencies come from one seed, and a partial',
+    '  loss of unsynced writes is only sampled. In a pair of faults, or in place of a workload, an',
+    '  outage ends only when some node waits for it.',
     ...(all.some(({ completeFaults }) => completeFaults < 2)
       ? [
           '',

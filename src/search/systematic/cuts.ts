@@ -91,9 +91,9 @@ function listOrders(nodes: Nodes): Nodes[] {
 }
 
 /**
- * Lists the moments at which a cut can start, each with the first step that it prevents. A cut drops
- * whatever has not arrived, so all starts between two arrivals across it are like the earliest. Of
- * several repeats in a row, only the first counts.
+ * Lists the moments at which a cut can start, each with the first step that it prevents. A cut that
+ * outlasts a message drops whatever has not arrived, so all starts between two arrivals across it
+ * are like the earliest. Of several repeats in a row, only the first counts.
  * @param steps With the repeats.
  */
 export function listCutStarts(

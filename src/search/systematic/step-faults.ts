@@ -215,7 +215,6 @@ export function listEndings(
       )
       .map(({ timeUs }) => timeUs + 1);
     if (isCrash) stepsUs.unshift(fault.atUs + QUICK_RESTART_US);
-    if (cut !== undefined && isAnyStep) stepsUs.unshift(fault.atUs + 1);
     const laterUs = [...new Set(stepsUs)].filter((atUs) => atUs >= sinceUs);
     const timesUs = cut === undefined ? laterUs : selectCutEndings(steps, cut, laterUs);
     const isRepeated = (atUs: number): boolean =>
