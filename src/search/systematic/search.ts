@@ -1,7 +1,8 @@
 // Overview: The systematic search for protocols and adapters. It takes small runs (small-runs.ts),
-// reads their steps (steps.ts), and tries each fault at each step (step-faults.ts), which gives a
-// tree of runs (trial.ts). This file divides that tree into numbered batches. A number alone
-// decides a batch, so workers and shards share no state, and nothing is kept for a finished run.
+// reads their steps (steps.ts), and tries each allowed fault (fault-menu.ts) at each step
+// (step-faults.ts), which gives a tree of runs (trial.ts). This file divides that tree into numbered
+// batches. A number alone decides a batch, so workers and shards share no state, and nothing is kept
+// for a finished run.
 
 import { getBaseSeed, parseSmallRunName, PLAN_SEED } from '../../scenario/index.ts';
 import { RandomStream } from '../../sim/index.ts';
