@@ -40,6 +40,7 @@ export {
   type BugSetup,
   type CampaignHints,
   type SmallRun,
+  type UnevenTimer,
   type ClientContext,
   type ClientProgram,
   type CommitRule,

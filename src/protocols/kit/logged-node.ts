@@ -46,6 +46,11 @@ export abstract class LoggedNode<R, S = never> implements NodeProgram {
     this.generation = (env.incarnation - 1) * GENERATIONS_PER_INCARNATION;
   }
 
+  /** False while the node recovers. @internal */
+  get isServing(): boolean {
+    return this.ready;
+  }
+
   onStart(): void {
     this.#restart();
   }

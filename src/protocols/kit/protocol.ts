@@ -57,6 +57,7 @@ export type {
   CoverageGoal,
   ProtocolSearch,
   SmallRun,
+  UnevenTimer,
   StateSpec,
 } from './definition/search.ts';
 export type {

@@ -2,6 +2,7 @@
 
 import { PLAIN_KILL, PLAIN_POWER_LOSS, selectFaults } from '../../sim/index.ts';
 import type { CampaignHints } from '../kit/protocol.ts';
+import type { StoreConfig } from './config.ts';
 import { causalRuns, sequentialRuns } from './small-runs.ts';
 
 const MAJORITY = { acknowledge: 'majority' };
@@ -48,6 +49,9 @@ const PRIMARY_SAFETY_KEYS = [
 
 const sequential: CampaignHints = {
   smallRuns: sequentialRuns,
+  // The primary's lease relies on the configured timeout, so no replica may have a shorter one.
+  unevenTimers: ({ failover, failoverAfterUs: usualUs }: StoreConfig, servers) =>
+    failover === 'automatic' ? [{ timer: 'silence', servers, usualUs, minUs: usualUs }] : [],
   variants: [],
   suiteVariants: [
     // With 1, a failover may lose writes. That is excused, but the session guarantees must hold.

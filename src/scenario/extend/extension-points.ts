@@ -59,6 +59,7 @@ export const EXTENSION_POINTS: {
       'lease-is-exclusive',
       'membership-change-rules',
       'resources-are-bounded',
+      'no-needless-wait',
     ],
   },
   redlock: {
@@ -112,7 +113,7 @@ export const EXTENSION_POINTS: {
       'isOrphan',
       'adopt',
     ],
-    mechanismChecks: ['forget-safely'],
+    mechanismChecks: ['forget-safely', 'no-needless-wait'],
   },
   'three-phase': {
     classes: ['coordinator'],
@@ -122,7 +123,7 @@ export const EXTENSION_POINTS: {
   tcc: {
     classes: ['coordinator'],
     rules: ['decide', 'onTryTimeout', 'toCancel', 'recoverTrying', 'shouldRetry'],
-    mechanismChecks: [],
+    mechanismChecks: ['no-needless-wait'],
   },
   replication: {
     classes: ['replica', 'region'],

@@ -114,6 +114,6 @@ function recoveryUs(
   return computeRecoveryBound(protocol, config, context).boundUs;
 }
 
-function estimateResponseUs({ network = {}, disk }: ScenarioDocument): number {
+export function estimateResponseUs({ network = {}, disk }: ScenarioDocument): number {
   return estimateRoundTripUs(compileLink(network), compileLatency(disk?.sync ?? '3ms'));
 }

@@ -44,7 +44,8 @@ export class NamedTimers {
         `setTimer('${name}', ${delayUs}): expected a delay of 0 or more microseconds`,
       );
     const { simulation, clock, nowUs, timerLimits } = this.#host;
-    const waitUs = Math.floor(timerLimits?.get(name)?.(delayUs) ?? delayUs);
+    const limit = timerLimits?.get(name) ?? timerLimits?.get(name.split(':', 1)[0]!);
+    const waitUs = Math.floor(limit?.(delayUs) ?? delayUs);
     let timer = this.#timers.get(name);
     if (timer === undefined) {
       if (this.#timers.size >= this.#sweepSize) this.#sweep();

@@ -198,6 +198,16 @@ export class FaultEngine {
     );
   }
 
+  /** Returns the longest time to which a fault may extend this timer, or 0. */
+  getExtendedTimerUs(timer: string): number {
+    const limitsUs = this.#faults.map(({ fault: { action } }) =>
+      action.kind === 'limit-timer' && action.timer === timer && action.atLeastUs !== undefined
+        ? action.atMostUs
+        : 0,
+    );
+    return Math.max(0, ...limitsUs);
+  }
+
   reports(): FaultReport[] {
     const hasNoRoles = this.#world.hasNoRoles?.() === true;
     return this.#faults.map(

@@ -9,8 +9,13 @@ import type { ClientReply, ClientRequest } from './messages.ts';
 import type { ClientConfig } from './client-config.ts';
 import type { Witness } from './witness.ts';
 
-/** Client context whose monitor has a witness that records requests and outcomes. */
-type Context = ClientContext<ClientConfig, { readonly witness: Witness }>;
+interface ClientMonitor {
+  /** Records requests and outcomes. */
+  readonly witness: Witness;
+  redirected?(client: NodeId, leader: NodeId): void;
+}
+
+type Context = ClientContext<ClientConfig, ClientMonitor>;
 
 /** Substitute reply for an attempt or an operation that timed out. */
 const UNKNOWN: ClientReply = { type: 'ClientReply', status: 'unknown', value: null, leader: null };
@@ -111,6 +116,8 @@ export class StoreClient implements ClientProgram {
       );
       const reply = result.ok ? result.message : UNKNOWN;
       this.#lastHint = reply.leader;
+      if (reply.status === 'notLeader' && reply.leader !== null && reply.leader !== server)
+        this.context.monitor?.redirected?.(env.id, reply.leader);
       if (this.#handleReply(request, server, reply)) return reply;
       if (result.ok && this.#leader === null)
         yield* env.sleep(Math.min(leftUs, config.retryBackoffUs));
@@ -140,9 +147,14 @@ export class StoreClient implements ClientProgram {
       case 'notLeader':
       case 'busy':
         this.mayHaveHappened ||= this.mayAcceptCopy();
-        this.#leader = leader === server ? null : leader;
+        this.#leader = this.followHint(server, leader);
         return false;
     }
+  }
+
+  /** Returns the server to try after a rejection, or null for the next one in turn. */
+  protected followHint(server: NodeId, leader: NodeId | null): NodeId | null {
+    return leader === server ? null : leader;
   }
 
   /** A server does not remember what it rejected, so as a leader it would accept a late copy. */

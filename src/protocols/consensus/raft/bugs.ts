@@ -10,6 +10,7 @@ import { recoveryBugs } from './bugs/recovery.ts';
 import { replicationBugs } from './bugs/replication.ts';
 import { restartBugs } from './bugs/restart.ts';
 import { snapshotBugs } from './bugs/snapshots.ts';
+import { speedBugs } from './bugs/speed.ts';
 import { setups } from './bugs/setups.ts';
 import type { RaftClasses } from './node.ts';
 
@@ -25,6 +26,7 @@ const planted: readonly PlantedBug<RaftClasses>[] = [
   ...edgeBugs,
   ...recoveryBugs,
   ...restartBugs,
+  ...speedBugs,
 ];
 
 /** Each bug overrides one rule of the correct implementation. */

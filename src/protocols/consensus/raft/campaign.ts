@@ -1,6 +1,6 @@
 import { selectFaults, PLAIN_KILL } from '../../../sim/index.ts';
 import { FOCUS_FAULTS } from '../key-value/index.ts';
-import type { CampaignHints } from '../../kit/protocol.ts';
+import type { CampaignHints, UnevenTimer } from '../../kit/protocol.ts';
 import type { RaftConfig } from './config.ts';
 import { nearMisses } from './near-misses.ts';
 import { smallRuns, smallRunVariants } from './small-runs.ts';
@@ -20,6 +20,19 @@ const LEASE = {
 /** A read through the log would need one of these sessions, and never complete on slow links. */
 const SHORT_SESSIONS = { reads: 'readIndex', sessions: true, sessionExpiry: '40ms' };
 
+/**
+ * A timeout must outlast a lost heartbeat and an election (Raft §5.6). A lease relies on the
+ * configured minimum.
+ */
+export function describeElectionTimer(
+  { electionTimeoutMinUs: usualUs, heartbeatUs, reads }: RaftConfig,
+  servers: readonly string[],
+  roundTripUs: number,
+): UnevenTimer {
+  const minUs = reads === 'lease' ? usualUs : 2 * (heartbeatUs + roundTripUs);
+  return { timer: 'election', servers, usualUs, minUs };
+}
+
 /** Options that swarm testing varies, and the faults that are most likely to break each feature. */
 export const campaign: CampaignHints = {
   smallRuns,
@@ -27,6 +40,17 @@ export const campaign: CampaignHints = {
   small: { sessions: false },
   nearMisses,
   elections: { mark: 'leader', timer: 'election', config: { reads: 'readIndex' } },
+  unevenTimers: (config: RaftConfig, servers, roundTripUs) => [
+    {
+      ...describeElectionTimer(config, servers.slice(0, config.voters), roundTripUs),
+      outsiderConfig: {
+        reads: 'readIndex',
+        preVote: true,
+        checkQuorum: true,
+        reconfigureEvery: '0s',
+      },
+    },
+  ],
   variants: [
     // Slow backtracking only suits short logs, so it is never combined with reads through the log.
     [

@@ -6,6 +6,7 @@
 
 import type { NodeProgram } from '../../../sim/index.ts';
 import { electionBoundUs } from '../../kit/election-timeout.ts';
+import { noNeedlessWait } from '../../kit/needless-waits.ts';
 import { validateStoreValue } from '../../kit/operation-values.ts';
 import { defineProtocol } from '../../kit/define-protocol.ts';
 import type { CommitRule, ProtocolDefinition, RecoveryContext, Wait } from '../../kit/protocol.ts';
@@ -91,11 +92,17 @@ export const raft: ProtocolDefinition<RaftConfig, RaftMonitor> = defineProtocol(
         undefined,
         injected,
       ),
+    observe: (monitor, run) => monitor.waits.observe(run),
+    onEvent: (monitor) => {
+      monitor.waits.endEvent();
+    },
     onPhase: (monitor, phase) => {
       monitor.phase(phase);
     },
     onNodeChange: (monitor, node, change) => {
-      if (change === 'crash') monitor.crashed(node);
+      if (change !== 'crash') return;
+      monitor.crashed(node);
+      monitor.waits.interrupted(node);
     },
   },
   nodes: {
@@ -118,7 +125,7 @@ export const raft: ProtocolDefinition<RaftConfig, RaftMonitor> = defineProtocol(
   },
   checks: {
     model: 'kv',
-    invariants: [...invariants, ...exercisedInvariants],
+    invariants: [...invariants, noNeedlessWait, ...exercisedInvariants],
     witness: (monitor) => monitor.witness.verdict(),
     findExemption: (monitor, property) => monitor.findExemption(property),
     listSkipped: (config, { exercise }) => [
@@ -183,6 +190,7 @@ export const raft: ProtocolDefinition<RaftConfig, RaftMonitor> = defineProtocol(
 });
 
 /** The consensus core, exported for services other than the key-value store. */
+export { describeElectionTimer } from './campaign.ts';
 export { replicaLane } from './view.ts';
 export {
   ServiceMachine,

@@ -296,14 +296,14 @@ export class KeyValueReplica extends Raft {
   #register(read: PendingRead): void {
     read.readIndex = this.commitIndex;
     read.round = this.round + 1;
-    if (this.reads.openRound === 0) this.#confirmLeadership();
+    if (this.reads.openRound === 0) this.confirmLeadership();
   }
 
   /**
    * Starts a heartbeat round now. At most one such round is in flight, and later reads share the
    * next.
    */
-  #confirmLeadership(): void {
+  protected confirmLeadership(): void {
     this.startRound();
     this.reads.openRound = this.round;
     const { peers } = this;
@@ -328,7 +328,7 @@ export class KeyValueReplica extends Raft {
     const released = this.reads.takeConfirmed(confirmed);
     for (let i = 0; i < released.length; i += 1)
       this.finishRead(released[i]!, released[i]!.readIndex, false);
-    if (this.reads.openRound === 0 && this.reads.waitsForRound) this.#confirmLeadership();
+    if (this.reads.openRound === 0 && this.reads.waitsForRound) this.confirmLeadership();
   }
 
   /**

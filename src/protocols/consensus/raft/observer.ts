@@ -1,5 +1,5 @@
 import type { NodeId } from '../../../sim/index.ts';
-import type { ApplyResult, ClientRequest } from '../key-value/index.ts';
+import type { ApplyResult, ClientRequest, ReadQueue } from '../key-value/index.ts';
 import type { Entry } from './entry.ts';
 import type { RaftLog } from './log.ts';
 import type { Membership } from './membership.ts';
@@ -13,6 +13,7 @@ export interface RaftView {
   readonly role: string;
   readonly currentTerm: number;
   readonly votedFor: NodeId | null;
+  readonly leaderId: NodeId | null;
   /** The servers whose votes it counted in its last election. */
   readonly votes: readonly NodeId[];
   readonly commitIndex: number;
@@ -25,6 +26,10 @@ export interface RaftView {
   readonly transferTarget: NodeId | null;
   /** On a leader, the replication progress of each member, by node id. */
   readonly progress: readonly (Progress | undefined)[];
+  /** The reads that wait for a heartbeat round, if the server has such reads. */
+  readonly reads?: ReadQueue;
+  /** True if a leader sends a new commit index without waiting for its next heartbeat. */
+  readonly announcesCommits?: boolean;
 }
 
 /** Callbacks that the store invokes for every write and fsync. They maintain the shadow disk. */

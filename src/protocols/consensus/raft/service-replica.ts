@@ -77,6 +77,10 @@ export abstract class ServiceReplica<
   declare machine: ServiceMachine<Change, Outcome>;
   listener: ReplicaListener<Change, Outcome> | null = null;
 
+  get announcesCommits(): boolean {
+    return true;
+  }
+
   get state(): State {
     return this.machine.service as State;
   }
@@ -135,11 +139,11 @@ export abstract class ServiceReplica<
   protected override advanceCommit(index: number, counted: boolean): void {
     const before = this.commitIndex;
     super.advanceCommit(index, counted);
-    if (this.role === 'leader' && this.commitIndex > before) this.#broadcastCommit();
+    if (this.role === 'leader' && this.commitIndex > before) this.broadcastCommit();
   }
 
   /** The message refers to the entries in flight, which arrive first on an ordered link. */
-  #broadcastCommit(): void {
+  protected broadcastCommit(): void {
     for (let i = 0; i < this.peers.length; i += 1) {
       const peer = this.peers[i]!;
       const progress = this.progress[peer];

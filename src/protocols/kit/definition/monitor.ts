@@ -51,6 +51,8 @@ export interface InjectedFaults {
   hasHit(node: NodeId, trait: EffectTrait): boolean;
   /** Whether the scenario's network loses every message between two nodes, in either direction. */
   isLinkDead(one: NodeId, other: NodeId): boolean;
+  /** Returns the longest time to which a fault may extend this timer, or 0. @internal */
+  getExtendedTimerUs?(timer: string): number;
 }
 
 /** The simulator's view of a run. @internal */

@@ -89,6 +89,24 @@ export interface SmallRun {
   readonly properties?: Readonly<Record<string, 'violated'>>;
 }
 
+/** A timer whose length may differ between servers. @internal */
+export interface UnevenTimer {
+  /** The `timer` of a `limit-timer` fault. */
+  readonly timer: string;
+  /** The servers that set it. */
+  readonly servers: readonly string[];
+  /** The shortest configured length. */
+  readonly usualUs: number;
+  /** The range in which the protocol stays safe, and recovers although the server takes part. */
+  readonly minUs: number;
+  readonly maxUs?: number;
+  /**
+   * For a timer that starts elections: a `config:` fragment under which it may be arbitrarily
+   * short on a server that receives nothing, while the others must recover.
+   */
+  readonly outsiderConfig?: Readonly<Record<string, unknown>>;
+}
+
 /** The settings that a campaign may vary beyond the scenario. */
 export interface CampaignHints {
   /**
@@ -128,6 +146,12 @@ export interface CampaignHints {
   }[];
   /** The long faults to draw from for the first client that begins a long hold. @internal */
   readonly holderOutages?: readonly NemesisKind[];
+  /** The timers that a suite makes much shorter or longer on one server. @internal */
+  readonly unevenTimers?: (
+    config: never,
+    servers: readonly string[],
+    roundTripUs: number,
+  ) => readonly UnevenTimer[];
   /** Lets a swarm campaign devote some runs to failovers and early elections. */
   readonly elections?: {
     /** The mark that a new leader emits. */

@@ -60,6 +60,12 @@ export const invariants: readonly InvariantDefinition[] = [
     source: 'Redisson, RedissonLock.lock: retries after subscribing',
   },
   {
+    name: 'no-lost-wakeup',
+    statement:
+      'With wait: notify, a release notifies the subscribed waiters, and a notified waiter tries again.',
+    source: 'redisson/redisson#5761',
+  },
+  {
     name: 'bounded-extension',
     statement: 'With extend: auto, a holder extends its lock at most maxExtensions times.',
     source: 'Redis documentation, Distributed Locks with Redis: extending the lock',

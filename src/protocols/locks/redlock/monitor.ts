@@ -32,6 +32,7 @@ import { FairOrder } from './fair-order.ts';
 import { LockSets } from './client/lock-sets.ts';
 import { SubscriptionOrder } from './subscription-order.ts';
 import { Orphans } from './orphans.ts';
+import { Wakeups } from './wakeups.ts';
 
 interface Timestamp {
   readonly atUs: number;
@@ -81,6 +82,7 @@ export class RedlockMonitor implements RedisObserver {
   readonly fairOrder: FairOrder;
   /** Null unless `wait: notify` is set. */
   readonly subscriptionOrder: SubscriptionOrder | null;
+  readonly wakeups: Wakeups | null;
   readonly expiryWindow: ExpiryWindow;
   readonly features = new FeatureLog<Goal>();
   /** Null unless independent servers extend locks. */
@@ -143,6 +145,7 @@ export class RedlockMonitor implements RedisObserver {
     this.#quorum = config.failover ? 1 : getQuorum(config.nodes);
     this.subscriptionOrder =
       config.wait === 'notify' ? new SubscriptionOrder(nameOf, report) : null;
+    this.wakeups = config.wait === 'notify' ? new Wakeups(context) : null;
     this.#promiseUs = config.ttlUs - getDriftMarginUs(config);
     this.#ttlMs = config.ttlUs / 1_000;
     this.#maxExtensions = config.extend === 'auto' ? config.maxExtensions : Infinity;
@@ -171,7 +174,7 @@ export class RedlockMonitor implements RedisObserver {
 
   observe(run: ObservedRun): MessageObserver[] {
     this.run = run;
-    return this.renewals === null ? [this.#blocking] : [this.#blocking, this.renewals.messages];
+    return [this.#blocking, this.renewals?.messages ?? [], this.wakeups ?? []].flat();
   }
 
   // --- Events from clients ---
@@ -401,6 +404,7 @@ export class RedlockMonitor implements RedisObserver {
     this.#orphans.started(node);
     this.renewals?.started(node);
     this.fairOrder.restarted();
+    this.wakeups?.started(node);
     this.#keyLifetimes.started(node, peek);
     this.#keyLifetimes.restarted(node);
   }
@@ -458,8 +462,10 @@ export class RedlockMonitor implements RedisObserver {
     const attempt = this.#attempts.get(value);
     if (attempt === undefined) return;
     if (why !== 'expired') {
-      if (by === attempt.client) attempt.promisesUs[node] = undefined;
-      else if (by !== null) this.#reportForeign(node, key, attempt.client, by);
+      if (by === attempt.client) {
+        attempt.promisesUs[node] = undefined;
+        if (why === 'deleted') this.wakeups?.released(node, this.#command, key);
+      } else if (by !== null) this.#reportForeign(node, key, attempt.client, by);
       return;
     }
     if (attempt.grantedUs !== null && this.#goneUs(value) === null)
@@ -508,6 +514,7 @@ export class RedlockMonitor implements RedisObserver {
     this.fairOrder.queued(key, items);
     this.#blocking.queued(key, items);
     this.#goals.queued(items);
+    this.wakeups?.queued(key, items);
   }
 
   onCommand(node: NodeId, command: readonly string[], by: NodeId): void {
@@ -515,6 +522,7 @@ export class RedlockMonitor implements RedisObserver {
     this.renewals?.commandReceived(node);
     this.fairOrder.requestReceived(command, by);
     this.subscriptionOrder?.commandExecuted(node, command, by);
+    this.wakeups?.commandExecuted(node, command, by);
   }
 
   onReply(node: NodeId, command: readonly string[], reply: Reply): void {
@@ -527,6 +535,7 @@ export class RedlockMonitor implements RedisObserver {
     this.renewals?.replySent(node, reply);
     this.#blocking.replySent(node, command, reply);
     this.#goals.replySent(reply);
+    this.wakeups?.replySent(node, command);
     this.#lockSets?.commandExecuted(node, command);
   }
 

@@ -1,4 +1,5 @@
 import { PLAIN_KILL, selectFaults } from '../../../sim/index.ts';
+import { describeElectionTimer } from '../../consensus/raft/index.ts';
 import type { CampaignHints } from '../../kit/protocol.ts';
 import type { ZookeeperConfig } from './config.ts';
 import { smallRuns, smallRunVariants } from './small-runs.ts';
@@ -57,6 +58,9 @@ export const campaign: CampaignHints = {
   },
   // The last server is the resource, which has no replica.
   expendableDisks: (_config, servers) => (servers.length > 3 ? servers.slice(0, -1) : []),
+  unevenTimers: ({ raft }: ZookeeperConfig, servers, roundTripUs) => [
+    { ...describeElectionTimer(raft, servers.slice(0, -1), roundTripUs), outsiderConfig: {} },
+  ],
   focuses: [
     {
       name: 'late requests x restart',

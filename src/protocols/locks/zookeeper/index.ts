@@ -60,6 +60,9 @@ export const zookeeper: ProtocolDefinition<ZookeeperConfig, ZookeeperMonitor> = 
       monitor.assumptions.changed(node, change);
     },
     observe: (monitor, run) => monitor.observe(run),
+    onEvent: (monitor) => {
+      monitor.raft.waits.endEvent();
+    },
     onPhase: (monitor, phase) => {
       enterLockPhase(monitor, phase);
       if (phase === 'healed') monitor.healed();

@@ -1,4 +1,5 @@
 import { lockInvariants } from '../common/index.ts';
+import { noNeedlessWait } from '../../kit/needless-waits.ts';
 import type { InvariantDefinition } from '../../kit/protocol.ts';
 import { coreInvariants } from '../../consensus/raft/index.ts';
 
@@ -111,4 +112,5 @@ export const invariants: readonly InvariantDefinition[] = [
     source: `${GUIDE}, consistency guarantees`,
   },
   ...coreInvariants,
+  noNeedlessWait,
 ];

@@ -136,7 +136,7 @@ export class ZookeeperMonitor {
 
   observe(run: ObservedRun): MessageObserver[] {
     this.#run = run;
-    return [this.assumptions, this.assumptions.messages];
+    return [this.assumptions, this.assumptions.messages, ...this.raft.waits.observe(run)];
   }
 
   healed(): void {
@@ -264,6 +264,7 @@ export class ZookeeperMonitor {
     this.sessions.crashed(node);
     this.queues.crashed(node);
     this.underWay.crashed(node);
+    this.raft.waits.interrupted(node);
   }
 
   unfinished(): readonly InvariantViolation[] {

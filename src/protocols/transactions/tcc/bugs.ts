@@ -4,6 +4,7 @@ import { storageBugs } from './bugs/storage-bugs.ts';
 import { coordinatorBugs } from './bugs/coordinator-bugs.ts';
 import { retentionBugs } from './bugs/retention-bugs.ts';
 import { serviceBugs } from './bugs/service-bugs.ts';
+import { speedBugs } from './bugs/speed-bugs.ts';
 import type { ServerClasses } from './node.ts';
 
 /** Each bug overrides one rule of the correct implementation. */
@@ -13,4 +14,5 @@ export const bugs: readonly PlantedBug<ServerClasses>[] = [
   ...coordinatorBugs,
   ...storageBugs,
   ...retentionBugs,
+  ...speedBugs,
 ];

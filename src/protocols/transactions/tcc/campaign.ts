@@ -41,6 +41,14 @@ export const campaign: CampaignHints = {
     [{}, {}, { balance: 10 }],
     [{}, {}, { stock: 5 }],
   ],
+  unevenTimers: (config: TccConfig, all, roundTripUs) => {
+    const shared = { servers: all.slice(0, 1), minUs: 2 * roundTripUs };
+    const maxUs = config.fenceRetentionUs - config.messageLifetimeUs - 1;
+    return [
+      { ...shared, timer: 'try', usualUs: config.tryTimeoutUs, maxUs },
+      { ...shared, timer: 'second', usualUs: config.retryUs },
+    ];
+  },
   expendableDisks: () => [],
   unvaried: { 'disk-loss': 'no log or row has a second copy' },
   focuses: [],

@@ -38,6 +38,13 @@ export const tcc: ProtocolDefinition<TccConfig, TccMonitor> = defineProtocol({
   config: { options: configTable, resolve: resolveConfig },
   monitor: {
     create: (context) => new TccMonitor(context),
+    observe: (monitor, run) => monitor.waits.observe(run),
+    onEvent: (monitor) => {
+      monitor.waits.endEvent();
+    },
+    onNodeChange: (monitor, node, change) => {
+      if (change === 'crash') monitor.waits.interrupted(node);
+    },
     onPhase: (monitor) => {
       monitor.features.isHealed = true;
     },
@@ -77,7 +84,7 @@ export const tcc: ProtocolDefinition<TccConfig, TccMonitor> = defineProtocol({
     campaign,
     goals: createFeatureGoals<keyof typeof GOALS, TccMonitor>(GOALS),
     fatalFaults: listFatalFaults,
-    monitorState: { ignored: ['features', 'messages', '#reserved'] },
+    monitorState: { ignored: ['features', 'waits', 'messages', '#reserved'] },
   },
 });
 

@@ -1,3 +1,4 @@
+import { noNeedlessWait } from '../../kit/needless-waits.ts';
 import type { InvariantDefinition } from '../../kit/protocol.ts';
 import { balancesExplained } from '../common/bank-checks.ts';
 import { PROPERTY_ALIASES } from '../../../util/index.ts';
@@ -48,6 +49,7 @@ export const invariants: readonly InvariantDefinition[] = [
     statement: 'Decisions and responses are sent only after they are synced to disk.',
     source: 'Gray 1978, §5.8.3.3',
   },
+  noNeedlessWait,
   {
     name: 'every-transaction-ends',
     from: 'healed',

@@ -16,6 +16,7 @@ import type { TccMessage, Try } from './messages.ts';
 import type { TccObserver } from './observer.ts';
 import type { CoordinatorRecord, ServiceRecord, TccOutcome } from './records.ts';
 import type { Effect, ReservationStore } from './reservation-store.ts';
+import { TccWaits } from './waits.ts';
 
 /** Counts how often each effect has happened in one branch. */
 interface BranchGhost extends Record<Effect, number> {
@@ -72,6 +73,7 @@ export class TccMonitor implements TccObserver {
   readonly messages = new Map<string, number>();
   readonly logs = new Map<NodeId, ShadowLog<CoordinatorRecord> | ShadowLog<ServiceRecord>>();
   readonly features: TccFeatures;
+  readonly waits: TccWaits;
   readonly #coordinator: NodeId;
   readonly #reporter: ViolationReporter;
   readonly #nowUs: () => number;
@@ -92,6 +94,7 @@ export class TccMonitor implements TccObserver {
     this.#reporter = new ViolationReporter(report, nameOf);
     this.#nowUs = nowUs;
     this.features = new TccFeatures(config);
+    this.waits = new TccWaits({ report, nameOf });
     this.#audits = new AuditChecker(config.balance, config.stock);
   }
 
@@ -102,8 +105,14 @@ export class TccMonitor implements TccObserver {
       onDurable: ({ kind, gid }) => {
         if (kind === 'confirm' || kind === 'cancel') this.#decided(gid, kind);
         else if (kind === 'done') this.#done(gid);
+        this.waits.acted(node);
       },
-      onResumed: () => undefined,
+      onRecovered: () => {
+        this.waits.coordinatorRecovered(node);
+      },
+      onResumed: () => {
+        this.waits.coordinatorRecovered(node);
+      },
       onAppended: ({ kind, gid }) => {
         this.features.logged(log);
         if (kind === 'done') this.#done(gid);

@@ -18,7 +18,8 @@ export function createServer(
   { env, config, servers, monitor }: ServerContext<TccConfig, TccMonitor>,
   classes: ServerClasses,
 ): TccCoordinator | Service {
-  return env.id === servers[0]
-    ? new classes.coordinator(env, config, servers.slice(1), monitor)
-    : new classes.service(env, config, monitor);
+  if (env.id !== servers[0]) return new classes.service(env, config, monitor);
+  const coordinator = new classes.coordinator(env, config, servers.slice(1), monitor);
+  monitor?.waits.watch(coordinator);
+  return coordinator;
 }

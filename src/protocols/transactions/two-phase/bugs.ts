@@ -5,6 +5,7 @@ import { heuristicBugs } from './bugs/heuristic-bugs.ts';
 import { lateMessageBugs } from './bugs/late-message-bugs.ts';
 import { participantBugs } from './bugs/participant-bugs.ts';
 import { retentionBugs } from './bugs/retention-bugs.ts';
+import { speedBugs } from './bugs/speed-bugs.ts';
 import { CommitClient } from './client.ts';
 import { Coordinator } from './coordinator.ts';
 import type { CommitClasses } from './node.ts';
@@ -38,6 +39,7 @@ export const bugs: readonly PlantedBug<CommitClasses>[] = [
   ...heuristicBugs,
   ...lateMessageBugs,
   ...retentionBugs,
+  ...speedBugs,
   {
     id: 'new-request-each-time',
     mutation: 'A client uses a new request id for each retry.',

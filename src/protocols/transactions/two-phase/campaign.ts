@@ -81,6 +81,21 @@ export const campaign: CampaignHints = {
     [{}, {}, {}, { stock: 10 }],
   ],
   answersWithinUs: ({ voteTimeoutUs }: CommitConfig) => voteTimeoutUs,
+  unevenTimers: (config: CommitConfig, all, roundTripUs) => {
+    const coordinators = all.slice(0, config.coordinators);
+    const managers = all.slice(config.coordinators);
+    // A transaction must have the time to wait for a lock, and then for the other branches.
+    const workUs = config.lockTimeoutUs + 2 * roundTripUs;
+    const minUs = 2 * roundTripUs;
+    return [
+      { timer: 'work', servers: coordinators, usualUs: config.txTimeoutUs, minUs: workUs },
+      { timer: 'vote', servers: coordinators, usualUs: config.voteTimeoutUs, minUs },
+      { timer: 'retry', servers: coordinators, usualUs: config.decisionRetryUs, minUs },
+      { timer: 'idle', servers: managers, usualUs: config.txTimeoutUs, minUs: workUs },
+      { timer: 'lock', servers: managers, usualUs: config.lockTimeoutUs, minUs },
+      { timer: 'doubt', servers: managers, usualUs: config.inquiryTimeoutUs, minUs },
+    ];
+  },
   expendableDisks: () => [],
   unvaried: {
     heuristic: 'a heuristic decision gives up atomicity, so only the small runs vary it',

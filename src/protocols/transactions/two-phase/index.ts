@@ -5,6 +5,7 @@
 // commit and Paxos Commit extend these classes.
 
 import { defineProtocol } from '../../kit/define-protocol.ts';
+import { noNeedlessWait } from '../../kit/needless-waits.ts';
 import type {
   ProtocolDefinition,
   ProtocolSearch,
@@ -33,7 +34,7 @@ import { markTexts } from './mark-texts.ts';
  * State-search settings, shared with three-phase commit and Paxos Commit, which extend the monitor.
  */
 export const search: ProtocolSearch = {
-  monitorState: { ignored: ['metrics', 'features', 'config', '#config'] },
+  monitorState: { ignored: ['metrics', 'features', 'waits', 'config', '#config'] },
 };
 
 export const commit: ProtocolDefinition<CommitConfig, CommitMonitor> = defineProtocol({
@@ -41,11 +42,17 @@ export const commit: ProtocolDefinition<CommitConfig, CommitMonitor> = definePro
   config: { options: configTable, resolve: resolveConfig },
   monitor: {
     create: (context) => new CommitMonitor(context),
+    observe: (monitor, run) => monitor.waits.observe(run),
+    onEvent: (monitor) => {
+      monitor.waits.endEvent();
+    },
     onPhase: (monitor) => {
       monitor.features.isHealed = true;
     },
     onNodeChange: (monitor, node, change) => {
-      if (change === 'crash') monitor.crashed(node);
+      if (change !== 'crash') return;
+      monitor.crashed(node);
+      monitor.waits.interrupted(node);
     },
   },
   nodes: {
@@ -60,7 +67,7 @@ export const commit: ProtocolDefinition<CommitConfig, CommitMonitor> = definePro
     ...bankChecks,
     // A heuristic decision may apply only one side of a transfer.
     consistency: ({ heuristic }) => (heuristic === 'none' ? ['linearizable'] : []),
-    invariants,
+    invariants: [...invariants, noNeedlessWait],
     findExemption: (monitor, _property, _faults, _isUnreliable, evidence) =>
       monitor.explainByHeuristics(evidence),
     hasTestedAbort: (monitor) => monitor.hasTestedAbort(),

@@ -33,6 +33,7 @@ import { OutcomeInvariants } from './outcome-invariants.ts';
 import { type CoordinatorRecord, type ParticipantRecord, ballotKey } from './records.ts';
 import type { ResourceManager } from './resource-manager.ts';
 import { MessageInvariants } from './message-invariants.ts';
+import { CommitWaits } from './waits.ts';
 import type { BranchWork } from './work.ts';
 import { type Outcome, XA } from './xa.ts';
 
@@ -45,6 +46,7 @@ export type CommitLog = ShadowLog<CoordinatorRecord> | ShadowLog<ParticipantReco
 export class CommitMonitor implements CommitObserver {
   readonly metrics = new CostMeter();
   readonly features: CommitFeatures;
+  readonly waits: CommitWaits;
   readonly logs = new Map<NodeId, CommitLog>();
   protected readonly config: CommitConfig;
   protected readonly reporter: ViolationReporter;
@@ -65,6 +67,7 @@ export class CommitMonitor implements CommitObserver {
     this.#nameOf = nameOf;
     this.config = config;
     this.features = new CommitFeatures(config);
+    this.waits = new CommitWaits({ report, nameOf });
     this.reporter = new ViolationReporter(report, nameOf);
     this.#nowUs = nowUs;
     this.#damage = new HeuristicDamage(config.heuristic, nameOf);
@@ -95,11 +98,13 @@ export class CommitMonitor implements CommitObserver {
       },
       onDurable: (record) => {
         this.coordinatorRecordDurable(node, record);
+        this.waits.acted(node);
       },
       onRecovered: (records) => {
         this.#unended.delete(node);
         for (const record of records) this.#noteUnended(node, record);
         this.coordinatorRecovered(node);
+        this.waits.coordinatorRecovered(node);
       },
     });
     this.logs.set(node, log);
@@ -173,6 +178,7 @@ export class CommitMonitor implements CommitObserver {
   began(gid: string, request: string, work: readonly BranchWork[]): void {
     this.#ledger.began(work);
     this.features.began(gid, request);
+    this.waits.began(this.#findCoordinator(gid), gid);
     if (this.ghosts.has(gid))
       this.reporter.violated(
         'unique-names',

@@ -26,7 +26,13 @@ export function createServer(
   classes: CommitClasses,
 ): Coordinator | Participant {
   const coordinators = servers.slice(0, config.coordinators);
-  return coordinators.includes(env.id)
-    ? new classes.coordinator(env, config, servers.slice(config.coordinators), monitor)
-    : new classes.participant(env, config, coordinators, monitor);
+  if (coordinators.includes(env.id)) {
+    const managers = servers.slice(config.coordinators);
+    const coordinator = new classes.coordinator(env, config, managers, monitor);
+    monitor?.waits.watchCoordinator(coordinator);
+    return coordinator;
+  }
+  const participant = new classes.participant(env, config, coordinators, monitor);
+  monitor?.waits.watchParticipant(participant);
+  return participant;
 }

@@ -21,7 +21,7 @@ export interface Branch {
  * none of these changes anything.
  */
 export class ResourceManager {
-  readonly locks = new RowLocks();
+  locks: RowLocks = new RowLocks();
   readonly branches = new Map<string, Branch>();
   /** Amounts of the accounts that have changed. */
   readonly amounts = new Map<string, number>();

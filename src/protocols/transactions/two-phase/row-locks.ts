@@ -29,6 +29,11 @@ export class RowLocks {
     return this.#locks.get(row)?.holder ?? null;
   }
 
+  findWaiterOfFreeRow(): { readonly owner: string; readonly row: string } | undefined {
+    const waiter = this.#waiters.find(({ lock }) => lock.holder === null);
+    return waiter && { owner: waiter.owner, row: waiter.lock.row };
+  }
+
   /**
    * Calls `granted` immediately if the row is free or already held by `owner`, and otherwise queues
    * the request.
@@ -54,7 +59,7 @@ export class RowLocks {
       held.splice(i, 1);
       if (waiters.length > 0) freed.push(lock);
     }
-    while (freed.length > 0) this.#grantNext(freed.pop()!);
+    while (freed.length > 0) this.grantNext(freed.pop()!);
   }
 
   #take(lock: Lock, owner: string): void {
@@ -66,7 +71,7 @@ export class RowLocks {
    * Grants the lock to one waiter. A read releases it inside its callback, which serves the next
    * waiter.
    */
-  #grantNext(lock: Lock): void {
+  protected grantNext(lock: Lock): void {
     const waiters = this.#waiters;
     for (let i = 0; i < waiters.length && lock.holder === null; i += 1) {
       const next = waiters[i]!;

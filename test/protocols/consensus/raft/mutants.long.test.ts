@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { bugs } from '../../../../src/protocols/consensus/raft/bugs.ts';
 import { recoveryBugs } from '../../../../src/protocols/consensus/raft/bugs/recovery.ts';
+import { speedBugs } from '../../../../src/protocols/consensus/raft/bugs/speed.ts';
 import { runCampaign } from './campaign.ts';
 import { getMutantOptions } from './mutant-options.ts';
 import { findBySeed } from '../../../support/find-seed.ts';
@@ -36,7 +37,7 @@ const PINNED: Readonly<Record<string, number>> = {
  * `splitbrain mutants` finds them.
  */
 const IN_SCENARIOS = new Set([
-  ...recoveryBugs.map(({ id }) => id),
+  ...[...recoveryBugs, ...speedBugs].map(({ id }) => id),
   'read-cache-without-key',
   'read-cache-kept',
   'history-tells-otherwise',

@@ -22,6 +22,13 @@ class RemovedServerDisrupts extends KeyValueReplica {
   }
 }
 
+class PreVoteResetsTimer extends KeyValueReplica {
+  protected override onRequestPreVote(from: NodeId, request: RequestPreVote): void {
+    if (this.wouldVoteFor(request)) this.resetElectionTimer();
+    super.onRequestPreVote(from, request);
+  }
+}
+
 class HalfConnectedLeaderKept extends KeyValueReplica {
   protected override checkQuorum(): void {
     if (this.role === 'leader') this.port.setTimer('checkQuorum', this.config.electionTimeoutMinUs);
@@ -156,5 +163,15 @@ export const recoveryBugs: readonly PlantedBug<RaftClasses>[] = [
     needs: ['snapshots', 'partition'],
     rarity: 'medium',
     classes: { core: StaysInSnapshotMode },
+  },
+  {
+    id: 'pre-vote-resets-timer',
+    mutation: 'A server resets its election timer when it grants a pre-vote.',
+    source: 'hashicorp/raft#609',
+    caughtBy: ['liveness'],
+    needs: ['preVote', 'a server with a short timeout that can send but not receive'],
+    rarity: 'medium',
+    classes: { core: PreVoteResetsTimer },
+    setup: { config: { preVote: true, checkQuorum: true }, byScript: true },
   },
 ];

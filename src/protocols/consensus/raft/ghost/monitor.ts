@@ -36,6 +36,7 @@ import { Recovery } from './recovery.ts';
 import { Replicas } from './replicas.ts';
 import { Resources } from './resources.ts';
 import { ShadowDisk } from './shadow-disk.ts';
+import { RaftWaits } from './waits.ts';
 
 /** Checks that a read reflects every write that was acknowledged before it arrived (Raft §8). */
 class ReadFreshness {
@@ -116,6 +117,7 @@ export class RaftMonitor implements RaftObserver {
   readonly witness: Witness;
   readonly statistics: ConsensusStatistics = new ConsensusStatistics();
   readonly features: FeatureUse;
+  readonly waits: RaftWaits;
   exercise: FeatureExercise | null = null;
   hasChangedRules = false;
   readonly #servers: readonly NodeId[];
@@ -166,6 +168,7 @@ export class RaftMonitor implements RaftObserver {
     this.#readFreshness = new ReadFreshness(this.#reporter, this.#elections, freshReads);
     this.#resources = new Resources(this.#reporter, config);
     this.#recovery = new Recovery(this.#reporter, config, nowUs, injected);
+    this.waits = new RaftWaits({ report, nameOf }, config, this.#recovery.cluster);
   }
 
   /** Adds the safety checks that replace the mechanism checks when a user changes the rules. */
@@ -201,6 +204,10 @@ export class RaftMonitor implements RaftObserver {
 
   phase(phase: RunPhase): void {
     this.#recovery.phase(phase);
+  }
+
+  redirected(client: NodeId, leader: NodeId): void {
+    this.waits.redirected(client, leader);
   }
 
   crashed(id: NodeId): void {

@@ -37,10 +37,12 @@ export class Recovery {
   readonly #reporter: ViolationReporter;
   readonly #config: RaftConfig;
   readonly #nowUs: () => number;
+  readonly #injected: InjectedFaults | undefined;
   readonly #convergence: Convergence;
   readonly #stability: LeaderStability;
   readonly #disturbance: Disturbance;
   #healedUs: number | null = null;
+  #electionBoundUs = 0;
   #leaderSeen = false;
   readonly #repeated: Repetition[][] = [];
 
@@ -53,6 +55,7 @@ export class Recovery {
     this.#reporter = reporter;
     this.#config = config;
     this.#nowUs = nowUs;
+    this.#injected = injected;
     this.cluster = new Cluster(reporter, injected);
     this.#convergence = new Convergence(reporter, config, this.cluster, nowUs);
     this.#stability = new LeaderStability(reporter, config, this.cluster);
@@ -63,6 +66,10 @@ export class Recovery {
     if (phase === 'idle') this.#stability.idle();
     else {
       this.#healedUs = this.#nowUs();
+      // The server with the longest timeout may be the only one that can win.
+      const longestUs = this.#injected?.getExtendedTimerUs?.('election') ?? 0;
+      const factor = Math.max(1, longestUs / this.#config.electionTimeoutMaxUs);
+      this.#electionBoundUs = Math.round(factor * electionBoundUs(this.#config));
       this.cluster.healed();
     }
   }
@@ -107,7 +114,7 @@ export class Recovery {
       this.#leaderSeen = true;
       return;
     }
-    const boundUs = electionBoundUs(this.#config);
+    const boundUs = this.#electionBoundUs;
     if (this.#nowUs() - healedUs <= boundUs) return;
     const membership = this.cluster.maxCommitted()?.membership;
     // A leader cannot be elected unless a quorum can participate.

@@ -1,6 +1,7 @@
+import type { RedisRequest } from '../../../../redis/index.ts';
 import { RedLock } from '../client/redlock.ts';
 import type { RedlockClasses } from '../classes.ts';
-import type { PlantedBug } from '../../../kit/protocol.ts';
+import type { BugSetup, PlantedBug } from '../../../kit/protocol.ts';
 import { PROPERTY_ALIASES } from '../../../../util/index.ts';
 
 class WaitsWithoutTimeout extends RedLock {
@@ -14,6 +15,22 @@ class SubscribesTooLate extends RedLock {
     return false;
   }
 }
+
+class NotificationIgnored extends RedLock {
+  override onPublished(): void {}
+}
+
+class ReleaseNotPublished extends RedLock {
+  protected override releaseRequest(key: string, value: string): RedisRequest {
+    return { type: 'Release', command: ['EVALSHA', 'release', '1', key, value] };
+  }
+}
+
+const NOTIFIED: BugSetup = {
+  serverNames: ['redis', 'store'],
+  config: { aof: 'always', wait: 'notify', ttl: '1s', allowEven: true, judgeBelief: false },
+  nemesis: 'clients',
+};
 
 export const waitingBugs: readonly PlantedBug<RedlockClasses>[] = [
   {
@@ -46,10 +63,26 @@ export const waitingBugs: readonly PlantedBug<RedlockClasses>[] = [
     needs: ['wait: notify', 'contention'],
     rarity: 'easy',
     classes: { lock: SubscribesTooLate },
-    setup: {
-      serverNames: ['redis', 'store'],
-      config: { aof: 'always', wait: 'notify', ttl: '1s', allowEven: true, judgeBelief: false },
-      nemesis: 'clients',
-    },
+    setup: NOTIFIED,
+  },
+  {
+    id: 'notification-ignored',
+    mutation: 'ignores release notifications, and waits until the lock would have expired',
+    source: 'redisson/redisson#5761',
+    caughtBy: ['no-lost-wakeup'],
+    needs: ['wait: notify', 'contention'],
+    rarity: 'easy',
+    classes: { lock: NotificationIgnored },
+    setup: NOTIFIED,
+  },
+  {
+    id: 'release-not-published',
+    mutation: 'releases a lock without notifying its waiters',
+    source: 'Redisson, RedissonLock.unlock: publishes in the release script',
+    caughtBy: ['no-lost-wakeup'],
+    needs: ['wait: notify', 'contention'],
+    rarity: 'easy',
+    classes: { lock: ReleaseNotPublished },
+    setup: NOTIFIED,
   },
 ];

@@ -37,6 +37,16 @@ class ConnectionReopened extends ZookeeperServer {
   }
 }
 
+class SilentReplica extends Replica {
+  protected override broadcastCommit(): void {}
+}
+
+class CommitNotAnnounced extends ZookeeperServer {
+  protected override replicaKind(): typeof Replica {
+    return SilentReplica;
+  }
+}
+
 class SessionMovedIgnored extends UnfencedWrites {
   protected override hasMoved(): boolean {
     return false;
@@ -235,5 +245,15 @@ export const serviceBugs: readonly PlantedBug<ZookeeperClasses>[] = [
     rarity: 'hard',
     classes: { server: ConnectionReopened },
     setup: { byScript: true },
+  },
+  {
+    id: 'commit-not-announced',
+    mutation:
+      'Followers learn of a commit only from the next message that the leader sends anyway.',
+    source: 'Junqueira, Reed & Serafini 2011 (ZAB), COMMIT',
+    caughtBy: ['no-needless-wait'],
+    needs: [],
+    rarity: 'easy',
+    classes: { server: CommitNotAnnounced },
   },
 ];

@@ -62,6 +62,7 @@ export const LESSONS: Readonly<Record<string, string>> = {
   '{name} from {from} does not reach {to}': '{from} 发出的 {name} 没有到达 {to}',
   '{from} sends {name} to {to}': '{from} 向 {to} 发送 {name}',
   '{to} receives {name} from {from}': '{to} 收到 {from} 发来的 {name}',
+  'keep timer {0} on {1} between {2} and {3}': '把 {1} 的计时器 {0} 保持在 {2} 到 {3} 之间',
   'limit timer {0} on {1} to {2}': '把 {1} 的计时器 {0} 限制在 {2} 以内',
   'The partition {sides} heals': '网络分区 {sides} 恢复连通',
   'The request of {client} ({request}) fails: {reason}.':
