@@ -12,12 +12,13 @@ import type { RandomStream } from '../../sim/index.ts';
 import { omit } from '../../util/index.ts';
 import type { ScenarioDocument } from '../documents/document.ts';
 import { selectHints } from '../documents/suite.ts';
+import { restorePins } from './pins.ts';
 import { adjustLivenessBound, estimateResponseUs } from './swarm-liveness.ts';
 
-const UNEVEN_PPM = 120_000;
+const UNEVEN_PPM = 150_000;
 /** The share of those runs in which the server ends up outside the quorum, if it can. */
 const OUTSIDER_PPM = 500_000;
-/** An uneven timeout differs from the usual one by up to this factor, and by at least half of it. */
+/** The timeout of a server that must recover differs from the usual one by up to this factor. */
 const MAX_FACTOR = 8;
 
 /**
@@ -82,7 +83,10 @@ function drawOutsider(
   stream: RandomStream,
 ): ScenarioDocument | null {
   const { core } = protocol;
-  const { config = {}, topology, network, disk, duration } = document;
+  const { config = {}, topology, network, disk, duration, liveness, idle } = document;
+  const stated = typeof liveness === 'string' ? { within: liveness } : (liveness ?? {});
+  const { heal = 'quorum-core' } = typeof liveness === 'object' ? liveness : {};
+  if (liveness === 'none' || heal !== 'quorum-core' || idle !== undefined) return null;
   const servers = expandNames(topology.servers, 'n');
   const parsed = protocol.parseConfig(config, servers.length);
   const ids = servers.map((_, id) => id);
@@ -90,13 +94,13 @@ function drawOutsider(
   if (core?.suffices(parsed, ids, healed) !== true) return null;
   if ((core.excuse?.(parsed) ?? null) !== null || core.disturbed?.(parsed) === true) return null;
   const durationUs = parseDurationUs(duration);
-  const run: ScenarioDocument = {
+  const drawn: ScenarioDocument = {
     ...omit(document, 'nemesis', 'require'),
     // The short timeout must still outlast an election.
     network: { ...network, latency: ['500us', '2ms'] },
     disk: { ...disk, sync: '500us' },
     faults: [
-      limitTimer([server], timer, Math.ceil(usualUs / stream.pick([MAX_FACTOR / 2, MAX_FACTOR]))),
+      limitTimer([server], timer, Math.ceil(usualUs / stream.pick([MAX_FACTOR, 2 * MAX_FACTOR]))),
       {
         id: 'receives-nothing',
         at: writeDuration(stream.between(durationUs >> 2, durationUs - (durationUs >> 2))),
@@ -106,8 +110,9 @@ function drawOutsider(
         mayMiss: true,
       },
     ],
-    liveness: { heal: servers.filter((one) => one !== server) },
+    liveness: { ...stated, heal: servers.filter((one) => one !== server) },
   };
+  const run = restorePins(drawn, document);
   return { ...run, ...adjustLivenessBound(run, protocol) };
 }
 

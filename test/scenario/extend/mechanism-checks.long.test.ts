@@ -100,6 +100,18 @@ const SAFE = [
       },
   ],
   [
+    'raft',
+    ['no-needless-wait'],
+    1,
+    FAULTS,
+    (Raft) =>
+      class extends Raft {
+        learnCommit(request, lastNew) {
+          if (request.entries.length === 0) super.learnCommit(request, lastNew);
+        }
+      },
+  ],
+  [
     'redlock',
     ['majority-suffices'],
     1,
@@ -156,6 +168,30 @@ const SAFE = [
       class extends Coordinator {
         mayForget(transaction) {
           return transaction.state === 'abort' || super.mayForget(transaction);
+        }
+      },
+  ],
+  [
+    'commit',
+    ['no-needless-wait'],
+    1,
+    `${FAULTS}config: { balance: 1 }`,
+    (Coordinator) =>
+      class extends Coordinator {
+        decide(transaction, outcome, reason) {
+          if (!reason.includes('failed to execute')) super.decide(transaction, outcome, reason);
+        }
+      },
+  ],
+  [
+    'tcc',
+    ['no-needless-wait'],
+    1,
+    `${FAULTS}config: { balance: 1 }`,
+    (Coordinator) =>
+      class extends Coordinator {
+        decide(global, outcome, reason) {
+          if (!reason.includes('could not reserve')) super.decide(global, outcome, reason);
         }
       },
   ],

@@ -1,23 +1,11 @@
-import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 
-import {
-  compileDocument,
-  readSubject,
-  withDocument,
-} from '../../../src/search/documents/document.ts';
+import { compileDocument, withDocument } from '../../../src/search/documents/document.ts';
 import { selectHints } from '../../../src/search/documents/suite.ts';
 import { applySwarm } from '../../../src/search/strategies/swarm.ts';
 import { PROTOCOL_KINDS } from '../../../src/search/strategies/swarm-faults.ts';
 import { findMissingTopology } from '../../../src/sim/index.ts';
-
-function readSuite(name: string, more = '') {
-  const text = readFileSync(
-    new URL(`../../../scenarios/core/${name}.yaml`, import.meta.url),
-    'utf8',
-  );
-  return readSubject(text + more, `${name}.yaml`);
-}
+import { readSuite } from '../../support/suite-runs.ts';
 
 const generate = (suite, count) =>
   Array.from({ length: count }, (_, seed) => applySwarm(suite, String(seed), false));

@@ -48,6 +48,7 @@ export const campaign: CampaignHints = {
         preVote: true,
         checkQuorum: true,
         reconfigureEvery: '0s',
+        transferEvery: '0s',
       },
     },
   ],

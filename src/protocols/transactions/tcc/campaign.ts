@@ -42,11 +42,12 @@ export const campaign: CampaignHints = {
     [{}, {}, { stock: 5 }],
   ],
   unevenTimers: (config: TccConfig, all, roundTripUs) => {
-    const shared = { servers: all.slice(0, 1), minUs: 2 * roundTripUs };
+    const servers = all.slice(0, 1);
     const maxUs = config.fenceRetentionUs - config.messageLifetimeUs - 1;
     return [
-      { ...shared, timer: 'try', usualUs: config.tryTimeoutUs, maxUs },
-      { ...shared, timer: 'second', usualUs: config.retryUs },
+      { timer: 'try', servers, usualUs: config.tryTimeoutUs, minUs: 2 * roundTripUs, maxUs },
+      // Shorter retries would flood the run during a long outage.
+      { timer: 'second', servers, usualUs: config.retryUs, minUs: config.retryUs },
     ];
   },
   expendableDisks: () => [],

@@ -45,6 +45,7 @@ const WHERE: Readonly<Record<string, readonly [string, number]>> = {
   'interrupted-after-create': ['zk-faults-impatient', 20],
   'timed-out-waiter-stays': ['zk-faults-impatient', 5],
   'expired-holder-goes-on': ['zk-session-lost', 1],
+  'commit-not-announced': ['zk-faults', 1],
   'sessions-not-taken-over': ['zk-faults', 100],
 };
 

@@ -12,8 +12,10 @@ import { quorum } from './elections.ts';
 
 type Check = (() => Fact | null) | null;
 
-const isReplication = ({ type }: RaftMessage): boolean =>
-  type === 'AppendEntries' || type === 'InstallSnapshot';
+const carriesLog = (message: RaftMessage): boolean =>
+  message.type === 'AppendEntries'
+    ? message.entries.length > 0
+    : message.type === 'InstallSnapshot';
 const isRejection = (message: RaftMessage): boolean =>
   message.type === 'AppendEntriesReply' && !message.success;
 
@@ -175,7 +177,7 @@ export class RaftWaits extends NeedlessWaits<RaftMessage> {
 
   /** A leader retries at once, and skips the indexes that the rejection rules out (Raft §5.3). */
   #expectBacktracking(
-    { id }: RaftView,
+    { id, log }: RaftView,
     peer: NodeId,
     { mode, matchIndex, nextIndex }: Progress,
     { rejectedIndex, conflictIndex, conflictTerm }: AppendEntriesReply,
@@ -184,9 +186,9 @@ export class RaftWaits extends NeedlessWaits<RaftMessage> {
       mode === 'replicate'
         ? rejectedIndex > matchIndex
         : mode === 'probe' && rejectedIndex === nextIndex - 1;
-    if (!isCurrent) return null;
+    if (!isCurrent || matchIndex === log.lastIndex) return null;
     return () => {
-      const retry = this.findSent(peer, isReplication);
+      const retry = this.findSent(peer, carriesLog);
       if (retry === undefined)
         return fact`${this.name(id)} did not retry after ${this.name(peer)} rejected index ${rejectedIndex}.`;
       if (retry.type !== 'AppendEntries' || this.#config.backtracking === 'slow') return null;

@@ -104,4 +104,24 @@ export const CONSENSUS: Readonly<Record<string, string>> = {
   increment: '递增',
   '{commit}; this also commits {index}': '{commit}，{index} 随之提交',
   'a retry must not be executed again': '重试的请求不应再次执行',
+  '{0} sent a request to {1}, although it was redirected to {2}.':
+    '{0} 已被重定向到 {2}，却把请求发给了 {1}。',
+  '{0} rejected a request without naming its leader, {1}.':
+    '{0} 拒绝了请求，却没有指出它的领导者 {1}。',
+  '{0} received TimeoutNow from its leader, but did not start an election.':
+    '{0} 收到了领导者的 TimeoutNow，却没有发起选举。',
+  '{0} has not sent TimeoutNow to {1}, which has its whole log.':
+    '{1} 已有完整的日志，{0} 却没有向它发送 TimeoutNow。',
+  '{0} lets a read wait for the next heartbeat.': '{0} 让一次读等待下一次心跳。',
+  '{0} could commit index {1}, but has not.': '{0} 可以提交索引 {1}，却没有提交。',
+  '{0} rejected index {1} without the hint to go back to index {2}.':
+    '{0} 拒绝了索引 {1}，却没有提示回退到索引 {2}。',
+  '{0} still probes the log of {1}, which has accepted index {2}.':
+    '{1} 已接受索引 {2}，{0} 却仍在探测它的日志。',
+  '{0} committed index {1} without telling {2}.': '{0} 提交了索引 {1}，却没有通知 {2}。',
+  '{0} did not retry after {1} rejected index {2}.': '{1} 拒绝索引 {2} 之后，{0} 没有重试。',
+  '{0} tried index {1}, which the last rejection from {2} rules out.':
+    '{0} 尝试了索引 {1}，但 {2} 的上一次拒绝已排除了它。',
+  '{0} could send index {1} to {2}, but waits for the next heartbeat.':
+    '{0} 可以把索引 {1} 发给 {2}，却在等待下一次心跳。',
 };

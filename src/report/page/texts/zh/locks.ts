@@ -98,4 +98,10 @@ export const LOCKS: Readonly<Record<string, string>> = {
   'The session of a running client expires only if a fault keeps its heartbeats from the leader.':
     '只有故障使心跳无法到达 leader 时，运行中客户端的会话才会过期。',
   "the test's counter · {key} = {value}": '测试用的计数器 · {key} = {value}',
+  '{0} kept waiting for lock {1}, although {2} had notified it of a release.':
+    '{2} 已通知锁被释放，{0} 却继续等待锁 {1}。',
+  '{0} released lock {1} without notifying {2}, which had subscribed.':
+    '{0} 释放了锁 {1}，却没有通知已订阅的 {2}。',
+  'With wait: notify, a release notifies the subscribed waiters, and a notified waiter tries again.':
+    '使用 wait: notify 时，释放会通知已订阅的等待者，收到通知的等待者会重试。',
 };

@@ -90,6 +90,7 @@ export const PROPERTIES: Readonly<Record<string, string>> = {
   'no-loss': '无丢失',
   'no-lost-reservation': '无遗漏的预留',
   'no-lost-update': '无更新丢失',
+  'no-needless-wait': '无多余等待',
   'no-lost-wakeup': '无唤醒丢失',
   'no-missed-news': '不漏收通知',
   'no-more-than-permits': '不超过许可数',

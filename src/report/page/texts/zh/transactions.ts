@@ -115,4 +115,11 @@ export const TRANSACTIONS: Readonly<Record<string, string>> = {
   'transfer {amount} from {from}': '从 {from} 转出 {amount}',
   "{client}'s audit sees {amounts}.": '{client} 对账，看到 {amounts}。',
   preparing: '准备中',
+  '{0} has not decided {1}, although its branch at {2} has failed.':
+    '{1} 在 {2} 上的分支已经失败，{0} 却还没有作出决定。',
+  '{0} has lost {1}, but did not vote no.': '{0} 已丢失 {1}，却没有投反对票。',
+  '{0} keeps the locks of {1} after its abort.': '{1} 中止之后，{0} 仍持有它的锁。',
+  '{0} still waits for row {1} at {2}, which is free.': '{2} 上的行 {1} 已空闲，{0} 却仍在等待。',
+  '{0} knows the outcome of {1}, but did not send it to {2}.':
+    '{0} 已知道 {1} 的结果，却没有发给 {2}。',
 };

@@ -709,4 +709,8 @@ export const VIOLATIONS: Readonly<Record<string, string>> = {
   'at most {0} times': '至多 {0} 次',
   'expected {0} to be {1}, but it was {2}.': '{0} 应为 {1}，实际却是 {2}。',
   'expected {0} to occur {1}, but it occurred {2} times.': '{0} 应发生 {1}，实际发生了 {2} 次。',
+  'A node takes each step that an event allows at once, and does not wait for a timer.':
+    '事件一旦允许某一步，节点就立即执行，不等待计时器。',
+  'A timeout or a retry may hide this, but operations take longer than they need to.':
+    '超时或重试可能掩盖这一点，但操作会花费不必要的时间。',
 };
