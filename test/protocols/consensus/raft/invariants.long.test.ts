@@ -119,9 +119,14 @@ const RECOVERY_SCENARIO = new URL(
 function firstViolated(id: string, seed: string): string | undefined {
   const subject = readSubject(readFileSync(RECOVERY_SCENARIO, 'utf8'), 'calm-after-faults.yaml');
   const { setup = {} } = bugs.find((bug) => bug.id === id)!;
-  const document = { ...directedDocument(subject, setup, seed), bug: id };
+  // A stalled leader also waits needlessly. That check cannot replace the others, because it only
+  // reports a difference for a changed rule.
+  const properties = { 'no-needless-wait': 'violated' };
+  const document = { ...directedDocument(subject, setup, seed), bug: id, properties };
   const scenario = compileDocument(withDocument(subject, document));
-  return listViolations(runScenario(scenario, { seed }))[0]?.property;
+  return listViolations(runScenario(scenario, { seed }))
+    .map(({ property }) => property)
+    .find((property) => !(property in properties));
 }
 
 describe('no invariant is redundant', () => {

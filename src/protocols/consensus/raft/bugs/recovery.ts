@@ -86,7 +86,7 @@ export const recoveryBugs: readonly PlantedBug<RaftClasses>[] = [
     mutation:
       'If a follower needs the last compacted entry, the leader sends an empty AppendEntries instead of the snapshot.',
     source: 'willemt/raft#118',
-    caughtBy: ['replication-progresses', 'logs-converge'],
+    caughtBy: ['replication-progresses', 'logs-converge', 'no-needless-wait'],
     needs: ['snapshots', 'partition'],
     rarity: 'medium',
     classes: { core: EmptyAppendAtSnapshotEdge },
@@ -159,7 +159,7 @@ export const recoveryBugs: readonly PlantedBug<RaftClasses>[] = [
     id: 'stuck-after-snapshot',
     mutation: 'The leader keeps resending a snapshot after it was installed.',
     source: 'etcd#10308',
-    caughtBy: ['replication-progresses', 'logs-converge'],
+    caughtBy: ['replication-progresses', 'logs-converge', 'no-needless-wait'],
     needs: ['snapshots', 'partition'],
     rarity: 'medium',
     classes: { core: StaysInSnapshotMode },

@@ -34,6 +34,17 @@ class CommitsAtHeartbeat extends KeyValueReplica {
   }
 }
 
+class CountsAtHeartbeat extends KeyValueReplica {
+  protected override matchAdvanced(peer: NodeId, progress: Progress): void {
+    if (peer === this.transferTarget) this.sendTimeoutNow(peer, progress);
+  }
+
+  protected override heartbeat(): void {
+    this.commitByCounting();
+    if (this.role === 'leader') super.heartbeat();
+  }
+}
+
 class ReadsAtHeartbeat extends KeyValueReplica {
   protected override confirmLeadership(): void {}
 }
@@ -110,6 +121,15 @@ export const speedBugs: readonly PlantedBug<RaftClasses>[] = [
     needs: [],
     rarity: 'easy',
     classes: { core: CommitsAtHeartbeat },
+  },
+  {
+    id: 'counts-at-heartbeat',
+    mutation: 'A leader counts the acknowledgements only before a heartbeat.',
+    source: 'Raft Figure 2',
+    caughtBy: ['no-needless-wait'],
+    needs: [],
+    rarity: 'easy',
+    classes: { core: CountsAtHeartbeat },
   },
   {
     id: 'reads-at-heartbeat',

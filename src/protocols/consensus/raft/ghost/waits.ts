@@ -8,7 +8,6 @@ import type { AppendEntries, AppendEntriesReply, RaftMessage } from '../messages
 import type { RaftView } from '../observer.ts';
 import type { Progress } from '../progress.ts';
 import type { Cluster } from './cluster.ts';
-import { quorum } from './elections.ts';
 
 type Check = (() => Fact | null) | null;
 
@@ -135,7 +134,7 @@ export class RaftWaits extends NeedlessWaits<RaftMessage> {
     };
   }
 
-  /** An acknowledgement ends a probe, makes room for more entries, and may complete a quorum. */
+  /** An acknowledgement ends a probe, makes room for more entries, and may allow a commit. */
   #expectAdvance(
     node: RaftView,
     peer: NodeId,
@@ -153,7 +152,8 @@ export class RaftWaits extends NeedlessWaits<RaftMessage> {
       if (
         index > node.commitIndex &&
         node.log.termAt(index) === node.currentTerm &&
-        quorum(membership, (voter) => (node.progress[voter]?.matchIndex ?? 0) >= index)
+        // The size of a quorum is a matter for `liveness`, in the runs that heal only a quorum.
+        node.progress.every((member) => member === undefined || member.matchIndex >= index)
       )
         return fact`${this.name(id)} could commit index ${index}, but has not.`;
       const mustAnnounce = node.announcesCommits === true && node.commitIndex > commitIndex;
