@@ -8,6 +8,10 @@ const PINNED: Readonly<Record<string, number>> = {
   'no-vote-awaits-timeout': 62,
 };
 
+it('does not take the reply to an earlier copy of a release for a missing notification', () => {
+  expect(listViolated(drawSuiteRun(readSuite('redlock'), 10_280))).toEqual([]);
+});
+
 describe.each([
   ['raft', 'no-needless-wait'],
   ['zookeeper', 'no-needless-wait'],

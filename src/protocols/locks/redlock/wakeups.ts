@@ -35,6 +35,8 @@ export class Wakeups implements MessageObserver {
   readonly #subscribers = new Map<NodeId, Map<string, Set<NodeId>>>();
   /** The head of each fair lock's queue, which alone is notified. */
   readonly #firstWaiters = new Map<string, string | undefined>();
+  /** The replies that each server owes for a command. The copies of a message share their command. */
+  readonly #unanswered = new Map<NodeId, Map<readonly string[], number>>();
   /** The releases whose replies have not been sent. */
   #releases: Release[] = [];
 
@@ -68,11 +70,14 @@ export class Wakeups implements MessageObserver {
   /** A server forgets its subscribers when it restarts. */
   started(node: NodeId): void {
     this.#subscribers.delete(node);
+    this.#unanswered.delete(node);
     this.#firstWaiters.clear();
     this.#releases = this.#releases.filter((release) => release.node !== node);
   }
 
-  commandExecuted(node: NodeId, [name, channel]: readonly string[], client: NodeId): void {
+  commandExecuted(node: NodeId, command: readonly string[], client: NodeId): void {
+    const [name, channel] = command;
+    this.#countUnanswered(node, command, 1);
     if (name === 'UNSUBSCRIBE') this.#subscribers.get(node)?.get(channel!)?.delete(client);
     if (name !== 'SUBSCRIBE') return;
     const channels = getOrCreate(this.#subscribers, node, () => new Map<string, Set<NodeId>>());
@@ -105,6 +110,7 @@ export class Wakeups implements MessageObserver {
 
   /** A server sends the notifications of a command no later than its reply. */
   replySent(node: NodeId, command: readonly string[]): void {
+    if (this.#countUnanswered(node, command, -1) > 0) return;
     const index = this.#releases.findIndex((one) => one.node === node && one.command === command);
     if (index < 0) return;
     const { key, untold } = this.#releases.splice(index, 1)[0]!;
@@ -115,6 +121,14 @@ export class Wakeups implements MessageObserver {
       key,
       fact`${nameOf(node)} released lock ${key} without notifying ${nameOf(untold[0]!)}, which had subscribed.`,
     );
+  }
+
+  #countUnanswered(node: NodeId, command: readonly string[], change: number): number {
+    const counts = getOrCreate(this.#unanswered, node, () => new Map<readonly string[], number>());
+    const count = (counts.get(command) ?? 0) + change;
+    if (count > 0) counts.set(command, count);
+    else counts.delete(command);
+    return count;
   }
 
   #report(nodes: readonly NodeId[], key: string, message: Fact): void {
