@@ -103,9 +103,10 @@ export class TccMonitor implements TccObserver {
     if (known !== undefined) return known;
     const log: ShadowLog<CoordinatorRecord> = new ShadowLog<CoordinatorRecord>(identifyRecord, {
       onDurable: ({ kind, gid }) => {
-        if (kind === 'confirm' || kind === 'cancel') this.#decided(gid, kind);
-        else if (kind === 'done') this.#done(gid);
-        this.waits.acted(node);
+        if (kind === 'confirm' || kind === 'cancel') {
+          this.#decided(gid, kind);
+          this.waits.decisionDurable(node, gid);
+        } else if (kind === 'done') this.#done(gid);
       },
       onRecovered: () => {
         this.waits.coordinatorRecovered(node);

@@ -8,16 +8,29 @@ import type { TccMessage } from './messages.ts';
 /** Checks that the coordinator leaves nothing to a timeout or a retry that it can do at once. */
 export class TccWaits extends NeedlessWaits<TccMessage> {
   #coordinator: TccCoordinator | null = null;
-  /** The transactions whose second phase has begun since the coordinator's last recovery. */
-  readonly #announced = new Set<string>();
+  /** The transactions whose decision has become durable in this event. */
+  readonly #settled: string[] = [];
+  #isResuming = false;
 
   watch(coordinator: TccCoordinator): void {
     this.#coordinator = coordinator;
   }
 
   coordinatorRecovered(node: NodeId): void {
-    this.#announced.clear();
+    this.#isResuming = this.isActive;
     this.acted(node);
+  }
+
+  decisionDurable(node: NodeId, gid: string): void {
+    if (this.isActive) this.#settled.push(gid);
+    this.acted(node);
+  }
+
+  override interrupted(node: NodeId): void {
+    super.interrupted(node);
+    if (node !== this.#coordinator?.env.id) return;
+    this.#isResuming = false;
+    this.#settled.length = 0;
   }
 
   protected override expect(
@@ -40,13 +53,20 @@ export class TccWaits extends NeedlessWaits<TccMessage> {
   }
 
   protected override findOpenStep(node: NodeId): Fact | null {
-    if (this.#coordinator?.env.id !== node || !this.#coordinator.isServing) return null;
-    for (const { gid, settled, pending } of this.#coordinator.globals.values()) {
-      if (!settled || this.#announced.has(gid)) continue;
-      this.#announced.add(gid);
+    if (this.#coordinator?.env.id !== node) return null;
+    if (!this.#isResuming && this.#settled.length === 0) return null;
+    const { globals } = this.#coordinator;
+    const gids = this.#isResuming ? [...globals.keys()] : [...this.#settled];
+    this.#isResuming = false;
+    this.#settled.length = 0;
+    for (const gid of gids) {
+      const global = globals.get(gid);
+      if (global?.settled !== true) continue;
       const isOutcome = (sent: TccMessage): boolean =>
         (sent.type === 'Confirm' || sent.type === 'Cancel') && sent.gid === gid;
-      const missed = pending.find((service) => this.findSent(service, isOutcome) === undefined);
+      const missed = global.pending.find(
+        (service) => this.findSent(service, isOutcome) === undefined,
+      );
       if (missed !== undefined)
         return aboutTransaction(
           gid,
