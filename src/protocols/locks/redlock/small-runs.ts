@@ -96,7 +96,8 @@ export const smallRuns: readonly SmallRun[] = [
     },
     duration: '1s',
     script: contendAt('1ms', '350ms'),
-    properties: LOST_LOCK,
+    // The eviction can also precede the reply that grants the lock.
+    properties: { ...LOST_LOCK, 'validity-at-return': 'violated' },
   },
 ];
 
