@@ -65,3 +65,4 @@ export { findWorkload, WORKLOADS } from './workloads/catalogue.ts';
 export { toAppendBase } from './models/kv-store.ts';
 export { suggestInitial } from './recognition/suggest-initial.ts';
 export { wasChecked } from './checked-histories.ts';
+export { refutesSequentialQuickly } from './consistency/sequential/quick-refutation.ts';

@@ -1,5 +1,6 @@
 // The goal of a scenario with a `suiteLevel`: a history that tells its level from the next stronger one.
 
+import { refutesSequentialQuickly } from '../../checker/index.ts';
 import { getModel } from '../../protocols/index.ts';
 import {
   checkLevels,
@@ -30,11 +31,16 @@ export function measureLevelGoal({ scenario, history, properties }: RunResult): 
       : checkLevels(history, { model, levels: [name], quietAfter: null }).get(name);
     return result?.verdict === verdict && result.notJudged === undefined;
   };
+  // With deletes, the exact check would take longer than the run.
+  const isWeaker = (): boolean =>
+    (stronger === 'sequential' && !checked.includes(stronger) && model === 'kv'
+      ? refutesSequentialQuickly(history)
+      : undefined) ?? hasVerdict(stronger, 'violated');
   // With one key, last-writer-wins orders all operations.
   const minKeys = suiteLevel === 'causal' ? 2 : 1;
   return {
     name: `${suiteLevel} history that is not ${stronger}`,
-    isReached: hasVerdict(level, 'holds') && hasVerdict(stronger, 'violated'),
+    isReached: hasVerdict(level, 'holds') && isWeaker(),
     isApplicable:
       servers.length > 1 && clients.length > 1 && scenario.recoveryContext.keys >= minKeys,
     isOptional:

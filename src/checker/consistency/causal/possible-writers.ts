@@ -2,7 +2,7 @@ import { countLeading, getOrCreate } from '../../../util/index.ts';
 import { NO_VALUE, type Memory } from './memory.ts';
 
 /** The clocks take 4 bytes for each step and chain. */
-const MAX_CLOCK_ENTRIES = 1 << 24;
+export const MAX_CLOCK_ENTRIES = 1 << 24;
 const NONE = -1;
 
 /** Writes by chain, each list in ascending order. */

@@ -122,6 +122,13 @@ export function dropAmbiguousReads(memory: Memory): Memory {
   );
 }
 
+/** Returns the possible writers of each step that reads. */
+export function listCandidates(memory: Memory): Map<number, readonly number[]> {
+  const table = new WriterTable(memory);
+  const reads = [...memory.read.keys()].filter((step) => memory.read[step] !== NO_VALUE);
+  return new Map(reads.map((step) => [step, findCandidates(memory, table, step, Infinity)]));
+}
+
 function findCandidates(memory: Memory, table: WriterTable, step: number, limit: number): number[] {
   const value = memory.read[step]!;
   const found: number[] = [];
@@ -132,6 +139,15 @@ function findCandidates(memory: Memory, table: WriterTable, step: number, limit:
   if (value === memory.initial) found.push(INITIAL);
   if (found.length === 0) found.push(THIN_AIR);
   return found;
+}
+
+/** Completes a choice of writers: a write with an unknown outcome took effect only if it was read. */
+export function toExecution(memory: Memory, from: Int32Array): Execution {
+  const live = new Uint8Array(memory.steps);
+  for (let step = 0; step < memory.steps; step += 1)
+    if (memory.optional[step] === 0)
+      for (let at = step; at >= 0 && live[at] === 0; at = from[at]!) live[at] = 1;
+  return live.includes(0) ? dropDead(memory, from, live) : { memory, from };
 }
 
 function dropDead(memory: Memory, from: Int32Array, live: Uint8Array): Execution {
@@ -155,7 +171,11 @@ function dropDead(memory: Memory, from: Int32Array, live: Uint8Array): Execution
  * Sorts a read's possible writers by likelihood: the last one invoked before the read completed
  * comes first.
  */
-function sortByLikelihood({ invoke, complete }: Memory, read: number, writers: number[]): number[] {
+export function sortByLikelihood(
+  { invoke, complete }: Memory,
+  read: number,
+  writers: number[],
+): number[] {
   const rank = (writer: number): number =>
     writer < 0 ? -1 : invoke[writer]! > complete[read]! ? -2 : invoke[writer]!;
   return writers.sort((a, b) => rank(b) - rank(a));

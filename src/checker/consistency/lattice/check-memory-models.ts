@@ -1,4 +1,5 @@
 import { CausalOrder } from '../causal/causal-models.ts';
+import { WriterGuesser } from '../causal/guess-writers.ts';
 import type { Memory } from '../causal/memory.ts';
 import { checkCausalMemory, checkPram, type ViewFailure } from '../causal/process-view.ts';
 import { resolveReads, dropAmbiguousReads, type Execution } from '../causal/reads-from.ts';
@@ -41,10 +42,12 @@ export type MemoryOutcome =
  * all attempts.
  */
 const DEFAULT_PAIRING_WORK = 2_000_000;
+const GUESSES_PER_CHOICE = 10;
 
 /**
  * Checks all `models` together and shares their intermediate results. A verdict that follows from
  * another one is not recomputed, unless `independently` is set to test the implications.
+ * @param guessWork The budget for guessing a valid reads-from relation before enumerating them all.
  */
 export function checkMemoryModels(
   memory: Memory,
@@ -52,6 +55,7 @@ export function checkMemoryModels(
   pairingWork = DEFAULT_PAIRING_WORK,
   independently = false,
   budget: SequentialBudget = DEFAULT_SEQUENTIAL_BUDGET,
+  guessWork = 0,
 ): Map<MemoryModel, MemoryOutcome> {
   const outcomes = new Map<MemoryModel, MemoryOutcome>();
   const resolution = resolveReads(memory);
@@ -66,11 +70,23 @@ export function checkMemoryModels(
     }
     if (outcomes.size === models.length) return outcomes;
   }
+  const createChecker = (execution: Execution): ExecutionChecker =>
+    new ExecutionChecker(execution, models, independently, budget);
+  for (const model of guessWork > 0 ? models : []) {
+    const checker = outcomes.has(model)
+      ? undefined
+      : guessExecution(memory, model, guessWork, createChecker);
+    if (checker === undefined) continue;
+    for (const other of models)
+      if (!outcomes.has(other) && checker.violation(other) === undefined)
+        outcomes.set(other, toOutcome(checker, other, 1));
+  }
+  if (outcomes.size === models.length) return outcomes;
   const refuted = new Map<MemoryModel, MemoryOutcome>();
   let tried = 0;
   for (const execution of resolution.executions) {
     tried += 1;
-    const checker = new ExecutionChecker(execution, models, independently, budget);
+    const checker = createChecker(execution);
     for (const model of models) {
       if (outcomes.has(model)) continue;
       const result = toOutcome(checker, model, tried);
@@ -86,6 +102,29 @@ export function checkMemoryModels(
   }
   for (const [model, result] of refuted) if (!outcomes.has(model)) outcomes.set(model, result);
   return outcomes;
+}
+
+/** Returns the checker of an execution that satisfies the model. Undefined proves nothing. */
+function guessExecution(
+  memory: Memory,
+  model: MemoryModel,
+  work: number,
+  createChecker: (execution: Execution) => ExecutionChecker,
+): ExecutionChecker | undefined {
+  const guesser = WriterGuesser.of(memory);
+  if (guesser === undefined) return undefined;
+  const maxGuesses = Math.min(
+    GUESSES_PER_CHOICE * guesser.choices,
+    Math.floor(work / memory.steps),
+  );
+  for (let guesses = 0; guesses < maxGuesses; guesses += 1) {
+    const checker = createChecker(guesser.guess());
+    const failure = checker.violation(model);
+    if (failure === undefined) return checker;
+    if (failure.kind === 'undecided' || failure.kind === 'no view') break;
+    guesser.penalize(checker.execution, failure);
+  }
+  return undefined;
 }
 
 /** Checks `models` for a history in which every read has one possible writer. */

@@ -21,6 +21,7 @@ import {
   DEFAULT_SEQUENTIAL_BUDGET,
 } from '../sequential/sequential-consistency.ts';
 import type { SequentialOutcome } from '../sequential/sequential-outcome.ts';
+import { searchWriters } from '../sequential/writer-search.ts';
 import type { Consistency } from './consistency.ts';
 import { MemoryExplainer } from './explain-memory.ts';
 import { listKeyGroups, shareBudget } from './key-groups.ts';
@@ -55,6 +56,7 @@ const POLYNOMIAL: ReadonlyMap<Consistency, MemoryModel> = new Map([
 
 const CORE_SEARCH_STATES = 5_000;
 const CORE_PAIRING_WORK = 50_000;
+const MAX_WRITER_SEARCHES = 30;
 const MAX_EXACT_CORE_STEPS = 12;
 const UNREQUESTED_SEARCH_SHARE = 1 / 4;
 /** The models that forbid a read whose possible writers are all overwritten or later. */
@@ -124,6 +126,7 @@ export class MemoryVerdicts {
     const outcomes = this.#checkModels(
       models,
       Math.min(this.#budget.pairingWork, CORE_PAIRING_WORK),
+      this.#budget.pairingWork,
     );
     // The long search checks all open models together, and only once.
     let long: Map<MemoryModel, MemoryOutcome> | undefined;
@@ -146,11 +149,12 @@ export class MemoryVerdicts {
   #checkModels(
     models: readonly MemoryModel[],
     pairingWork: number,
+    guessWork = 0,
   ): Map<MemoryModel, MemoryOutcome> {
     if (models.length === 0) return new Map();
     const budget = this.#budget;
     return this.#execution === undefined
-      ? checkMemoryModels(this.memory, models, pairingWork, this.#independently, budget)
+      ? checkMemoryModels(this.memory, models, pairingWork, this.#independently, budget, guessWork)
       : checkExecution(this.#execution, models, this.#independently, budget);
   }
 
@@ -349,7 +353,21 @@ export class MemoryVerdicts {
           'sequential',
           (memory) => checkSequentialMemory(memory, budget).verdict === 'violated',
         ),
+      searchOtherwise: () => this.#searchWriters(),
     });
+  }
+
+  #searchWriters(): ModelVerdict | undefined {
+    const outcome = searchWriters(this.memory, this.#budget);
+    if (outcome?.verdict === 'holds' && this.#reading.failedComparisons.length === 0)
+      return this.#factory.holds('sequential', outcome.procedure, outcome.order);
+    if (outcome?.verdict !== 'violated') return undefined;
+    const core = shrinkMemoryViolation(
+      this.memory,
+      (memory) => searchWriters(memory, this.#budget)?.verdict === 'violated',
+      MAX_WRITER_SEARCHES,
+    );
+    return this.#explainCore('sequential', outcome.procedure, core, () => undefined);
   }
 
   #compileTasks(): ObjectTask[] {

@@ -29,6 +29,8 @@ export interface SequentialInput {
   readonly factory: VerdictFactory;
   /** A cheap method for this data type, which is tried before any long search. */
   readonly findViolation?: () => ModelVerdict | undefined;
+  /** Another method, which is tried if the search gives up. */
+  readonly searchOtherwise?: () => ModelVerdict | undefined;
 }
 
 /**
@@ -78,7 +80,10 @@ export function checkSequential(input: SequentialInput): ModelVerdict {
     case 'holds':
       return factory.holds('sequential', outcome.procedure, outcome.order);
     case 'inconclusive':
-      return factory.inconclusive('sequential', outcome.procedure, outcome.reason);
+      return (
+        input.searchOtherwise?.() ??
+        factory.inconclusive('sequential', outcome.procedure, outcome.reason)
+      );
     case 'violated': {
       const core = findSequentialCore(
         history,

@@ -12,6 +12,8 @@ export interface StoreOptions {
   readonly merge: 'last-writer-wins' | 'arrival';
   /** The average number of local operations between two deliveries from another replica. */
   readonly lag: number;
+  /** The probability, per thousand, that a write is a delete. */
+  readonly deletes?: number;
 }
 
 interface Message {
@@ -19,7 +21,7 @@ interface Message {
   readonly clock: readonly number[];
   readonly time: number;
   readonly key: number;
-  readonly value: number;
+  readonly value: number | null;
 }
 
 /**
@@ -33,7 +35,7 @@ export function causalStoreHistory(seed: string, options: StoreOptions): History
   const replicas = Array.from({ length: processes }, () => ({
     clock: new Array<number>(processes).fill(0),
     time: 0,
-    held: new Map<number, { value: number; time: number; origin: number }>(),
+    held: new Map<number, { value: number | null; time: number; origin: number }>(),
   }));
   const sent: Message[][] = Array.from({ length: processes }, () => []);
   const apply = (at: number, message: Message): void => {
@@ -56,7 +58,7 @@ export function causalStoreHistory(seed: string, options: StoreOptions): History
       while (other !== origin && replica.clock[other]! < message.clock[other]!) deliver(at, other);
     if (sent[origin]![replica.clock[origin]!] === message) apply(at, message);
   };
-  let value = 0;
+  let writes = 0;
   for (let operation = 0; operation < options.operations; operation += 1) {
     const p = random.below(processes);
     const replica = replicas[p]!;
@@ -66,11 +68,12 @@ export function causalStoreHistory(seed: string, options: StoreOptions): History
           deliver(p, origin);
     const key = random.below(keys);
     if (random.below(2) === 0) {
-      value += 1;
+      writes += 1;
+      const value = options.deletes && random.chance(options.deletes * 1000) ? null : writes;
       const message = { origin: p, clock: [...replica.clock], time: replica.time + 1, key, value };
       apply(p, message);
       sent[p]!.push(message);
-      builder.invoke(p, 'write', key, value, operation * 2);
+      builder.invoke(p, value === null ? 'delete' : 'write', key, value, operation * 2);
       builder.complete(p, 'ok', value, operation * 2 + 1);
     } else {
       builder.invoke(p, 'read', key, null, operation * 2);

@@ -36,7 +36,14 @@ export function agree(
         cas: 80,
         optional: 150,
       });
-      const outcomes = checkMemoryModels(memory, models, Infinity);
+      const outcomes = checkMemoryModels(
+        memory,
+        models,
+        Infinity,
+        false,
+        undefined,
+        round % 2 === 0 ? Infinity : 0,
+      );
       for (const model of models) {
         const expected = oracle(memory, model) ? 'holds' : 'violated';
         const { verdict } = outcomes.get(model)!;

@@ -19,6 +19,8 @@ export interface RandomMemoryOptions {
    */
   readonly cas: number;
   readonly optional: number;
+  /** The probability, per thousand, that a write restores the initial value, as a delete does. */
+  readonly deletes?: number;
 }
 
 const INITIAL_VALUE = 0;
@@ -78,7 +80,9 @@ export function randomMemory(random: RandomStream, options: RandomMemoryOptions)
         ? 'write'
         : 'read';
     const optional = kind !== 'read' && random.chance(options.optional * 1000);
-    const value = kind === 'read' ? NO_VALUE : options.unique ? fresh++ : random.below(3);
+    let value = kind === 'read' ? NO_VALUE : options.unique ? fresh++ : random.below(3);
+    if (kind === 'write' && options.deletes && random.chance(options.deletes * 1000))
+      value = INITIAL_VALUE;
     if (kind !== 'read') written[key]!.push(value);
     plans.push({ process, key, kind, optional, value });
   }
