@@ -2,7 +2,7 @@ import { hashKey } from '../../util/index.ts';
 import type { PlantedBug } from '../kit/protocol.ts';
 import { CacheAside } from './cache-aside.ts';
 import { CacheServer } from './cache-server.ts';
-import { Caller } from './caller.ts';
+import { Caller, type Target } from './caller.ts';
 import { Database } from './database.ts';
 import { GrowingDatabase, type Migration } from './growing-database.ts';
 import type { Put, Write } from './messages.ts';
@@ -105,6 +105,18 @@ class FlushDropsLaterWrite extends CacheAside {
 class TakesFirstValue extends Caller {
   protected override findOwner(): null {
     return null;
+  }
+}
+
+class HedgesToOtherShard extends Caller {
+  protected override findHedgeServer(server: number, { servers }: Target): number {
+    return (server + 1) % servers.length;
+  }
+}
+
+class FanOutMovesKeys extends GrowingDatabase {
+  protected override needsOwnership(): boolean {
+    return true;
   }
 }
 
@@ -339,5 +351,25 @@ export const bugs: readonly PlantedBug<TierClasses>[] = [
       faults: [],
     },
     classes: { caller: TakesFirstValue },
+  },
+  {
+    id: 'hedges-to-other-shard',
+    mutation: 'A read of all shards hedges the request to a slow shard with one to the next shard.',
+    source: 'a bug that this implementation had',
+    caughtBy: ['linearizable'],
+    needs: ['everyone: true', 'hedgeAfter', "a slow response from the key's shard"],
+    rarity: 'medium',
+    setup: { byScript: true },
+    classes: { caller: HedgesToOtherShard },
+  },
+  {
+    id: 'fan-out-moves-keys',
+    mutation: 'In a read of all shards, each shard takes the key over from its owner.',
+    source: 'a bug that this implementation had',
+    caughtBy: ['liveness'],
+    needs: ['everyone: true', 'grows'],
+    rarity: 'easy',
+    setup: { byScript: true },
+    classes: { growing: FanOutMovesKeys },
   },
 ];

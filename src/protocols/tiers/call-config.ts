@@ -43,7 +43,7 @@ export const callTable = {
   ),
   hedgeAfter: duration(
     '0s',
-    'Time after which a read is also sent to another server and the first response wins; 0s disables hedging.',
+    'Time after which a read is also sent to another server with the same data, or to its shard again, and the first response wins; 0s disables hedging.',
   ),
 };
 

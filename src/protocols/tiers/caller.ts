@@ -14,7 +14,13 @@ import { andThen } from '../kit/and-then.ts';
 import type { CallConfig } from './call-config.ts';
 import { TierHealthMarks } from './health-marks.ts';
 import type { Rendezvous } from './rendezvous.ts';
-import { getResponse, createRejection, type TierResponse, type Request } from './messages.ts';
+import {
+  getResponse,
+  createRejection,
+  type TierResponse,
+  type Read,
+  type Request,
+} from './messages.ts';
 import type { TiersMonitor } from './monitor.ts';
 import { FencedCaller } from './write-fence.ts';
 
@@ -228,7 +234,7 @@ export class Caller {
   /**
    * Fans out to all servers. Each has part of the result, so the slowest determines the latency.
    */
-  *#callAll(request: Request): Task<TierResponse> {
+  *#callAll(request: Read): Task<TierResponse> {
     const { servers } = this.#target;
     const owner = this.findOwner(request.key);
     const rendezvousId = this.#rendezvous.begin();
@@ -243,7 +249,9 @@ export class Caller {
       if (left === 0) this.#rendezvous.end(rendezvousId, whole);
     };
     for (let server = 0; server < servers.length; server += 1) {
-      const outstanding = server === 0 ? request : this.#repeat(request);
+      const own: Read =
+        (owner ?? server) === server ? request : { ...request, isForOtherShard: true };
+      const outstanding = server === 0 ? own : this.#repeat(own);
       this.#env.spawn(
         andThen(this.#callPart(server, outstanding), (part) => {
           onResponse(part, server);
@@ -258,9 +266,13 @@ export class Caller {
     return this.#target.findShard?.(key) ?? null;
   }
 
+  /** A hedge needs a server with the same data. A shard has no copy, so it is asked again. */
+  protected findHedgeServer(server: number, { servers, findShard }: Target): number {
+    return findShard === null ? (server + 1) % servers.length : server;
+  }
+
   *#callPart(server: number, request: Request): Task<TierResponse> {
-    const { servers } = this.#target;
-    const next = (server + 1) % servers.length;
+    const next = this.findHedgeServer(server, this.#target);
     return this.#config.hedgeAfterUs === 0
       ? yield* this.#callServer(server, request)
       : yield* this.#race(

@@ -65,13 +65,20 @@ export class GrowingDatabase extends Database {
       this.#handOver(from, (message as Give).key, replyTo);
       return;
     }
-    const { key } = message as Request;
+    const request = message as Request;
+    const { key } = request;
     const proceed = (): void => {
       super.serve(from, message, replyTo);
     };
-    if (this.#handedOver.has(key)) this.env.reply(from, replyTo, createRejection('moved'));
+    if (!this.needsOwnership(request)) proceed();
+    else if (this.#handedOver.has(key)) this.env.reply(from, replyTo, createRejection('moved'));
     else if (this.isFetched(key)) proceed();
     else this.#fetch(key, proceed);
+  }
+
+  /** A fan-out uses only the owner's value, so the other shards neither fetch nor reject the key. */
+  protected needsOwnership(request: Request): boolean {
+    return request.type !== 'Read' || request.isForOtherShard !== true;
   }
 
   /** Returns whether this server has the key's complete data. */

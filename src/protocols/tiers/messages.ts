@@ -11,6 +11,8 @@ export interface Read extends Message {
   readonly key: string;
   /** The cause of the database read that this request leads to. */
   readonly cause: Cause;
+  /** Set if a fan-out sends this to a shard that does not own the key. */
+  readonly isForOtherShard?: true;
 }
 
 export interface Write extends Message {
