@@ -67,6 +67,7 @@ export function compileWorkload(
     keys: countKeys(workload),
     ...(keyNames.length === 0 ? {} : { keyNames }),
     ...(workload.skew === undefined ? {} : { skew: workload.skew }),
+    ...(workload.deletedKeys === undefined ? {} : { deletedKeys: workload.deletedKeys }),
     values: workload.values ?? 'unique',
     thinkMinUs,
     thinkMaxUs,
@@ -78,12 +79,14 @@ export function compileWorkload(
 /** Operations that take no value. */
 const VALUELESS: readonly string[] = ['read', 'delete', 'increment'];
 
-/** Warns if `workload.values` has no effect on the operations in the mix. */
+/** Warns if `workload.values` or `workload.deletedKeys` has no effect on the operations in the mix. */
 export function checkWorkloadValues(
   workload: ScenarioFile['workload'],
   protocol: ProtocolDefinition,
   problems: Problems,
 ): void {
+  if (workload?.deletedKeys !== undefined && workload.mix['delete'] === undefined)
+    problems.warn(['workload', 'deletedKeys'], 'has no effect: the mix has no delete', 'remove it');
   if (workload?.values === undefined) return;
   const isUnused =
     protocol.valueFor !== undefined ||

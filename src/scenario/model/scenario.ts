@@ -59,6 +59,8 @@ export interface WorkloadPlan {
   readonly keyNames?: readonly string[] | undefined;
   /** The Zipf exponent of key popularity. By default, keys are chosen uniformly. */
   readonly skew?: number | undefined;
+  /** Deletes choose among this many of the first keys. By default they choose among all. */
+  readonly deletedKeys?: number | undefined;
   /** The number of distinct values to write, or `unique` for a new value each time. */
   readonly values: 'unique' | number;
   readonly thinkMinUs: number;

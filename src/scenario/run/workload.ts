@@ -84,6 +84,9 @@ export class OperationSource {
     if (this.#generated >= this.#plan.operations) return null;
     this.#generated += 1;
     const f = this.#stream.pick(this.#bag);
+    const { deletedKeys } = this.#plan;
+    if (f === 'delete' && deletedKeys !== undefined)
+      return this.generate(f, this.#stream.pick(this.#keys.slice(0, deletedKeys)));
     const key =
       this.#popularity === null
         ? this.#stream.pick(this.#keys)

@@ -107,6 +107,11 @@ const workload = z.strictObject({
     .min(1, KEY_NAMES)
     .describe('names of the keys, each of which gets the metric NAME-availability')
     .optional(),
+  deletedKeys: count
+    .describe(
+      'number of keys that `delete` chooses from; default: all. Reads of the others identify their writes, which shows more anomalies',
+    )
+    .optional(),
   skew: z
     .number('expected a number from 0 to 10')
     .min(0, 'expected a number from 0 to 10')

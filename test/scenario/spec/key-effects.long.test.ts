@@ -160,6 +160,7 @@ const KEYS: Record<string, [value: unknown, context?: object]> = {
   'workload.keys': [3],
   'workload.keyNames': [['cart']],
   'workload.skew': [3, { workload: { keys: 3 } }],
+  'workload.deletedKeys': [1],
   'workload.values': [2],
   'workload.think': [['50ms', '60ms']],
   'workload.arrivals': [{ perSecond: 20 }],
