@@ -7,7 +7,7 @@ import { parseArgs } from 'node:util';
 
 import { buildSimulator, CACHE } from '../mutants/build.mjs';
 import { openResults } from '../mutants/results.mjs';
-import { LEVEL_SUITES, SUITES } from '../mutants/sources.mjs';
+import { STORE_SUITES, SUITES } from '../mutants/sources.mjs';
 import { TIMING_CHANGES } from './timing-changes.mjs';
 
 const CHECKOUT = join(import.meta.dirname, '../..');
@@ -59,7 +59,7 @@ function drawBugs() {
     .map((line) => JSON.parse(line))
     .filter(
       ({ outcome, suite }) =>
-        outcome === 'violation' && [...SUITES, ...LEVEL_SUITES].includes(suite),
+        outcome === 'violation' && [...SUITES, ...STORE_SUITES].includes(suite),
     )
     .filter(({ name }) => names.length === 0 || names.includes(name))
     .sort((a, b) => (rank(a) < rank(b) ? -1 : 1));

@@ -6,7 +6,7 @@ import { join } from 'node:path';
 import { rolldown } from 'rolldown';
 
 import { SKIP_LAYER_INDEXES } from '../../tools/build/bundle.mjs';
-import { GENERATED_SUITES, LEVEL_SUITES, SUITES } from './sources.mjs';
+import { GENERATED_SUITES, STORE_SUITES, SUITES } from './sources.mjs';
 
 export const CACHE = join(import.meta.dirname, '.cache');
 /** Older checkouts lack it. */
@@ -15,7 +15,7 @@ const GOALS = './search/campaign/goal-tally.ts';
 /** `files` replaces the text of some source files. Returns the bundle's path, hash and suites. */
 export async function buildSimulator(checkout, files = new Map(), exports = '') {
   const toPath = (name) => join(checkout, `scenarios/core/${name}.yaml`);
-  const names = [...SUITES, ...LEVEL_SUITES.filter((name) => existsSync(toPath(name)))];
+  const names = [...SUITES, ...STORE_SUITES.filter((name) => existsSync(toPath(name)))];
   const suites = Object.fromEntries(
     names.map((name) => [name, readFileSync(toPath(name), 'utf8')]),
   );

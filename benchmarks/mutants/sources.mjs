@@ -7,7 +7,7 @@ import { globSync } from 'tinyglobby';
 
 export const SUITES = ['raft', 'redlock', 'zookeeper', '2pc', 'tcc'];
 /** The suites of `replication`, which get no mechanical mutants. Older checkouts lack them. */
-export const LEVEL_SUITES = ['sequential', 'causal'];
+export const STORE_SUITES = ['sequential', 'causal', 'leaderless'];
 /** Protocols without a bundled suite. Their planted bugs run only if they are named. */
 export const GENERATED_SUITES = ['three-phase', 'replication'];
 

@@ -10,5 +10,5 @@ protocol: replication
 config: { writes: primary, reads: session, primaryShows: acknowledged, copiesShow: acknowledged }
 topology: { servers: 3, clients: 4 }
 duration: 3s
-workload: { mix: { read: 3, write: 2 }, keys: 2 }
+workload: { mix: { read: 3, write: 2, delete: 1 }, keys: 2, deletedKeys: 1 }
 faults: default

@@ -19,6 +19,6 @@ script:
   - { id: op151, at: 1.2s, client: c4, do: write, key: x, value: 67 }
   - { id: op152, at: 1.2s, client: c2, do: read, key: x }
   - { id: op155, at: 1.3s, client: c2, do: read, key: y }
-  - { id: op156, at: 1.3s, client: c4, do: write, key: y, value: 70 }
+  - { id: op156, at: 1.295s, client: c4, do: write, key: y, value: 70 }
   - { id: op161, at: 1.3s, client: c2, do: read, key: y }
 properties: { monotonic-reads: violated, linearizable: violated }

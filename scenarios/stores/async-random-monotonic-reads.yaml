@@ -19,7 +19,7 @@ script:
   - { id: op296, at: 2.4s, client: c1, do: read, key: y }
   - { id: op306, at: 2.5s, client: c1, do: read, key: y }
   - { id: op316, at: 2.5s, client: c1, do: read, key: y }
-  - { id: op318, at: 2.6s, client: c4, do: write, key: y, value: 124 }
+  - { id: op318, at: 2.598s, client: c4, do: write, key: y, value: 124 }
   - { id: op319, at: 2.6s, client: c1, do: read, key: y }
   - { id: op323, at: 2.6s, client: c1, do: read, key: y }
 properties: { monotonic-reads: violated, linearizable: violated }

@@ -5,7 +5,7 @@ import { afterAll, expect, it } from 'vitest';
 import { countCases } from '../support/seeds.ts';
 import { Workshop, type CliResult } from './cli.ts';
 
-const SUITES = ['2pc', 'causal', 'raft', 'redlock', 'sequential', 'tcc', 'zookeeper'];
+const SUITES = ['2pc', 'causal', 'leaderless', 'raft', 'redlock', 'sequential', 'tcc', 'zookeeper'];
 
 const page = readFileSync(join(import.meta.dirname, '../../docs/guides/ci.md'), 'utf8');
 const [pullRequest, nightly, failure] = [...page.matchAll(/```shell\n([^]*?)```/g)].map(
@@ -23,7 +23,7 @@ function follow(line: string, seeds = 1): Promise<CliResult> {
   return workshop.cli(command.split(' ').slice(2), { env: { GITHUB_ACTIONS: 'false' } });
 }
 
-it('the pull request job passes the seven suites, also beside a source folder named core', async () => {
+it('the pull request job passes the eight suites, also beside a source folder named core', async () => {
   mkdirSync(workshop.path('core'));
   expect(pullRequest).toHaveLength(1);
   const seeds = countCases({ gate: 10, soak: 50 });

@@ -36,6 +36,80 @@ faults:
   - { at: 50ms, for: 200ms, kind: stalled-disk, target: servers }
   - { at: 220ms, for: 50ms, kind: power-loss, target: servers }`,
   ],
+  'reads-before-sync': [
+    'linearizable',
+    `protocol: replication
+config: { failover: none }
+disk: { unsynced: none }
+script:
+  - { at: 100ms, client: c1, do: write, value: 1 }
+  - { at: 150ms, client: c2, do: read }
+  - { at: 1s, client: c2, do: read }
+faults:
+  - { at: 90ms, for: 200ms, kind: stalled-disk, target: n1 }
+  - { at: 250ms, for: 50ms, kind: power-loss, target: n1 }`,
+  ],
+  'ships-before-sync': [
+    'sequential',
+    `protocol: replication
+config: { failover: none, reads: session }
+disk: { unsynced: none }
+script:
+  - { at: 50ms, client: c1, do: write, key: y, value: 1 }
+  - { at: 100ms, client: c1, do: write, key: x, value: 2 }
+  - { at: 250ms, client: c2, do: read, key: x }
+  - { at: 300ms, client: c2, do: read, key: y }
+  - { at: 3s, client: c1, do: write, key: y, value: 3 }
+  - { at: 3500ms, client: c1, do: read, key: x }
+faults:
+  - { at: 95ms, for: 400ms, kind: stalled-disk, target: n1 }
+  - { at: 450ms, for: 50ms, kind: power-loss, target: n1 }`,
+  ],
+  'tombstone-age-from-version': [
+    'linearizable',
+    `protocol: replication
+config: { writes: quorum, clock: asked, repair: before, deletedKept: 2s, hintsKept: 0s, antiEntropy: 700ms }
+script:
+  - { at: 2500ms, client: c1, do: write, value: 1 }
+  - { at: 2900ms, client: c1, do: delete }
+  - { at: 4500ms, client: c1, do: read }
+faults: [{ at: 2850ms, for: 200ms, kind: isolate, target: n3 }]`,
+  ],
+  'versions-start-again': [
+    'linearizable',
+    `protocol: replication
+config: { writes: quorum, clock: asked, repair: before, deletedKept: 1s }
+script:
+  - { at: 100ms, client: c1, do: write, value: 1 }
+  - { at: 200ms, client: c1, do: write, value: 2 }
+  - { at: 300ms, client: c1, do: delete }
+  - { at: 2050ms, client: c2, do: write, value: 3 }
+  - { at: 2900ms, client: c1, do: read }
+faults: [{ at: 1500ms, for: 800ms, kind: kill, target: n3 }]`,
+  ],
+  'hedges-to-other-shard': [
+    'linearizable',
+    `protocol: tiers
+config:
+  tiers: { n1: { asks: { db: { everyone: true, hedgeAfter: 20ms } } }, db: { servers: [n2, n3] } }
+script:
+  - { at: 100ms, client: c1, do: write, value: 1 }
+  - { at: 500ms, client: c1, do: read }
+  - { at: 900ms, client: c1, do: read }
+faults:
+  - { at: 450ms, for: 200ms, kind: messages, to: n2, delay: 80ms }
+  - { at: 850ms, for: 200ms, kind: messages, to: n3, delay: 80ms }`,
+  ],
+  'fan-out-moves-keys': [
+    'liveness',
+    `protocol: tiers
+config:
+  tiers: { n1: { asks: { n2: { everyone: true, timeout: 100ms } } }, n2: { grows: { by: [n3], at: 200ms } } }
+script:
+  - { at: 50ms, client: c1, do: write, value: 1 }
+  - { at: 100ms, client: c1, do: read }
+  - { at: 500ms, client: c1, do: read }`,
+  ],
   'migration-in-two-files': [
     'linearizable',
     `protocol: tiers
@@ -73,3 +147,17 @@ it.each(Object.entries(CASES))(
     expect(runText(text, seed).properties.filter(({ verdict }) => verdict !== 'holds')).toEqual([]);
   },
 );
+
+it('dueling ballots end only if the backoff grows', () => {
+  const text = `protocol: replication
+config: { writes: quorum, clock: promised, writeCopies: all, readCopies: 1, attemptTimeout: 300ms, copies: 5 }
+topology: { servers: 5, clients: 12 }
+network: { latency: [1ms, 20ms] }
+duration: 500ms
+workload: { mix: { read: 3, write: 1 }, keys: 1 }`;
+  const seed = SEEDS.find(
+    (one) => violatedOf(runText(`${text}\nbug: backoff-stays-short`, one)).length > 0,
+  );
+  expect(seed).toBeDefined();
+  expect(violatedOf(runText(text, seed))).toEqual([]);
+});

@@ -152,8 +152,12 @@ function fitLevelSuite(document: ScenarioDocument, changes: readonly Change[], f
   const name = String(read('protocol'));
   if (read('suiteLevel') === undefined || !Object.hasOwn(PROTOCOLS, name)) return;
   const { basedOn } = toRunSubject(PROTOCOLS[name]!);
+  if (!isBundled(file) || (basedOn ?? name) === document.protocol) return;
   // These settings only select the built-in store.
-  if (isBundled(file) && (basedOn ?? name) !== document.protocol) delete document.config;
+  delete document.config;
+  if (PROTOCOLS[name]!.operations.includes('delete')) return;
+  delete document.workload?.mix['delete'];
+  delete document.workload?.deletedKeys;
 }
 
 /**

@@ -76,7 +76,7 @@ export const configTable = {
   ),
   primaryShows: choice(
     ['applied', 'acknowledged'],
-    'Whether reads on the primary see every applied write or only acknowledged writes.',
+    'Whether reads on the primary see every applied write or only acknowledged writes. With acknowledge: 1 and flush: always, they see only synced writes.',
   ),
   newPrimaryShows: choice(
     ['acknowledged', 'applied'],
@@ -216,7 +216,7 @@ export function expandSystem(input: ConfigInput): ConfigInput {
 
 /**
  * Validates the constraints between keys and returns the resolved configuration.
- * @throws ConfigError if a chain has no replica, or `failoverAfter` is too short for the heartbeats.
+ * @throws ConfigError if there are too few servers, or `failoverAfter` is too short for the heartbeats.
  */
 export function resolveConfig(config: StoreConfig, { serverCount }: ConfigContext): StoreConfig {
   if (config.writes === 'chain' && serverCount < 2)
@@ -224,6 +224,12 @@ export function resolveConfig(config: StoreConfig, { serverCount }: ConfigContex
       'writes',
       'writes: chain needs at least 2 servers, because the first one is the master and stores no data',
       'increase topology.servers',
+    );
+  if (config.writes === 'quorum' && Math.max(config.readCopies, config.writeCopies) > serverCount)
+    throw new ConfigError(
+      'copies',
+      `copies: ${config.copies} needs a quorum of more servers than the topology has (${serverCount})`,
+      'increase topology.servers, or decrease copies',
     );
   if (config.heartbeatUs * 3 > config.failoverAfterUs)
     throw new ConfigError(
@@ -234,7 +240,7 @@ export function resolveConfig(config: StoreConfig, { serverCount }: ConfigContex
   return config;
 }
 
-const READ_MODIFY_WRITE = ['cas', 'append', 'add'];
+export const READ_MODIFY_WRITE: readonly string[] = ['cas', 'append', 'add'];
 
 /**
  * Rejects read-modify-write operations on ABD registers: reads and writes need no consensus, but

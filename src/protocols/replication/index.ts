@@ -30,7 +30,8 @@ import { lane, view } from './view.ts';
 import { markTexts } from './mark-texts.ts';
 import { smallRuns, smallRunVariants } from './small-runs.ts';
 import { idleState, quorumCore } from './liveness.ts';
-import { bySuiteLevel } from './campaign.ts';
+import { selectSuite } from './campaign.ts';
+import { goals } from './quorum/goals.ts';
 
 /** A replicated key-value store that can be configured to behave like many real systems. */
 export const replication: ProtocolDefinition<StoreConfig, StoreMonitor> = defineProtocol({
@@ -102,9 +103,10 @@ export const replication: ProtocolDefinition<StoreConfig, StoreMonitor> = define
     markTexts,
   },
   search: {
-    campaign: { smallRuns, smallRunVariants, variants: [], focuses: [], bySuiteLevel },
+    campaign: { smallRuns, smallRunVariants, variants: [], focuses: [], select: selectSuite },
+    goals,
     monitorState: {
-      ignored: ['config', '#config', '#windows', '#unsettledUs', '#firstFailoverUs'],
+      ignored: ['features', 'config', '#config', '#windows', '#unsettledUs', '#firstFailoverUs'],
     },
   },
 });

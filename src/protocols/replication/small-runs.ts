@@ -1,3 +1,4 @@
+import { omit } from '../../util/index.ts';
 import type { CampaignHints, SmallRun } from '../kit/protocol.ts';
 
 const TIMEOUTS = {
@@ -17,6 +18,12 @@ const CONCURRENT_ADDS = [
   { at: '20ms', client: 'c1', do: 'add', value: 1 },
   { at: '20ms', client: 'c2', do: 'add', value: 2 },
   { at: '100ms', client: 'c1', do: 'read' },
+];
+const WRITE_AND_DELETE = [
+  { at: '20ms', client: 'c1', do: 'write', value: 1 },
+  { at: '50ms', client: 'c2', do: 'delete' },
+  { at: '56ms', client: 'c1', do: 'read' },
+  { at: '200ms', client: 'c1', do: 'read' },
 ];
 
 export const smallRuns: readonly SmallRun[] = [
@@ -46,12 +53,7 @@ export const smallRuns: readonly SmallRun[] = [
     topology,
     config: { ...TIMEOUTS, writes: 'quorum' },
     duration: '600ms',
-    script: [
-      { at: '20ms', client: 'c1', do: 'write', value: 1 },
-      { at: '50ms', client: 'c2', do: 'delete' },
-      { at: '56ms', client: 'c1', do: 'read' },
-      { at: '200ms', client: 'c1', do: 'read' },
-    ],
+    script: WRITE_AND_DELETE,
   },
   {
     name: 'two conflicting ballots',
@@ -149,5 +151,30 @@ export const causalRuns: readonly SmallRun[] = [
       { at: '36ms', client: 'c3', do: 'read', key: 'y' },
       { at: '44ms', client: 'c3', do: 'read', key: 'x' },
     ],
+  },
+];
+
+const CLIENT_TIMEOUTS = omit(TIMEOUTS, 'failoverAfter', 'attemptTimeout');
+
+export const leaderlessRuns: readonly SmallRun[] = [
+  {
+    name: 'two reads that follow a delete',
+    topology,
+    config: CLIENT_TIMEOUTS,
+    duration: '400ms',
+    script: WRITE_AND_DELETE,
+  },
+  {
+    name: 'a write after a delete, which one replica misses',
+    topology,
+    config: { ...CLIENT_TIMEOUTS, copies: 3, writeCopies: 2, readCopies: 2 },
+    duration: '400ms',
+    script: [
+      { at: '20ms', client: 'c1', do: 'delete' },
+      { at: '60ms', client: 'c1', do: 'write', value: 1 },
+      { at: '120ms', client: 'c2', do: 'read' },
+      { at: '200ms', client: 'c1', do: 'read' },
+    ],
+    faults: [{ at: '50ms', for: '50ms', kind: 'isolate', target: 'n2' }],
   },
 ];

@@ -46,6 +46,7 @@ export function measureGoals(name: string, result: RunResult): GoalTally {
     });
   if (scenario.nemesis === null || monitor === null) return tally;
   for (const goal of goals) {
+    if (goal.existsIn?.(scenario.config as never) === false) continue;
     const isReached = goal.isReached(monitor);
     addCount(tally, {
       scenario: name,

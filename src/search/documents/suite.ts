@@ -20,9 +20,11 @@ export function withoutSuiteTag(document: ScenarioDocument): ScenarioDocument {
 
 /** Returns the settings, focuses and small runs of a protocol that fit this scenario. */
 export function selectHints(
-  { suiteLevel }: ScenarioDocument,
+  document: ScenarioDocument,
   protocol: ProtocolDefinition | undefined,
 ): CampaignHints | undefined {
   const hints = protocol?.campaign;
-  return suiteLevel === undefined ? hints : (hints?.bySuiteLevel?.[suiteLevel] ?? hints);
+  const { suiteLevel, config = {}, workload, script = [] } = document;
+  const operations = [...Object.keys(workload?.mix ?? {}), ...script.map((step) => step.do)];
+  return hints?.select?.({ isSuite: isSuite(document), suiteLevel, config, operations }) ?? hints;
 }

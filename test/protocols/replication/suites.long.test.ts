@@ -10,25 +10,38 @@ import {
 } from '../../../src/search/documents/document.ts';
 import { applySwarm } from '../../../src/search/strategies/swarm.ts';
 import { findBySeed } from '../../support/find-seed.ts';
+import { listSeeds } from '../../support/seeds.ts';
 
 /** The seeds that show the bugs. */
 const PINNED: Readonly<Record<string, number>> = {
-  'follows-the-shorter-log': 16,
-  'wall-clock-versions': 67,
+  'follows-the-shorter-log': 7,
+  'wall-clock-versions': 14,
+  'does-not-write-back': 49,
+  'forgets-deletions-at-once': 330,
+  'old-tombstone-wins': 26,
+  'tombstone-always-wins': 26,
+  'last-arrival-wins': 6,
+  'write-token-per-key': 20,
   'keeps-applied-changes': 4,
   'omits-dependencies': 7,
 };
 
+function readSuite(suite: string, more = '') {
+  const file = `scenarios/core/${suite}.yaml`;
+  return readSubject(readFileSync(file, 'utf8') + more, file);
+}
+
+function runSeed(subject: ReturnType<typeof readSuite>, number: number | string) {
+  const seed = String(number);
+  const scenario = compileDocument(withDocument(subject, applySwarm(subject, seed, false)));
+  return runScenario(scenario, { seed, judgeBug: false }).properties;
+}
+
 /** Returns the violated properties of a run that has any. */
 function findViolations(suite: string, bug: string, count = 500): string[] | undefined {
-  const file = `scenarios/core/${suite}.yaml`;
-  const subject = readSubject(`${readFileSync(file, 'utf8')}bug: ${bug}`, file);
-  return findBySeed({ pinned: PINNED[bug], count }, (number) => {
-    const seed = String(number);
-    const scenario = compileDocument(withDocument(subject, applySwarm(subject, seed, false)));
-    const violated = runScenario(scenario, { seed, judgeBug: false }).properties.filter(
-      ({ verdict }) => verdict === 'violated',
-    );
+  const subject = readSuite(suite, `bug: ${bug}`);
+  return findBySeed({ pinned: PINNED[bug], count }, (seed) => {
+    const violated = runSeed(subject, seed).filter(({ verdict }) => verdict === 'violated');
     return violated.length > 0 ? violated.map(({ name }) => name) : undefined;
   });
 }
@@ -36,7 +49,6 @@ function findViolations(suite: string, bug: string, count = 500): string[] | und
 it.each([
   ['sequential', 'write-token-per-key', 'sequential'],
   ['sequential', 'waits-for-own-replica', 'liveness'],
-  ['causal', 'last-arrival-wins', 'causal-convergence'],
 ])('the suite %s finds %s with %s alone', (suite, bug, property) => {
   expect(findViolations(suite, bug)).toEqual([property]);
 });
@@ -46,6 +58,10 @@ it.each([
   ['sequential', 'follows-the-shorter-log', 'acknowledged-kept'],
   ['causal', 'region-ignores-token', 'weak-causal'],
   ['causal', 'wall-clock-versions', 'causal-convergence'],
+  ['causal', 'last-arrival-wins', 'copies-agree'],
+  ['leaderless', 'does-not-write-back', 'linearizable'],
+  ['leaderless', 'forgets-deletions-at-once', 'linearizable'],
+  ['leaderless', 'reads-what-may-be-passed-over', 'linearizable'],
   ['causal', 'keeps-applied-changes', 'state-bounded'],
 ])('the suite %s finds %s with %s', (suite, bug, property) => {
   expect(findViolations(suite, bug)).toContain(property);
@@ -55,7 +71,29 @@ it('lagging links show missing dependencies within a short campaign', () => {
   expect(findViolations('causal', 'omits-dependencies', 30)).toContain('weak-causal');
 });
 
+it.each([
+  ['leaderless', 'old-tombstone-wins'],
+  ['causal', 'tombstone-always-wins'],
+])('the default seeds of %s find %s', (suite, bug) => {
+  expect(findViolations(suite, bug, 100)).toBeDefined();
+});
+
+it.each(['sequential', 'causal', 'leaderless'])('the checkers decide the runs of %s', (suite) => {
+  const subject = readSuite(suite);
+  for (const seed of listSeeds({ gate: 15, soak: 1_000 })) {
+    const undecided = runSeed(subject, seed).filter(
+      ({ verdict }) => verdict === 'inconclusive' || verdict === 'violated',
+    );
+    expect(undecided, `seed ${seed}`).toEqual([]);
+  }
+});
+
 it.each(['wall', 'asked'])('regions with clock: %s promise no causal order', (clock) => {
   const config = replication.parseConfig({ writes: 'regions', causal: true, clock }, 3);
   expect(replication.promises!(config)).toEqual([]);
+});
+
+it('a quorum must fit into the topology', () => {
+  expect(() => replication.parseConfig({ writes: 'quorum', copies: 4 }, 2)).toThrow(/copies: 4/);
+  expect(replication.parseConfig({ writes: 'quorum', copies: 4 }, 3).writeCopies).toBe(3);
 });

@@ -16,7 +16,7 @@ const countValues = (documents, key) =>
     ),
   ).size;
 
-describe.each(['raft', 'redlock', 'zookeeper', '2pc', 'tcc', 'sequential', 'causal'])(
+describe.each(['raft', 'redlock', 'zookeeper', '2pc', 'tcc', 'sequential', 'causal', 'leaderless'])(
   'the suite %s',
   (name) => {
     const suite = readSuite(name);

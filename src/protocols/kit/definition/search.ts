@@ -69,6 +69,8 @@ export interface CoverageGoal<Monitor = unknown> {
    * @defaultValue 20
    */
   readonly minRuns?: number;
+  /** Whether the configuration has this goal at all. If not, no summary names it. @internal */
+  existsIn?(config: never): boolean;
 }
 
 /** A few operations, at each step of which the systematic search tries each fault. */
@@ -107,6 +109,15 @@ export interface UnevenTimer {
   readonly outsiderConfig?: Readonly<Record<string, unknown>>;
 }
 
+/** What distinguishes the suites of one protocol. @internal */
+export interface SuiteTraits {
+  readonly isSuite: boolean;
+  readonly suiteLevel: 'sequential' | 'causal' | undefined;
+  readonly config: Readonly<Record<string, unknown>>;
+  /** The operations of the workload and the script. */
+  readonly operations: readonly string[];
+}
+
 /** The settings that a campaign may vary beyond the scenario. */
 export interface CampaignHints {
   /**
@@ -126,8 +137,8 @@ export interface CampaignHints {
    * own `config:`, or does not compile with it.
    */
   readonly suiteVariants?: CampaignHints['variants'];
-  /** Other settings, focuses and small runs for a scenario with this `suiteLevel`. @internal */
-  readonly bySuiteLevel?: Readonly<Record<'sequential' | 'causal', CampaignHints>>;
+  /** Returns other settings, focuses and small runs, if the protocol has several suites. @internal */
+  readonly select?: (scenario: SuiteTraits) => CampaignHints | undefined;
   /** The `config:` keys that a suite never varies and the faults that it never draws, with reasons. */
   readonly unvaried?: Readonly<Record<string, string>>;
   /**

@@ -14,6 +14,12 @@ class ReadsUnchosenValue extends CasPaxosNode {
   }
 }
 
+class BackoffStaysShort extends CasPaxosNode {
+  protected override getMaxBackoffUs(ballotUs: number): number {
+    return ballotUs;
+  }
+}
+
 const BALLOTS = { writes: 'quorum', clock: 'promised' };
 /** Delays writes to two replicas, so that the third has each value long before them. */
 const SLOW_TO_TWO = {
@@ -45,5 +51,16 @@ export const agreementBugs: readonly PlantedBug<StoreClasses>[] = [
     rarity: 'easy',
     setup: { config: BALLOTS, faults: [SLOW_TO_TWO] },
     classes: { agreeing: ReadsUnchosenValue },
+  },
+  {
+    id: 'backoff-stays-short',
+    mutation:
+      'The backoff after a failed ballot stays so short that proposers keep preempting each other.',
+    source: 'a bug that this implementation had',
+    caughtBy: ['copies-agree', 'liveness'],
+    needs: ['many clients on one key', 'reads that must write'],
+    rarity: 'medium',
+    setup: { config: { ...BALLOTS, writeCopies: 'all', readCopies: 1 }, byScript: true },
+    classes: { agreeing: BackoffStaysShort },
   },
 ];

@@ -45,13 +45,20 @@ class WallClockVersions extends RegionNode {
   readonly #wallClock = new VersionClock(this.env, 'wall');
 
   protected override createVersion(): Version {
-    return this.#wallClock.next(undefined);
+    return this.#wallClock.next();
   }
 }
 
 class LastArrivalWins extends RegionNode {
   protected override mergeValue(change: Change): void {
     if (change.adds === null) this.records.delete(change.stored.key);
+    super.mergeValue(change);
+  }
+}
+
+class TombstoneAlwaysWins extends RegionNode {
+  protected override mergeValue(change: Change): void {
+    if (change.stored.isDeleted) this.records.delete(change.stored.key);
     super.mergeValue(change);
   }
 }
@@ -70,7 +77,7 @@ const SEQUENTIAL = {
 const CAUSAL = { writes: 'regions', causal: true };
 const CAUSAL_LEVELS = ['causal-convergence', 'weak-causal'];
 
-/** Bugs of sequential and causal stores that violate no invariant of the replicas. */
+/** Bugs of sequential and causal stores, most of which violate no invariant of the replicas. */
 export const levelBugs: readonly PlantedBug<StoreClasses>[] = [
   {
     id: 'write-token-per-key',
@@ -130,11 +137,21 @@ export const levelBugs: readonly PlantedBug<StoreClasses>[] = [
     id: 'last-arrival-wins',
     mutation: 'Of two concurrent writes, a region keeps the one that arrives last.',
     source: 'Lloyd et al. 2011 (COPS), convergent conflict handling',
-    caughtBy: ['causal-convergence'],
+    caughtBy: ['causal-convergence', 'copies-agree'],
     needs: ['concurrent writes to one key'],
     rarity: 'easy',
     setup: { config: CAUSAL },
     classes: { region: LastArrivalWins },
+  },
+  {
+    id: 'tombstone-always-wins',
+    mutation: 'A region lets a deletion replace a newer write.',
+    source: 'github.com/weaviate/weaviate/issues/12361',
+    caughtBy: ['copies-agree', ...CAUSAL_LEVELS],
+    needs: ['a deletion and a concurrent write to one key'],
+    rarity: 'easy',
+    setup: { config: CAUSAL },
+    classes: { region: TombstoneAlwaysWins },
   },
   {
     id: 'keeps-applied-changes',

@@ -85,6 +85,18 @@ class ReadsRewindAtRestart extends Replica {
   }
 }
 
+class ReadsBeforeSync extends Replica {
+  protected override commitsBySync(): boolean {
+    return false;
+  }
+}
+
+class ShipsBeforeSync extends Replica {
+  protected override shipsAfterSync(): boolean {
+    return false;
+  }
+}
+
 /** Overrides the write mode in every scenario, including the multi-region ones. */
 const ONE_PRIMARY = { writes: 'primary' };
 const SAFE = { ...ONE_PRIMARY, acknowledge: 'majority', primaryShows: 'acknowledged' };
@@ -287,6 +299,26 @@ export const primaryBugs: readonly PlantedBug<StoreClasses>[] = [
       byScript: true,
     },
     classes: { replica: ReadsRewindAtRestart },
+  },
+  {
+    id: 'reads-before-sync',
+    mutation: 'A primary that waits for no replica exposes a write before its fsync.',
+    source: 'a bug that this implementation had',
+    caughtBy: ['linearizable'],
+    needs: ['a read during the fsync of a write', 'a power loss'],
+    rarity: 'hard',
+    setup: { config: { ...ONE_PRIMARY, failover: 'none' }, byScript: true },
+    classes: { replica: ReadsBeforeSync },
+  },
+  {
+    id: 'ships-before-sync',
+    mutation: 'A primary that is never replaced and waits for no replica ships unsynced writes.',
+    source: 'a bug that this implementation had',
+    caughtBy: ['sequential'],
+    needs: ['a read at a replica during the fsync of the primary', 'a power loss'],
+    rarity: 'hard',
+    setup: { config: { ...ONE_PRIMARY, failover: 'none', reads: 'session' }, byScript: true },
+    classes: { replica: ShipsBeforeSync },
   },
 ];
 

@@ -1,8 +1,10 @@
 import type { Outcome, PlantedBug } from '../../kit/protocol.ts';
 import type { StoreClasses } from '../node.ts';
 import { StoreClient } from '../client.ts';
+import type { Fetched } from '../quorum/messages.ts';
 import { QuorumNode } from '../quorum/quorum-node.ts';
 import { preferenceList } from '../quorum/ring.ts';
+import type { Stored } from '../quorum/stored.ts';
 import { repeatAt } from './primary-bugs.ts';
 
 class ReadsTooFew extends QuorumNode {
@@ -41,6 +43,27 @@ class TimeoutIsFailure extends StoreClient {
 class CountsUnsyncedCopies extends QuorumNode {
   protected override isStable(): boolean {
     return true;
+  }
+}
+
+class OldTombstoneWins extends QuorumNode {
+  protected override resolve(found: readonly (Stored | null)[]): Stored | undefined {
+    const newest = super.resolve(found);
+    const tombstone = found.find((stored) => stored?.isDeleted);
+    if (!tombstone || newest?.isDeleted !== false) return newest;
+    return { ...tombstone, version: this.clock.next(newest.version.timeUs) };
+  }
+}
+
+class TombstoneAgeFromVersion extends QuorumNode {
+  protected override mayForget(stored: Stored): boolean {
+    return stored.isDeleted && super.mayForget({ ...stored, deletedUs: stored.version.timeUs });
+  }
+}
+
+class VersionsStartAgain extends QuorumNode {
+  protected override findHighestTime(responses: readonly Fetched[]): number {
+    return super.findHighestTime(responses.map((response) => ({ ...response, droppedUs: 0 })));
   }
 }
 
@@ -99,8 +122,7 @@ export const quorumBugs: readonly PlantedBug<StoreClasses>[] = [
     needs: ['a replica that missed the deletion'],
     rarity: 'medium',
     setup: {
-      // Tombstones are collected at 2.49 s and at 4.98 s, when one replica has missed the last
-      // deletions.
+      // Tombstones are collected every second, so at 5 s one replica has missed the last deletions.
       config: { writes: 'quorum', deletedKept: '2490ms', hintsKept: '0s' },
       faults: [{ id: 'away', at: '4400ms', kind: 'kill', target: 'n3', for: '600ms' }],
     },
@@ -128,5 +150,35 @@ export const quorumBugs: readonly PlantedBug<StoreClasses>[] = [
     rarity: 'hard',
     setup: { config: ABD, byScript: true },
     classes: { quorum: CountsUnsyncedCopies },
+  },
+  {
+    id: 'old-tombstone-wins',
+    mutation: 'Read repair prefers a tombstone to a newer write, and deletes the key again.',
+    source: 'github.com/weaviate/weaviate/issues/12361',
+    caughtBy: ['linearizable'],
+    needs: ['a replica that has a deletion but not the next write'],
+    rarity: 'easy',
+    setup: { config: ABD, faults: [SLOW_WRITES] },
+    classes: { quorum: OldTombstoneWins },
+  },
+  {
+    id: 'tombstone-age-from-version',
+    mutation: "A replica takes a tombstone's age from its version, although that is a counter.",
+    source: 'a bug that this implementation had',
+    caughtBy: ['acknowledged-kept', 'linearizable'],
+    needs: ['a run that outlasts deletedKept', 'a replica that missed the deletion'],
+    rarity: 'hard',
+    setup: { config: ABD, byScript: true },
+    classes: { quorum: TombstoneAgeFromVersion },
+  },
+  {
+    id: 'versions-start-again',
+    mutation: "Once a read quorum has dropped a tombstone, the key's versions start again from 1.",
+    source: 'a bug that this implementation had',
+    caughtBy: ['acknowledged-kept', 'linearizable'],
+    needs: ['a write when only some replicas have dropped the tombstone'],
+    rarity: 'hard',
+    setup: { config: ABD, byScript: true },
+    classes: { quorum: VersionsStartAgain },
   },
 ];

@@ -241,8 +241,26 @@ export class Replica extends StoreServer<StoreRecord, ReplicaMessage> implements
   /** Returns the state that reads on this server see. */
   visibleState(): PrefixState {
     const { primaryShows, copiesShow } = this.config;
+    if (this.role === 'primary' && this.commitsBySync()) return this.acknowledged;
     const rule = this.role === 'primary' ? primaryShows : copiesShow;
     return rule === 'applied' ? this.applied : this.acknowledged;
+  }
+
+  /**
+   * If a write waits only for the primary's fsync, that fsync commits it. A power loss would take
+   * back what a client had read before then.
+   */
+  protected commitsBySync(): boolean {
+    return this.config.acknowledge === 1 && this.config.flush === 'always';
+  }
+
+  /**
+   * Returns true if only synced writes may be shipped. Where the store loses no committed write,
+   * a replica must not expose one that the primary's power loss can take back.
+   */
+  protected shipsAfterSync(): boolean {
+    const isLossless = this.config.failover === 'none' || this.#servers.length <= 2;
+    return this.config.flush === 'buffered' || (isLossless && this.commitsBySync());
   }
 
   /**
@@ -431,12 +449,8 @@ export class Replica extends StoreServer<StoreRecord, ReplicaMessage> implements
     this.env.setTimer('ship', this.#pauseUs());
   }
 
-  /**
-   * Returns the number of writes that may be shipped. In `buffered` mode, unflushed writes are not
-   * shipped.
-   */
   #shippable(): number {
-    return this.config.flush === 'buffered' ? this.flushed : this.writes.length;
+    return this.shipsAfterSync() ? this.flushed : this.writes.length;
   }
 
   #pauseUs(): number {
@@ -576,6 +590,9 @@ export class Replica extends StoreServer<StoreRecord, ReplicaMessage> implements
     this.log.force(() => {
       if (this.writes.lineage !== lineage) return;
       this.flushed = Math.max(this.flushed, length);
+      const { flush, shipEveryUs } = this.config;
+      const isHeldBack = this.role === 'primary' && flush === 'always' && this.shipsAfterSync();
+      if (isHeldBack && shipEveryUs === 0) this.#ship();
       this.#progress();
     });
   }

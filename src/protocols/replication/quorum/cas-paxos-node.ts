@@ -12,7 +12,9 @@ interface Agreed extends Stored {
   readonly included: Readonly<Record<number, number>>;
 }
 
-const NOTHING = { kind: 'stored', value: null, isDeleted: true, included: {} } as const;
+const NOTHING = { kind: 'stored', value: null, included: {} } as const;
+
+const MAX_DOUBLINGS = 10;
 
 interface Change {
   /** A client operation, or `agree`, which only brings the replicas to the same value. */
@@ -27,7 +29,6 @@ interface Change {
   readonly untilUs: number;
   readonly then: (status: Status, value: unknown) => void;
   proposed: Stored | null;
-  tries: number;
 }
 
 /**
@@ -40,6 +41,8 @@ export class CasPaxosNode extends QuorumNode {
   readonly #promised = new Map<string, Version>();
   /** For each key, the queue of pending changes, which run one at a time. */
   readonly #waiting = new Map<string, Change[]>();
+  /** For each key, the ballots that have failed since this server last completed a change. */
+  readonly #failures = new Map<string, number>();
   #changes = 0;
 
   protected override replay(records: readonly QuorumRecord[]): void {
@@ -104,6 +107,12 @@ export class CasPaxosNode extends QuorumNode {
     );
   }
 
+  /** Returns the longest pause after a failed ballot that took `ballotUs`. */
+  protected getMaxBackoffUs(ballotUs: number, failures: number): number {
+    const maxUs = Math.max(ballotUs, 2 * this.config.operationTimeoutUs);
+    return Math.min(ballotUs * (1 << Math.min(failures - 1, MAX_DOUBLINGS)), maxUs);
+  }
+
   protected override storeLocally(stored: Stored, then: (isTaken: boolean) => void): void {
     if (!this.mayAccept(stored)) {
       then(false);
@@ -131,7 +140,7 @@ export class CasPaxosNode extends QuorumNode {
     this.#changes += 1;
     const untilUs = this.env.monotonicUs() + this.config.operationTimeoutUs;
     const number = this.#changes;
-    const change: Change = { f, key, value, number, untilUs, then, proposed: null, tries: 0 };
+    const change: Change = { f, key, value, number, untilUs, then, proposed: null };
     const waiting = this.#waiting.get(key);
     if (waiting !== undefined) waiting.push(change);
     else {
@@ -152,9 +161,12 @@ export class CasPaxosNode extends QuorumNode {
   #prepare(change: Change): void {
     const { key } = change;
     const beganUs = this.env.monotonicUs();
-    const version = this.clock.next(undefined);
+    if (beganUs >= change.untilUs) {
+      this.#giveUp(change);
+      return;
+    }
+    const version = this.clock.next();
     const quorum = this.readQuorum();
-    change.tries += 1;
     this.callQuorum<Promised>({
       copies: this.findReplicas(key),
       message: { type: 'Prepare', key, version },
@@ -193,11 +205,11 @@ export class CasPaxosNode extends QuorumNode {
         this.#done(change, status, held);
         return;
       }
-      stored = { ...(newest ?? { ...NOTHING, key }), version };
+      stored = { ...(newest ?? { ...NOTHING, key, ...this.describeDeletion('delete') }), version };
     } else {
       const included = { ...newest?.included, [version.writer]: number };
-      const isDeleted = f === 'delete';
-      stored = { kind: 'stored', key, value: effect.value, version, isDeleted, included };
+      const deletion = this.describeDeletion(f);
+      stored = { kind: 'stored', key, value: effect.value, version, ...deletion, included };
       this.observer?.began(stored);
       change.proposed = stored;
     }
@@ -208,21 +220,20 @@ export class CasPaxosNode extends QuorumNode {
   }
 
   #done(change: Change, status: Status, value: unknown): void {
+    this.#failures.delete(change.key);
     if (status === 'ok' && change.proposed !== null) this.observer?.acknowledged(change.proposed);
     this.#end(change, status, value);
   }
 
   /**
    * Retries after a random, growing backoff, so that dueling proposers eventually stop preempting
-   * each other.
+   * each other. It carries over to the next change, or a timeout would start the duel again.
    */
   #retry(change: Change, beganUs: number): void {
-    const nowUs = this.env.monotonicUs();
-    if (nowUs >= change.untilUs) {
-      this.#giveUp(change);
-      return;
-    }
-    const pauseUs = this.env.random('ballots').below((nowUs - beganUs) * change.tries + 1);
+    const failures = (this.#failures.get(change.key) ?? 0) + 1;
+    this.#failures.set(change.key, failures);
+    const maxUs = this.getMaxBackoffUs(this.env.monotonicUs() - beganUs, failures);
+    const pauseUs = this.env.random('ballots').below(maxUs + 1);
     const retry = (): void => {
       this.#prepare(change);
     };

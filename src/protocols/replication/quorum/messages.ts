@@ -44,6 +44,8 @@ export interface Fetched {
   readonly type: 'Fetched';
   /** False while the replica waits for the fsync of `stored`. */
   readonly isStable: boolean;
+  /** The highest timestamp of a tombstone that the replica has dropped, if there is one. */
+  readonly droppedUs?: number;
   readonly stored: Stored | null;
 }
 

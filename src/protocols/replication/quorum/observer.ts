@@ -1,6 +1,9 @@
 import type { NodeId } from '../../../sim/index.ts';
 import type { Stored } from './stored.ts';
 
+/** A mechanism of the leaderless store that a campaign must exercise. */
+export type Feature = 'repair' | 'hint' | 'tombstone';
+
 /** Callbacks from the servers to the monitor of leaderless and multi-region replication. */
 export interface VersionObserver {
   /** Called when a write is assigned its version. */
@@ -8,6 +11,8 @@ export interface VersionObserver {
   acknowledged(stored: Stored): void;
   /** Called when a replica has this write or a newer one. */
   has(replica: NodeId, stored: Stored): void;
+  /** Reports the version that a region's reads return, which a faulty merge can set back. */
+  exposes(replica: NodeId, stored: Stored): void;
   recovered(replica: NodeId, all: readonly Stored[]): void;
   /**
    * Called when a region applies a counter increment. The same increment may be reported several
@@ -18,4 +23,5 @@ export interface VersionObserver {
   counts(replica: NodeId, key: string, sum: number): void;
   /** Called when a replica drops the key's tombstone. */
   collected(replica: NodeId, key: string): void;
+  used(feature: Feature): void;
 }

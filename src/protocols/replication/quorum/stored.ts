@@ -15,6 +15,8 @@ export interface Stored {
   readonly value: unknown;
   readonly version: Version;
   readonly isDeleted: boolean;
+  /** The wall clock at a deletion, if tombstones expire. A version may be a mere counter. */
+  readonly deletedUs?: number;
 }
 
 export function isLater(one: Version, other: Version): boolean {

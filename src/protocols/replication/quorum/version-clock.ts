@@ -1,5 +1,5 @@
 import type { NodeEnv } from '../../../sim/index.ts';
-import type { Stored, Version } from './stored.ts';
+import type { Version } from './stored.ts';
 
 /**
  * Source of a new version's timestamp.
@@ -31,10 +31,10 @@ export class VersionClock {
     if (isLogicalClock(this.#rule)) this.#lastUs = Math.max(this.#lastUs, version.timeUs);
   }
 
-  /** Returns a new version. `held` is the newest version found on a read quorum. */
-  next(held: Stored | undefined): Version {
+  /** Returns a new version. `afterUs` is the highest timestamp found on a read quorum. */
+  next(afterUs = 0): Version {
     const { id, incarnation, nodeCount } = this.#env;
-    const nowUs = this.#rule === 'asked' ? (held?.version.timeUs ?? 0) + 1 : this.#env.wallUs();
+    const nowUs = this.#rule === 'asked' ? afterUs + 1 : this.#env.wallUs();
     this.#lastUs = Math.max(nowUs, this.#lastUs + 1);
     return { timeUs: this.#lastUs, writer: incarnation * nodeCount + id };
   }

@@ -1,6 +1,6 @@
 import type { NodeId } from '../../../sim/index.ts';
 import { fact, type FactOrText } from '../../../checker/index.ts';
-import { addToGroup } from '../../../util/index.ts';
+import { addToGroup, getOrCreate } from '../../../util/index.ts';
 import { createViolation, ViolationReporter } from '../../kit/violations.ts';
 import type {
   FigureSeries,
@@ -11,7 +11,7 @@ import type {
 } from '../../kit/protocol.ts';
 import type { StoreConfig } from '../config.ts';
 import { quantile, type ReplicaMetrics, type StoreMonitor } from '../monitor.ts';
-import type { VersionObserver } from './observer.ts';
+import type { Feature, VersionObserver } from './observer.ts';
 import { preferenceList } from './ring.ts';
 import { isNewer, findNewest, type Stored } from './stored.ts';
 
@@ -27,11 +27,14 @@ interface Write {
 
 /** Checks and measures the replicas of a leaderless or multi-region store. */
 export class VersionMonitor implements StoreMonitor, VersionObserver {
+  readonly features: Set<Feature> = new Set();
   readonly #reporter: ViolationReporter;
   readonly #config: StoreConfig;
   readonly #servers: readonly NodeId[];
   readonly #nowUs: () => number;
   readonly #replicas = new Map<NodeId, Map<string, Stored>>();
+  /** For each key, the version that each region returns. */
+  readonly #exposed = new Map<string, Map<NodeId, Stored>>();
   readonly #writes = new Map<Stored, Write>();
   /** For each key, the acknowledged writes that have not reached all replicas. */
   readonly #open = new Map<string, Write[]>();
@@ -102,6 +105,10 @@ export class VersionMonitor implements StoreMonitor, VersionObserver {
     this.#open.set(stored.key, left);
   }
 
+  exposes(replica: NodeId, stored: Stored): void {
+    getOrCreate(this.#exposed, stored.key, () => new Map<NodeId, Stored>()).set(replica, stored);
+  }
+
   recovered(replica: NodeId, all: readonly Stored[]): void {
     const kept = new Map(all.map((stored) => [stored.key, stored]));
     if (this.#injected?.hasHit(replica, 'loses-unsynced-data') === true) {
@@ -117,6 +124,22 @@ export class VersionMonitor implements StoreMonitor, VersionObserver {
     if (this.#heardOf.has(stored)) return;
     this.#heardOf.add(stored);
     this.#added.set(stored.key, (this.#added.get(stored.key) ?? 0) + amount);
+  }
+
+  used(feature: Feature): void {
+    this.features.add(feature);
+  }
+
+  couldUse(feature: Feature): boolean {
+    const { copies, readCopies, clock, repair, hintsKeptUs } = this.#config;
+    const writes = [...this.#writes.keys()];
+    if (copies === 1 || writes.length === 0) return false;
+    if (feature === 'hint') return hintsKeptUs > 0;
+    // Ballots replace the reads that compare replicas.
+    if (clock === 'promised') return false;
+    if (feature === 'repair') return repair !== 'never';
+    const hasBoth = new Set(writes.map(({ isDeleted }) => isDeleted)).size === 2;
+    return readCopies > 1 && hasBoth;
   }
 
   counts(replica: NodeId, key: string, sum: number): void {
@@ -152,20 +175,26 @@ export class VersionMonitor implements StoreMonitor, VersionObserver {
       }
     for (const key of new Set([...this.#writes.keys()].map((stored) => stored.key))) {
       const homes = this.#findReplicas(key);
-      const newest = findNewest(homes.map((id) => this.#replicas.get(id)!.get(key) ?? null));
-      const behind = homes.find(
-        (id) => newest !== undefined && isNewer(newest, this.#replicas.get(id)!.get(key)),
-      );
-      if (behind !== undefined)
-        return [
-          createViolation(
-            'copies-agree',
-            [behind],
-            fact`${this.#reporter.name(behind)} has ${formatStored(this.#replicas.get(behind)!.get(key))} for ${key}, but other replicas have ${formatStored(newest)}.`,
-          ),
-        ];
+      const received = new Map(homes.map((id) => [id, this.#replicas.get(id)!.get(key)]));
+      const violation = this.#compare(key, received) ?? this.#compare(key, this.#exposed.get(key));
+      if (violation !== undefined) return [violation];
     }
     return [];
+  }
+
+  #compare(
+    key: string,
+    copies: ReadonlyMap<NodeId, Stored | undefined> = new Map(),
+  ): InvariantViolation | undefined {
+    const newest = findNewest([...copies.values()].map((stored) => stored ?? null));
+    const behind = [...copies].find(([, stored]) => newest && isNewer(newest, stored));
+    if (behind === undefined) return undefined;
+    const [replica, stored] = behind;
+    return createViolation(
+      'copies-agree',
+      [replica],
+      fact`${this.#reporter.name(replica)} has ${formatStored(stored)} for ${key}, but other replicas have ${formatStored(newest)}.`,
+    );
   }
 
   /**
