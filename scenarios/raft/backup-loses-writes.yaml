@@ -12,7 +12,12 @@ topology: { servers: [a, b, c], clients: 1 }
 config: { reads: readIndex }
 network: { latency: 5ms }
 duration: 6s
-properties: { linearizable: violated }
+properties:
+  linearizable: violated
+  leader-completeness: violated
+  state-machine-safety: violated
+  answers-follow-the-log: violated
+  committed-never-removed: violated
 script:
   - { id: w1, at: 500ms, client: c1, do: write, key: x, value: 1 }
   - { id: w2, at: 2s, client: c1, do: write, key: x, value: 2 }

@@ -103,3 +103,4 @@ export {
   type ViolationMessage,
   type ViolationSubject,
 } from './kit/violation-subject.ts';
+export { describeExemption, type Exemption, type Revision } from './kit/exemption.ts';

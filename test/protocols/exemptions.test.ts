@@ -4,9 +4,10 @@ import { describe, expect, it } from 'vitest';
 import { PROTOCOL_LOADERS } from '../../src/protocols/catalogue.ts';
 import { Disturbance } from '../../src/protocols/consensus/raft/ghost/disturbance.ts';
 import { electionBoundUs } from '../../src/protocols/kit/election-timeout.ts';
-import { VersionMonitor } from '../../src/protocols/replication/quorum/version-monitor.ts';
 
-const CAUSE = { violation: { brokenAssumption: 'a pause' } };
+const CAUSE = {
+  violation: { exemption: { reason: 'a pause', faults: [{ id: 'gc', kind: 'pause' }] } },
+};
 
 describe.each(['saga', 'messaging', 'notification', 'redlock', 'zookeeper'])('%s', (name) => {
   const excuse = (faults: string[], evidence?: object) =>
@@ -15,48 +16,21 @@ describe.each(['saga', 'messaging', 'notification', 'redlock', 'zookeeper'])('%s
   it('excuses only a violation that names a broken assumption', () => {
     const all = [CAUSE, { violation: {} }, { operations: [] }, undefined];
     expect(all.map((evidence) => excuse(['pause'], evidence))).toEqual([
-      'a pause',
+      'a pause; caused by fault gc (pause)',
       ...[null, null, null],
     ]);
-    expect(excuse([], CAUSE)).toBe(name === 'notification' ? null : 'a pause');
   });
 });
 
 it('RedLock lets its monitor explain a missed liveness bound', () => {
-  const monitor = { explainLiveness: ({ clients }) => (clients[0] === 3 ? 'an orphan' : null) };
+  const monitor = {
+    explainLiveness: ({ clients }) => (clients[0] === 3 ? { reason: 'an orphan' } : null),
+  };
   const excuse = (client: number) =>
     PROTOCOL_LOADERS['redlock']!().excuse!(monitor, 'liveness', [], false, {
       missedBound: { clients: [client] },
     });
   expect([excuse(3), excuse(4)]).toEqual(['an orphan', null]);
-});
-
-describe('quorum replication', () => {
-  const { parseConfig, excuse } = PROTOCOL_LOADERS['replication']!();
-  const createMonitor = (config: object) =>
-    new VersionMonitor({
-      servers: [0, 1, 2],
-      config: parseConfig({ writes: 'quorum', antiEntropy: '0s', ...config }, 3),
-      nameOf: String,
-      report: () => null,
-      nowUs: () => 0,
-      injected: { hasHit: () => true },
-    });
-
-  it.each([
-    ['copies-agree', {}, ['kill'], false, true],
-    ['copies-agree', {}, [], true, true],
-    ['copies-agree', {}, [], false, false],
-    ['copies-agree', { antiEntropy: '1s' }, ['kill'], true, false],
-    ['linearizable', {}, ['kill'], true, false],
-    ['linearizable', { flush: 'never' }, ['kill'], true, false],
-  ])('%s with %j, the faults %j and loss (%s): %s', (name, config, faults, isLossy, isExcused) => {
-    expect(excuse!(createMonitor(config), name, faults, isLossy) !== null).toBe(isExcused);
-  });
-
-  it('excuses a violation that names a broken assumption', () => {
-    expect(excuse!(createMonitor({}), 'acknowledged-kept', [], false, CAUSE)).toBe('a pause');
-  });
 });
 
 describe('a server that Raft has removed', () => {

@@ -2,17 +2,16 @@ import { readFileSync } from 'node:fs';
 import { parse } from 'yaml';
 import { describe, expect, it } from 'vitest';
 
-import type { BugDefinition, BugSetup } from '../../src/protocols/kit/protocol.ts';
+import type { BugDefinition } from '../../src/protocols/kit/protocol.ts';
 import { compileScenario } from '../../src/scenario/compile/compile.ts';
 import { PROTOCOLS } from '../../src/scenario/model/registry.ts';
 import { runScenario } from '../../src/scenario/runner/run.ts';
 import { findBySeed } from '../support/find-seed.ts';
 import { listSeeds } from '../support/seeds.ts';
+import { withSetup, type Document } from './bug-setup.ts';
 
 /** The number of seeds within which a bug of each rarity must be caught. */
 const SEEDS = { easy: 100, medium: 400, hard: 1_000 };
-
-type Document = Readonly<Record<string, unknown>>;
 
 /**
  * Defines the mutation tests of a protocol. Each bug runs in `scenarios/FAMILY/NAME.yaml`, with its
@@ -55,19 +54,6 @@ export function describeMutants(
         }
     });
   });
-}
-
-function withSetup(base: Document, setup: BugSetup | undefined): Document {
-  if (setup === undefined) return base;
-  const { serverNames, config, nemesis, faults } = setup;
-  const topology = base['topology'] as Document;
-  return {
-    ...base,
-    topology: serverNames === undefined ? topology : { ...topology, servers: serverNames },
-    config: { ...(base['config'] as Document | undefined), ...config },
-    ...(nemesis === undefined ? {} : { nemesis }),
-    ...(faults === undefined ? {} : { faults, nemesis: undefined }),
-  };
 }
 
 function getPropertyName(violation: string): string {

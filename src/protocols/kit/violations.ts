@@ -2,6 +2,7 @@ import { withFields } from '../../util/index.ts';
 import type { ViolationMessage, ViolationSubject } from './violation-subject.ts';
 import type { NodeId } from '../../sim/index.ts';
 import { factText, toFact, type Anomaly, type Fact, type FactOrText } from '../../checker/index.ts';
+import { describeExemption, type Exemption } from './exemption.ts';
 import type { InvariantViolation, ReportViolation } from './protocol.ts';
 
 /**
@@ -26,10 +27,11 @@ export function createViolation(
 
 /** Adds the measurement that explains a violation, if there is one. */
 export function withBrokenAssumption(
-  brokenAssumption: string | null,
+  exemption: Exemption | null,
   violation: InvariantViolation,
 ): InvariantViolation {
-  return brokenAssumption === null ? violation : Object.assign(violation, { brokenAssumption });
+  if (exemption === null) return violation;
+  return Object.assign(violation, { brokenAssumption: describeExemption(exemption), exemption });
 }
 
 /** Formats its text lazily, because pending work is listed often and is usually only counted. */
@@ -84,11 +86,11 @@ export class ViolationReporter {
     nodes: readonly NodeId[],
     message: FactOrText,
     evidence: readonly FactOrText[] = [],
-    brokenAssumption: string | null = null,
+    exemption: Exemption | null = null,
   ): void {
     if (this.#reported.has(invariant)) return;
     const violation = createViolation(invariant, nodes, message, evidence);
-    if (this.#report(withBrokenAssumption(brokenAssumption, violation)) !== 'excused')
+    if (this.#report(withBrokenAssumption(exemption, violation)) !== 'excused')
       this.#reported.add(invariant);
   }
 }

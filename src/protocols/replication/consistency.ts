@@ -10,7 +10,7 @@ export const SESSION_GUARANTEES: readonly Consistency[] = ['weak-causal', 'pram'
 
 /**
  * Returns the consistency levels that a configuration guarantees without a failover.
- * `log-monitor.ts` lists the risks of a failover. Eventual convergence is checked separately, as
+ * `primary/lost-writes.ts` lists the risks of a failover. Eventual convergence is checked separately, as
  * an invariant.
  */
 export function getConsistency(config: StoreConfig): readonly Consistency[] {

@@ -5,6 +5,7 @@
 // configuration, which the history checker then verifies.
 
 import { defineProtocol } from '../kit/define-protocol.ts';
+import { excuseWith } from '../kit/exemption.ts';
 import { validateStoreValue } from '../kit/operation-values.ts';
 import type { DelayBound, ProtocolDefinition, RecoveryContext, Wait } from '../kit/protocol.ts';
 import { countAttempts, wait } from '../kit/waits.ts';
@@ -70,8 +71,10 @@ export const replication: ProtocolDefinition<StoreConfig, StoreMonitor> = define
     consistency: getConsistency,
     invariants,
     listDelayBounds,
-    findExemption: (monitor, property, faults, isUnreliable, evidence = {}) =>
-      monitor.findExemption(property, evidence, isUnreliable || faults.length > 0),
+    findExemption: excuseWith(
+      (monitor, property, evidence, isUnreliable) =>
+        evidence.violation?.exemption ?? monitor.findExemption(property, evidence, isUnreliable),
+    ),
     listSkipped: ({ writes, antiEntropyUs }) =>
       writes === 'quorum' && antiEntropyUs === 0
         ? [
@@ -106,7 +109,17 @@ export const replication: ProtocolDefinition<StoreConfig, StoreMonitor> = define
     campaign: { smallRuns, smallRunVariants, variants: [], focuses: [], select: selectSuite },
     goals,
     monitorState: {
-      ignored: ['features', 'config', '#config', '#windows', '#unsettledUs', '#firstFailoverUs'],
+      ignored: [
+        'features',
+        'config',
+        '#config',
+        '#windows',
+        '#responses',
+        '#powerLosses',
+        '#context',
+        '#restarts',
+        'atUs',
+      ],
     },
   },
 });

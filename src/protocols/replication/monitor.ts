@@ -4,6 +4,7 @@ import type {
   ViolationEvidence,
   MetricValues,
 } from '../kit/protocol.ts';
+import type { Exemption } from '../kit/exemption.ts';
 
 export const METRICS = {
   'window-median': {
@@ -40,7 +41,11 @@ export interface StoreMonitor {
   /** Runs the checks that apply at the end of the run. */
   ended(): void;
   /** Returns the reason why this configuration may have this violation, or null. */
-  findExemption(property: string, evidence: ViolationEvidence, hadFaults: boolean): string | null;
+  findExemption(
+    property: string,
+    evidence: ViolationEvidence,
+    isUnreliable: boolean,
+  ): Exemption | null;
   measure(): ReplicaMetrics;
   /**
    * Returns each replica's lag over time, as the number of acknowledged writes that it does not

@@ -283,7 +283,7 @@ function describeExemptions(
     const runs = formatCount(countRuns(tally, scenario), 'run');
     const properties = own.map((one) => `${displayName(one.property)} (${one.runs} of ${runs})`);
     const place = subjects.length === 1 ? '' : ` in ${scenario}`;
-    return `${properties.join(', ')}${place}: violated under a broken assumption. Seed ${seed}: ${reason}`;
+    return `${properties.join(', ')}${place}: violated and excused. Seed ${seed}: ${reason}`;
   });
 }
 

@@ -135,14 +135,29 @@ function formatPass(
     ({ violated }) => violated !== undefined,
   );
   const runs = formatCount(tally.runs, 'run');
-  const excused = scenarios.reduce((sum, one) => sum + (one.excused ?? 0), 0);
   const text =
     tally.exemptions === undefined
       ? `passed: no ${hasViolations ? 'unexpected ' : ''}violation in ${runs}`
-      : `passed: ${runs}, ${excused === 0 ? 'some' : formatNumber(excused)} of them excused because faults broke an assumption`;
+      : `passed: ${runs}, ${formatExcused(scenarios)}`;
   const caveat =
     listIncompleteSearches(tally).length > 0 ? ', but not every single fault was tried' : '';
   return paint(style, 'green', `${getVerdictSign(style, 'holds')} ${text}${caveat}`);
+}
+
+/** Names a cause only for the runs that are known to have it. */
+function formatExcused(scenarios: CampaignEvaluation['scenarios']): string {
+  const count = (key: 'excused' | 'excusedByFaults' | 'excusedBySettings'): number =>
+    scenarios.reduce((sum, one) => sum + (one[key] ?? 0), 0);
+  const total = count('excused');
+  if (total === 0) return 'some of them excused';
+  const causes = [
+    { runs: count('excusedByFaults'), text: 'because faults broke an assumption' },
+    { runs: count('excusedBySettings'), text: 'because a setting gives up the guarantee' },
+  ].filter(({ runs }) => runs > 0);
+  const parts = causes.map(({ runs, text }) =>
+    runs === total ? ` ${text}` : `, ${formatNumber(runs)} ${text}`,
+  );
+  return `${formatNumber(total)} of them excused${parts.join('')}`;
 }
 
 /** `2 passed, 0 failed, 0 inconclusive, 3 shards not run`. */

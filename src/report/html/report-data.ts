@@ -103,7 +103,7 @@ export interface PropertyData {
   readonly declared: 'holds' | 'violated';
   /** The reason why the property was not checked. Absent if it was checked. */
   readonly notJudged?: string;
-  /** Set if the property was violated only under a broken assumption, which `notJudged` names. */
+  /** Set if each violation of the property has an excuse. `notJudged` has the first. */
   readonly excused?: true;
   readonly cutShort?: true;
   readonly sentence: string;

@@ -1,15 +1,15 @@
-import { READS, type Consistency } from '../../checker/index.ts';
-import { FAIL, History, type Operation } from '../../history/index.ts';
+import { READS, because, fact, renderViolation, type Consistency } from '../../checker/index.ts';
+import { FAIL, History, INFO, NEVER, type Operation } from '../../history/index.ts';
+import { describeExemption, type Exemption, type Revision } from '../../protocols/index.ts';
 import type { World } from '../run/world.ts';
 import { reportExempt, type CheckResult } from './check-result.ts';
 
-/** One lost write can make every later read of its key wrong, and each costs another check. */
-const MAX_DISCARDED_READS = 4;
+/** Each excused anomaly costs another check of the history. */
+const MAX_EXCUSED_ANOMALIES = 200;
 
 /**
  * Returns the first anomaly that is not excused, or else the excused result. A checker reports one
- * anomaly, so the history is checked again without the read that showed it. If there is no such
- * read, or too many, it is checked without the anomaly's keys.
+ * anomaly, so the history is checked again without the operations that its excuse explains.
  */
 export function excuseAnomalies(
   world: World,
@@ -18,25 +18,69 @@ export function excuseAnomalies(
   first: CheckResult,
   check: (rest: History) => CheckResult,
 ): CheckResult {
-  const { columns, dialect } = history;
-  let { status } = columns;
+  const applied: Exemption[] = [];
+  let rest = history;
   let result = first;
-  for (let round = 0; result.verdict === 'violated'; round += 1) {
-    const operations = (result.operations ?? []).map((index) => history.operation(index));
-    if (!world.exemptions.tryExempt(level, { operations })) return result;
-    const read = round < MAX_DISCARDED_READS ? findLastRead(operations) : undefined;
-    const keys = new Set(operations.map(({ index }) => columns.key[index]));
-    const isDiscarded = (index: number): boolean =>
-      read === undefined ? keys.has(columns.key[index]) : index === read.index;
-    if (!status.some((value, index) => value !== FAIL && isDiscarded(index))) break;
-    status = status.map((value, index) => (isDiscarded(index) ? FAIL : value));
-    result = check(new History({ ...columns, status }, { ...dialect, casFail: 'no-effect' }));
+  // A lost write can make a history too hard to refute. Built-in protocols know such operations.
+  const mayRevise = (): boolean =>
+    result.verdict === 'inconclusive' && world.scenario.subject.isBuiltIn;
+  while (result.verdict === 'violated' || mayRevise()) {
+    const operations = mayRevise()
+      ? rest.operations()
+      : (result.operations ?? []).map((index) => rest.operation(index));
+    const exemption = world.exemptions.apply(level, { operations });
+    if (exemption === null) return nameExcused(result, applied[0]);
+    const revised = revise(rest, exemption.revise ?? selectEvidence(operations));
+    if (revised === null || applied.push(exemption) > MAX_EXCUSED_ANOMALIES)
+      return {
+        verdict: 'inconclusive',
+        sentence: `the history could not be checked beyond its excused anomalies: ${describeExemption(exemption)}.`,
+        procedure: 'none',
+      };
+    rest = revised;
+    result = check(rest);
   }
   // The rest of the history may hide a violation that has no excuse.
-  if (result.verdict === 'inconclusive') return result;
-  return reportExempt(world, level)!;
+  return result.verdict === 'inconclusive' ? result : reportExempt(world, level)!;
 }
 
-function findLastRead(operations: readonly Operation[]): Operation | undefined {
-  return operations.findLast(({ f, status }) => status === 'ok' && READS.includes(f));
+/** An excuse that names no operations explains the read that showed the anomaly, or else its writes. */
+function selectEvidence(operations: readonly Operation[]): (one: Operation) => Revision | null {
+  const read = operations.findLast(({ f, status }) => status === 'ok' && READS.includes(f));
+  return ({ index, status }) => {
+    if (read !== undefined) return index === read.index ? 'void' : null;
+    if (!operations.some((one) => one.index === index)) return null;
+    return status === 'fail' ? 'void' : 'unknown';
+  };
+}
+
+/** Returns null if no operation changes. */
+function revise(history: History, select: (one: Operation) => Revision | null): History | null {
+  const { columns } = history;
+  const status = Uint8Array.from(columns.status);
+  const error = columns.error.slice();
+  const complete = columns.complete.slice();
+  const precedesFrom = columns.precedesFrom?.slice();
+  for (const operation of history.operations()) {
+    const { index } = operation;
+    const revision = status[index] === INFO ? null : select(operation);
+    if (revision === null) continue;
+    // Without its error, a failed compare no longer says anything about the value.
+    error[index] = 0;
+    status[index] = revision === 'void' || status[index] === FAIL ? FAIL : INFO;
+    if (status[index] === FAIL) continue;
+    complete[index] = NEVER;
+    if (precedesFrom !== undefined) precedesFrom[index] = NEVER;
+  }
+  if (status.every((one, i) => one === columns.status[i] && error[i] === columns.error[i]))
+    return null;
+  return new History({ ...columns, status, error, complete, precedesFrom }, history.dialect);
+}
+
+/** The explanation describes the revised history, in which a lost write has failed. */
+function nameExcused(result: CheckResult, exemption: Exemption | undefined): CheckResult {
+  if (exemption === undefined || result.anomaly === undefined) return result;
+  const note = fact`Operations with an excuse count as failed or timed out here: ${describeExemption(exemption)}.`;
+  const reasons = [...(result.reasons ?? []), because('excused operations', note)];
+  return { ...result, ...renderViolation(result.anomaly, reasons) };
 }

@@ -94,7 +94,8 @@ export function checkHistoryLevels(
     // Any order explains a history of writes alone, so a declared level holds.
     if (isUntested(result) && scenario.declared[level] !== undefined)
       return [level, { verdict: 'holds', procedure: 'no answer that could be wrong' }] as const;
-    if (result.verdict !== 'violated') return [level, result] as const;
+    if (result.verdict !== 'violated' && result.verdict !== 'inconclusive')
+      return [level, result] as const;
     return [level, explainViolation(world, level, named, used.model!, result)] as const;
   });
   return [...findings.reverse(), ...unguaranteed];
@@ -112,11 +113,13 @@ function explainViolation(
   const check = (rest: History): CheckResult =>
     checkLevels(rest, { model, levels: [level], quietAfter }).get(level)!;
   const explain = (checked: History, found: CheckResult): CheckResult => {
-    if (found.verdict !== 'violated') return found;
+    if (found.verdict !== 'violated' && found.verdict !== 'inconclusive') return found;
     const remaining = excuseAnomalies(world, level, checked, found, check);
+    if (remaining.verdict !== 'violated') return remaining;
     return dependsOnSessions(level) ? withClientMoves(world, history, remaining) : remaining;
   };
   let first = explain(history, result);
+  if (first.verdict !== 'violated') return first;
   if (first === result && level === LINEARIZABLE)
     first = { ...first, event: historyViolationEvent };
   if (scenario.runsToEnd !== true || !hasIndependentKeys(model)) return first;

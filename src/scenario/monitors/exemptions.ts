@@ -1,5 +1,10 @@
 import { because, fact, type Fact } from '../../checker/index.ts';
-import type { InvariantViolation, ViolationEvidence } from '../../protocols/index.ts';
+import {
+  describeExemption,
+  type Exemption,
+  type InvariantViolation,
+  type ViolationEvidence,
+} from '../../protocols/index.ts';
 import type { FaultEngine, FaultReport, NodeId, Simulation } from '../../sim/index.ts';
 import { addToGroup } from '../../util/index.ts';
 import type { Scenario } from '../model/scenario.ts';
@@ -14,7 +19,7 @@ interface ExemptionContext {
 }
 
 /**
- * Decides for each violation whether correct code may have it, because the run broke an assumption.
+ * Decides for each violation whether correct code may have it, because of a fault or a setting.
  * A property whose violations were all excused neither fails the run nor passes. A
  * property that the scenario declares `violated` is never exempt, nor is one of an edited scenario.
  * @internal
@@ -22,7 +27,9 @@ interface ExemptionContext {
 export class Exemptions {
   /** The reason for the first excused violation, by property name. */
   readonly reasons = new Map<string, string>();
-  /** The same for the properties that were not exempted, because the scenario is edited. */
+  /** What caused the excused violations. A protocol that only returns text does not say. */
+  readonly causes = new Set<'setting' | 'fault' | 'unknown'>();
+  /** The reasons for the properties that were not exempted, because the scenario is edited. */
   readonly withheld = new Map<string, string>();
   /** The first violation of each mechanism check that a changed rule caused, by property name. */
   readonly differences = new Map<string, string>();
@@ -35,23 +42,37 @@ export class Exemptions {
 
   /** Returns true, and records why, if this one violation is excused. */
   tryExempt(property: string, evidence: ViolationEvidence = {}): boolean {
-    const { declared, isEdited } = this.#world.scenario;
-    if (declared[property] === 'violated') return false;
-    const reason = this.#blameRestore(evidence) ?? this.#askProtocol(property, evidence);
-    if (reason === null) return false;
-    const reasons = isEdited === true ? this.withheld : this.reasons;
-    if (!reasons.has(property)) reasons.set(property, reason);
-    return isEdited !== true;
+    return this.apply(property, evidence) !== null;
   }
 
-  #askProtocol(property: string, evidence: ViolationEvidence): string | null {
+  /** Like {@link tryExempt}, but returns the excuse. */
+  apply(property: string, evidence: ViolationEvidence): Exemption | null {
+    const { declared, isEdited } = this.#world.scenario;
+    if (declared[property] === 'violated') return null;
+    const exemption = this.#blameRestore(evidence) ?? this.#askProtocol(property, evidence);
+    if (exemption === null) return null;
+    const reasons = isEdited === true ? this.withheld : this.reasons;
+    if (!reasons.has(property)) reasons.set(property, describeExemption(exemption));
+    if (isEdited === true) return null;
+    const { setting, faults = [] } = exemption;
+    this.causes.add(setting !== undefined ? 'setting' : faults.length > 0 ? 'fault' : 'unknown');
+    return exemption;
+  }
+
+  #askProtocol(property: string, evidence: ViolationEvidence): Exemption | null {
     const { scenario, monitor, faults } = this.#world;
     if (monitor === null) return null;
     const kinds = new Set<string>(faults.listEffectiveKinds());
     if (scenario.mayLose === true) kinds.add('messages');
     const { duplicatePpm = 0, reorderPpm = 0 } = scenario.network;
     const isUnreliable = scenario.mayLose === true || duplicatePpm > 0 || reorderPpm > 0;
-    return scenario.subject.excuse?.(monitor, property, [...kinds], isUnreliable, evidence) ?? null;
+    const found: Exemption[] = [];
+    const reason = scenario.subject.excuse?.(monitor, property, [...kinds], isUnreliable, {
+      ...evidence,
+      onExemption: (exemption) => found.push(exemption),
+    });
+    if (reason == null) return null;
+    return found.find((exemption) => describeExemption(exemption) === reason) ?? { reason };
   }
 
   /**
@@ -85,23 +106,26 @@ export class Exemptions {
 
   /**
    * A restore explains what its node lacks while it recovers from the backup. No later violation can
-   * be traced to it, so those fail the run, unless the scenario is there to show the lost writes.
+   * be traced to it, so those fail the run.
    */
-  #blameRestore({ violation }: ViolationEvidence): string | null {
+  #blameRestore({ violation }: ViolationEvidence): Exemption | null {
     if (violation === undefined) return null;
-    const { simulation, scenario } = this.#world;
-    const showsLoss = scenario.bug === null && scenario.declared['linearizable'] === 'violated';
+    const { simulation } = this.#world;
     const isRecovering = (node: NodeId, { startEvent }: FaultReport): boolean =>
       this.#restartEvents.get(node)?.find((event) => event >= startEvent!) ===
       simulation.trace.events;
-    const restore = this.#listRestores().find(
-      (one) =>
-        showsLoss ||
-        violation.nodes.some(
-          (node) => one.targets.includes(simulation.nameOf(node)) && isRecovering(node, one),
-        ),
+    const restore = this.#listRestores().find((one) =>
+      violation.nodes.some(
+        (node) => one.targets.includes(simulation.nameOf(node)) && isRecovering(node, one),
+      ),
     );
-    return restore === undefined ? null : describeRestore(restore);
+    if (restore === undefined) return null;
+    const { id, kind, targets } = restore;
+    const lacks = violation.sentence.replace(/\.$/, '');
+    return {
+      reason: `${targets.join(', ')} restarted from a backup: ${lacks}`,
+      faults: [{ id, kind }],
+    };
   }
 
   #listRestores(): FaultReport[] {

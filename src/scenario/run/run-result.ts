@@ -56,7 +56,7 @@ export interface PropertyResult {
   readonly declared: Declared;
   /** The reason why the property was skipped. It is missing if the property was checked. */
   readonly notJudged?: string;
-  /** Set if the property was violated only under a broken assumption, which `notJudged` names. */
+  /** Set if each violation of the property has an excuse. `notJudged` has the first. */
   readonly excused?: true;
   /** Set if the verdict is `inconclusive` because the check ended early. Another property says why. */
   readonly cutShort?: true;

@@ -1,13 +1,14 @@
 import type { RunResult } from '../../scenario/index.ts';
 import { compareText } from '../../util/index.ts';
+import type { ScenarioCounts } from './scenario-tally.ts';
 import { compareSeeds } from './seeds.ts';
 
-/** A property that was violated, but not checked, because the run broke one of its assumptions. */
+/** A property whose violations were excused. */
 export interface ExemptionCount {
   readonly scenario: string;
   readonly property: string;
   readonly runs: number;
-  /** The smallest of their seeds, and the assumption that its run broke. */
+  /** The smallest of their seeds, and the excuse in its run. */
   readonly seed: string;
   readonly reason: string;
 }
@@ -25,6 +26,16 @@ export function addExemptions(
 ): void {
   for (const [property, reason] of world.exemptions.reasons)
     addCount(tally, { scenario, property, runs: 1, seed, reason });
+}
+
+/** Counts one run as excused or not, and by its cause. */
+export function countExcused({ world }: RunResult): Omit<ScenarioCounts, 'runs'> {
+  const [cause, ...others] = world.exemptions.causes;
+  return {
+    excused: Number(cause !== undefined),
+    ...(others.length === 0 && cause === 'fault' && { excusedByFaults: 1 }),
+    ...(others.length === 0 && cause === 'setting' && { excusedBySettings: 1 }),
+  };
 }
 
 export function mergeExemptions(total: ExemptionTally, part: ExemptionTally): void {

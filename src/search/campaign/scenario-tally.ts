@@ -10,6 +10,10 @@ export interface ScenarioCounts {
   vacuous?: number;
   /** Number of runs with an excused violation. */
   excused?: number;
+  /** Number of those in which faults broke an assumption, and nothing else needed an excuse. */
+  excusedByFaults?: number;
+  /** Number of those in which a setting gave up the guarantee, and nothing else needed an excuse. */
+  excusedBySettings?: number;
   /** Number of successful operations. */
   operations?: number;
   /** Number of faults that had an effect. */

@@ -16,7 +16,12 @@ import {
   type Bucket,
 } from './bucket.ts';
 import { measureCoverage, mergeCoverage, type CoverageTally } from './coverage-tally.ts';
-import { addExemptions, mergeExemptions, type ExemptionTally } from './exemption-tally.ts';
+import {
+  addExemptions,
+  countExcused,
+  mergeExemptions,
+  type ExemptionTally,
+} from './exemption-tally.ts';
 import { measureExperiments, mergeExperiments, type ExperimentTally } from './experiment-tally.ts';
 import { addMetrics, mergeMetrics, type MetricTallies } from './metric-tally.ts';
 import { mergeHandlers, type HandlerTally } from './handler-tally.ts';
@@ -203,7 +208,7 @@ export function addReport(
   const hasFailed = addViolations(tally, scenario, report, known);
   addScenarioCounts(tally, scenario, {
     runs: 1,
-    excused: Number(result.world.exemptions.reasons.size > 0),
+    ...countExcused(result),
     operations: [...result.operations.values()].reduce((sum, { ok }) => sum + ok, 0),
     faults: result.faults.filter(({ effect }) => effect > 0).length,
   });

@@ -24,6 +24,19 @@ import type { FaultWorld } from './fault-world.ts';
 import { NodeHolds } from './holds.ts';
 import type { TriggerHub } from './trigger-hub.ts';
 
+/** Selects faults by what they did, where and when. @internal */
+export interface FaultQuery {
+  /** The fault has one of these. */
+  readonly traits: readonly EffectTrait[];
+  /** It hit one of these nodes or a link between them. Of a single node, any link counts. */
+  readonly nodes?: readonly NodeId[];
+  /** If it selects messages by type, it selects one of these. */
+  readonly types?: readonly string[];
+  /** It was active in this period, which by default ends now. */
+  readonly sinceUs: number;
+  readonly untilUs?: number;
+}
+
 interface RunningFault {
   readonly fault: Fault;
   readonly effect: EffectCounter;
@@ -206,6 +219,31 @@ export class FaultEngine {
         : 0,
     );
     return Math.max(0, ...limitsUs);
+  }
+
+  /** Lists the faults that have had an effect and match the query. */
+  list(query: FaultQuery): Pick<FaultReport, 'id' | 'kind'>[] {
+    const { traits, nodes, types, sinceUs, untilUs = Infinity } = query;
+    const hasHit = ({ targets, links }: ActiveFault): boolean => {
+      if (nodes === undefined) return true;
+      const isListed = (node: NodeId): boolean => nodes.includes(node);
+      if (links === undefined) return targets.some(isListed);
+      return links.some((link) => (nodes.length > 1 ? link.every(isListed) : link.some(isListed)));
+    };
+    const matches = this.#faults.filter(({ fault, begun, startUs, endUs }) => {
+      if (begun === null || startUs! > untilUs) return false;
+      if (startUs! < sinceUs && (endUs ?? Infinity) <= sinceUs) return false;
+      const selected = 'types' in fault.action ? fault.action.types : null;
+      if (types && selected?.length && !selected.some((type) => types.includes(type))) return false;
+      return traits.some((trait) => hasTrait(fault.action, trait)) && hasHit(begun);
+    });
+    const effective = matches.filter(({ effect }) => effect.count > 0);
+    // A fault that finds its node down counts no effect, but keeps the node down.
+    const found =
+      effective.length > 0
+        ? effective
+        : matches.filter(({ fault }) => hasTrait(fault.action, 'restarts'));
+    return found.map(({ fault }) => ({ id: fault.id, kind: fault.action.kind }));
   }
 
   reports(): FaultReport[] {

@@ -1,35 +1,70 @@
 import { expect, it } from 'vitest';
 
-import { replication } from '../../../src/protocols/replication/index.ts';
-import { LogMonitor } from '../../../src/protocols/replication/primary/log-monitor.ts';
 import { excusedOf, runText, violatedOf } from '../run-text.ts';
 
+const failover = (config: string, more: string) =>
+  runText(`protocol: replication
+config: { ${config} }
+topology: { servers: 3, clients: 2 }
+duration: 6s
+${more}`);
+
 it.each([
-  { hit: [0, 1], isExcused: true },
-  { hit: [0], isExcused: false },
-  { hit: [], isExcused: false },
-])(
-  'a write that all three servers had, after power losses on $hit: $isExcused',
-  ({ hit, isExcused }) => {
-    const servers = [0, 1, 2];
-    const monitor = new LogMonitor({
-      servers,
-      config: replication.parseConfig({ acknowledge: 'all', flush: 'never' }, 3),
-      nameOf: String,
-      report: () => null,
-      nowUs: () => 0,
-      seed: '1',
-      injected: { hasHit: (id) => hit.includes(id), isLinkDead: () => false },
-    });
-    const entry = { epoch: 1, f: 'write', key: 'x', value: 1 } as never;
-    monitor.leads(0, 1);
-    for (const id of servers) monitor.has(id, [entry]);
-    monitor.acknowledged(entry, 1);
-    for (const id of [0, 1]) monitor.recovered(id, []);
-    monitor.leads(1, 2);
-    expect(monitor.findExemption('acknowledged-kept', {}) !== null).toBe(isExcused);
-  },
-);
+  ['[n1, n2, n3]', ['acknowledged-kept']],
+  ['[n1]', []],
+])('a write that all three servers had, after a power loss on %s', (target, excused) => {
+  const result = failover(
+    'acknowledge: all, flush: never',
+    `disk: { unsynced: none }
+script: [{ at: 200ms, client: c1, do: write, key: x, value: 1 }]
+faults: [{ at: 400ms, for: 10ms, kind: power-loss, target: ${target} }]`,
+  );
+  expect(violatedOf(result)).toEqual([]);
+  expect(excusedOf(result).filter((name) => name !== 'linearizable')).toEqual(excused);
+});
+
+it.each([
+  'acknowledge: majority',
+  'acknowledge: 1',
+  'acknowledge: majority, successor: any',
+  'acknowledge: majority, flush: never',
+  'acknowledge: majority, acknowledgeWithin: 50ms, afterThat: asynchronous',
+])('{ %s } and a lagging replica excuse no stale read from a deposed primary', (config) => {
+  const result = failover(
+    config,
+    `bug: serves-on-when-cut-off
+script:
+  - { at: 200ms, client: c1, do: write, key: x, value: 1 }
+  - { at: 3s, client: c2, do: write, key: x, value: 2 }
+  - { at: 5s, client: c1, do: read, key: x }
+faults:
+  - { at: 100ms, kind: messages, from: n1, to: n3, drop: 100% }
+  - { at: 400ms, kind: partition, groups: [[n1, c1], [n2, n3, c2]] }`,
+  );
+  expect(violatedOf(result)).toEqual(['linearizable']);
+});
+
+it.each([
+  ['', []],
+  ['bug: serves-on-when-cut-off', ['linearizable']],
+])('a lost write explains no later stale read of its key: %s', (bug, violated) => {
+  const reads = [20, 21, 22, 23, 24, 25].map(
+    (at) => `  - { at: ${at}00ms, client: c2, do: read, key: x }`,
+  );
+  const result = failover(
+    'acknowledge: 1',
+    `${bug}
+script:
+  - { at: 200ms, client: c1, do: write, key: x, value: 1 }
+  - { at: 450ms, client: c1, do: write, key: x, value: 2 }
+${reads.join('\n')}
+  - { at: 3s, client: c2, do: write, key: x, value: 3 }
+  - { at: 5s, client: c1, do: read, key: x }
+faults: [{ at: 400ms, kind: partition, groups: [[n1, c1], [n2, n3, c2]] }]`,
+  );
+  expect(violatedOf(result)).toEqual(violated);
+  expect(excusedOf(result)).toContain('acknowledged-kept');
+});
 
 const ABD = 'writes: quorum, clock: asked, repair: before, writeCopies: all, readCopies: 1';
 const PINNED = 'reads: pinned, flush: never, copiesShow: acknowledged';
@@ -79,4 +114,19 @@ duration: 1s
 script: [{ at: 20ms, client: c1, do: write, value: 1 }]
 faults: [{ at: 0s, kind: isolate, target: n3 }]`);
   expect([violatedOf(result), excusedOf(result)]).toEqual([[], excused]);
+});
+
+it('a fault that ended before a write does not explain that a replica misses it', () => {
+  const result = runText(`protocol: replication
+topology: { servers: 3, clients: 1 }
+config: { writes: quorum, repair: never, hintsKept: 0s, antiEntropy: 0s }
+duration: 2s
+script:
+  - { at: 20ms, client: c1, do: write, key: x, value: 1 }
+  - { at: 1s, client: c1, do: write, key: x, value: 2 }
+faults:
+  - { id: early, at: 0s, for: 100ms, kind: isolate, target: n3 }
+  - { id: late, at: 900ms, kind: isolate, target: n3 }`);
+  const reason = result.world.exemptions.reasons.get('copies-agree');
+  expect([reason?.includes('early'), reason?.includes('late (isolate)')]).toEqual([false, true]);
 });

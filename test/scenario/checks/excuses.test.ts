@@ -94,6 +94,17 @@ describe('an anomaly of the history', () => {
     expect(run(reads, excused)).toBe(expected);
   });
 
+  it('does not hide a later anomaly of the same key, however many were excused', () => {
+    const reads = Array.from({ length: 7 }, () => 'c1 read a');
+    const excuseEarly = (_monitor, _property, _faults, _isUnreliable, { operations }) =>
+      operations.some(({ index }) => index === reads.length) ? null : 'a lost disk';
+    const result = runStore(
+      { respond, checks: { findExemption: excuseEarly } },
+      { ...toScript('c1 write a 1', ...reads), liveness: 'none' },
+    );
+    expect(listVerdicts(result)['linearizable']).toBe('violated');
+  });
+
   it('is followed by one of each other kind in a run to the end', () => {
     expect([run('abc', ''), run('abc', '', { runToEnd: true })]).toEqual(['c', 'c,a']);
     expect(run('abc', 'c', { runToEnd: true })).toBe('a');

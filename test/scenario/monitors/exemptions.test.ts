@@ -63,8 +63,7 @@ describe('a disk that is restored at event 10', () => {
     ['of another node that restarts', { nodes: [1] }, false],
     ['if the restore had no effect', { fault: { effect: 0 } }, false],
     ['after another kind of fault', { fault: { kind: 'kill' } }, false],
-    ['later, if the scenario shows the loss', { event: 13, keys: SHOWS_LOSS }, true],
-    ['later, with a planted bug', { event: 13, keys: { ...SHOWS_LOSS, bug: 'b' } }, false],
+    ['later, if the scenario shows the loss', { event: 13, keys: SHOWS_LOSS }, false],
     ['of the history', { nodes: undefined, keys: SHOWS_LOSS }, false],
   ])('and a violation %s', (_, fields, isExcused) => {
     const { starts, event, nodes, incarnation, keys, fault } = { ...AT_RESTART, ...fields };
@@ -75,7 +74,9 @@ describe('a disk that is restored at event 10', () => {
         exemptions.onNodeStart(id);
       }
     trace.events = event;
-    expect(exemptions.tryExempt('p', { violation: nodes && { nodes } })).toBe(isExcused);
+    expect(
+      exemptions.tryExempt('p', { violation: nodes && { nodes, sentence: 'n0 lost its log.' } }),
+    ).toBe(isExcused);
     expect(exemptions.listBroken()).toHaveLength(fault === undefined ? 1 : 0);
   });
 });

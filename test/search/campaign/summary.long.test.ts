@@ -128,3 +128,26 @@ describe('fuzz --bail', () => {
     expect(reasons.join()).not.toContain('conservation');
   });
 });
+
+it.each([
+  [
+    'because a setting gives up the guarantee',
+    `protocol: saga
+config: { undo: image, globalLocks: false, stock: 3 }
+workload: { mix: { order: 1, transfer: 1 }, keys: 1, think: [1ms, 5ms] }`,
+  ],
+  [
+    'because faults broke an assumption',
+    `protocol: redlock
+network: { latency: 5ms }
+script: [{ at: 100ms, client: c1, do: increment, key: x }]
+faults: [{ at: 107ms, kind: clock-step, target: [n1, n2], by: 2s }]`,
+  ],
+])('the summary says that runs were excused %s', async (cause, lines) => {
+  shop.write(
+    'excused.yaml',
+    `name: excused\ntopology: { servers: 4, clients: 4 }\nduration: 1s\n${lines}`,
+  );
+  const { stdout } = await cli('fuzz excused.yaml --seeds 2');
+  expect(stdout).toContain(`of them excused ${cause}`);
+});

@@ -78,7 +78,9 @@ describe('a run', () => {
     ]);
     const counts = { ok: 3, fail: 2, info: 1, okDuringFaults: 1 };
     const tally = add({
-      world: Object.create(passing.world, { exemptions: { value: { reasons } } }),
+      world: Object.create(passing.world, {
+        exemptions: { value: { reasons, causes: new Set(['fault']) } },
+      }),
       operations: new Map(['read', 'write'].map((f) => [f, counts])),
       faults: [
         [[], 0],
@@ -89,7 +91,12 @@ describe('a run', () => {
     });
     expect(tally.operations).toEqual({ read: counts, write: counts });
     expect(tally.faults).toEqual({ kill: { drawn: 4, began: 3, bit: 2, effect: 5 } });
-    expect(tally.scenarios!['s']).toMatchObject({ excused: 1, operations: 6, faults: 2 });
+    expect(tally.scenarios!['s']).toMatchObject({
+      excused: 1,
+      excusedByFaults: 1,
+      operations: 6,
+      faults: 2,
+    });
     expect(listExemptions(tally)).toEqual([
       { scenario: 's', property: 'p', runs: 1, seed: '1', reason: 'a pause' },
       { scenario: 's', property: 'q', runs: 1, seed: '1', reason: 'a lost disk' },

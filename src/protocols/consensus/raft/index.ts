@@ -6,6 +6,7 @@
 
 import type { NodeProgram } from '../../../sim/index.ts';
 import { electionBoundUs } from '../../kit/election-timeout.ts';
+import { excuseWith } from '../../kit/exemption.ts';
 import { noNeedlessWait } from '../../kit/needless-waits.ts';
 import { validateStoreValue } from '../../kit/operation-values.ts';
 import { defineProtocol } from '../../kit/define-protocol.ts';
@@ -127,7 +128,7 @@ export const raft: ProtocolDefinition<RaftConfig, RaftMonitor> = defineProtocol(
     model: 'kv',
     invariants: [...invariants, noNeedlessWait, ...exercisedInvariants],
     witness: (monitor) => monitor.witness.verdict(),
-    findExemption: (monitor, property) => monitor.findExemption(property),
+    findExemption: excuseWith((monitor, property) => monitor.findExemption(property)),
     listSkipped: (config, { exercise }) => [
       ...(allowsStaleReads(config) ? [STALE_READS_SKIPPED] : []),
       ...exercisedInvariants

@@ -84,7 +84,25 @@ export interface ViolationEvidence {
   readonly operations?: readonly Operation[];
   /** For `liveness`. @internal */
   readonly missedBound?: MissedBound;
+  /** Receives the data behind the text that `findExemption` returns. @internal */
+  readonly onExemption?: (exemption: Exemption) => void;
 }
+
+/** Why correct code may have one violation. */
+export interface Exemption {
+  /** Names the write, grant or transaction, what happened to it, and the setting if there is one. */
+  readonly reason: string;
+  /** The `config:` key that gives up the guarantee. Without one, the run broke an assumption. */
+  readonly setting?: string;
+  readonly faults?: readonly Pick<FaultReport, 'id' | 'kind'>[] | undefined;
+  /**
+   * For an anomaly: says which operations the cause explains, so that all others are still checked.
+   * A `void` operation counts as never run, and an `unknown` one as timed out.
+   */
+  readonly revise?: (operation: Operation) => Revision | null;
+}
+
+export type Revision = 'void' | 'unknown';
 
 /** A liveness bound that has just passed. @internal */
 export interface MissedBound {
@@ -150,6 +168,8 @@ export interface InvariantViolation {
   readonly reasons?: readonly Fact[];
   /** The measurement that exceeded an assumed bound and explains this violation, for `findExemption`. */
   readonly brokenAssumption?: string | null;
+  /** `brokenAssumption` as structured data. @internal */
+  readonly exemption?: Exemption;
 }
 
 /** An invariant that was not checked. */

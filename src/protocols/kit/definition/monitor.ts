@@ -1,4 +1,11 @@
-import type { EffectTrait, Message, NodeChange, NodeId } from '../../../sim/index.ts';
+import type {
+  EffectTrait,
+  FaultQuery,
+  FaultReport,
+  Message,
+  NodeChange,
+  NodeId,
+} from '../../../sim/index.ts';
 import type { InvariantViolation } from './checks.ts';
 
 /**
@@ -49,6 +56,8 @@ export interface MonitorContext<Config = unknown> {
 export interface InjectedFaults {
   /** Whether a fault with this trait has started on the node. */
   hasHit(node: NodeId, trait: EffectTrait): boolean;
+  /** Lists the faults that had an effect and match the query, for an excuse to name. @internal */
+  list(query: FaultQuery): Pick<FaultReport, 'id' | 'kind'>[];
   /** Whether the scenario's network loses every message between two nodes, in either direction. */
   isLinkDead(one: NodeId, other: NodeId): boolean;
   /** Returns the longest time to which a fault may extend this timer, or 0. @internal */

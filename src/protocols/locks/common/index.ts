@@ -12,7 +12,8 @@ export {
   validateEnsembleSize,
 } from './ensemble.ts';
 export { lockInvariants } from './invariants.ts';
-export { excludes, citeTime, formatMs, LockChecker } from './lock-checker.ts';
+export { formatMs } from '../../kit/exemption.ts';
+export { excludes, citeTime, LockChecker } from './lock-checker.ts';
 export type { Grant } from './lock-checker.ts';
 export type { LockUsage } from './lock-usage.ts';
 

@@ -1,4 +1,5 @@
 import { aboutLock } from '../../kit/violation-subject.ts';
+import { formatMs, type Exemption } from '../../kit/exemption.ts';
 import type { NodeId } from '../../../sim/index.ts';
 import { fact, type FactOrText } from '../../../checker/index.ts';
 import { inline, type Fact, cite, getOrCreate } from '../../../util/index.ts';
@@ -33,9 +34,9 @@ export function excludes(held: Grant, grant: Grant): boolean {
 /** Each method returns the measurement that explains one violation, or null. */
 export interface LockAssumptions {
   /** The client of `grant` believes in it now, although the service has ended it. */
-  explainBelief?(grant: Grant): string | null;
+  explainBelief?(grant: Grant): Exemption | null;
   /** `grant` has an unused token that is lower than that of the earlier grant `highest`. */
-  explainTokenOrder?(grant: Grant, highest: Grant): string | null;
+  explainTokenOrder?(grant: Grant, highest: Grant): Exemption | null;
 }
 
 interface TrackedGrant extends Grant {
@@ -169,7 +170,7 @@ export class LockChecker {
     this.#report(withBrokenAssumption(cause, violation));
   }
 
-  #explainBelief(grant: Grant): string | null {
+  #explainBelief(grant: Grant): Exemption | null {
     return this.#assumptions.explainBelief?.(grant) ?? null;
   }
 
@@ -415,11 +416,6 @@ function findBeliever(believers: readonly TrackedGrant[], id: string): number {
 
 function formatToken(token: number | null): FactOrText {
   return token === null ? '' : fact` with token ${token}`;
-}
-
-/** Formats µs as milliseconds: 10,204,500 gives `10204.5 ms`. */
-export function formatMs(us: number): string {
-  return `${Math.round(us / 100) / 10} ms`;
 }
 
 /** Formats the time of an event that a violation mentions. */

@@ -1,6 +1,6 @@
 import type { Message, NodeId } from '../../../sim/index.ts';
 import type { MessageObserver, MonitorContext } from '../../kit/protocol.ts';
-import { formatMs } from './lock-checker.ts';
+import { formatMs } from '../../kit/exemption.ts';
 
 /** One message on one link, in true time. */
 export interface Transit {

@@ -1,6 +1,7 @@
 import type { NodeId } from '../../../sim/index.ts';
 import { getOrCreate } from '../../../util/index.ts';
-import type { MonitorContext } from '../../kit/protocol.ts';
+import type { InjectedFaults, MonitorContext } from '../../kit/protocol.ts';
+import type { Exemption } from '../../kit/exemption.ts';
 import { formatMs } from '../common/index.ts';
 import { getDriftMarginUs, type RedlockConfig } from './config.ts';
 
@@ -30,7 +31,7 @@ interface ShortenedCopy {
   readonly server: NodeId;
   /** The TTL that would remain without that gain. */
   readonly dueUs: number;
-  readonly reason: string;
+  readonly explain: () => Exemption;
 }
 
 /** The time for which a server stored a lock value. */
@@ -38,7 +39,7 @@ export interface StoredCopy extends Pick<Copy, 'server' | 'value'> {
   readonly fromUs: number;
   readonly untilUs: number;
   /** Describes the server's clock if it lost more than the drift margin. */
-  readonly slowClock: string | null;
+  readonly slowClock: Exemption | null;
 }
 
 /**
@@ -48,13 +49,15 @@ export interface StoredCopy extends Pick<Copy, 'server' | 'value'> {
 export class RedlockAssumptions {
   readonly #nowUs: () => number;
   readonly #nameOf: (id: NodeId) => string;
+  readonly #injected: InjectedFaults | undefined;
   readonly #ttlUs: number;
   readonly #marginUs: number;
   readonly #clocks = new Map<NodeId, () => number>();
   /** Keyed by lock value, oldest first. A late duplicate can store a value again. */
   readonly #copies = new Map<string, Copy[]>();
 
-  constructor({ config, nameOf, nowUs }: MonitorContext<RedlockConfig>) {
+  constructor({ config, nameOf, nowUs, injected }: MonitorContext<RedlockConfig>) {
+    this.#injected = injected;
     this.#nowUs = nowUs;
     this.#nameOf = nameOf;
     this.#ttlUs = config.ttlUs;
@@ -98,7 +101,7 @@ export class RedlockAssumptions {
       const gainUs = this.#measureGainUs(copy, reference);
       if (gainUs <= Math.max(0, this.#marginUs - ROUNDING_US)) return [];
       const dueUs = from[reference] + this.#ttlUs - this.#read(server, client)[reference];
-      return [{ server, dueUs, reason: this.#describeGain(copy, gainUs) }];
+      return [{ server, dueUs, explain: () => this.#explainGain(copy, gainUs) }];
     });
   }
 
@@ -127,7 +130,7 @@ export class RedlockAssumptions {
       const { server, value, firstStoredUs, until } = copy;
       if (until === null && !isStored(server, value)) return [];
       const gainUs = this.#measureGainUs(copy, 'trueUs');
-      const slowClock = -gainUs > this.#marginUs ? this.#describeGain(copy, gainUs) : null;
+      const slowClock = -gainUs > this.#marginUs ? this.#explainGain(copy, gainUs) : null;
       return {
         server,
         value,
@@ -143,8 +146,16 @@ export class RedlockAssumptions {
     return to.serverUs - from.serverUs - (to[reference] - from[reference]);
   }
 
-  #describeGain({ server, client }: Copy, gainUs: number): string {
-    return `the clock of ${this.#nameOf(server)} ${gainUs > 0 ? 'gained' : 'lost'} ${formatMs(Math.abs(gainUs))} while it stored the lock of ${this.#nameOf(client)}, and the drift margin is ${formatMs(this.#marginUs)}`;
+  #explainGain({ server, client, from, until }: Copy, gainUs: number): Exemption {
+    return {
+      reason: `the clock of ${this.#nameOf(server)} ${gainUs > 0 ? 'gained' : 'lost'} ${formatMs(Math.abs(gainUs))} while it stored the lock that ${this.#nameOf(client)} set at ${formatMs(from.trueUs)}, and the drift margin is ${formatMs(this.#marginUs)}`,
+      faults: this.#injected?.list({
+        traits: ['changes-clock'],
+        nodes: [server, client],
+        sinceUs: from.trueUs,
+        untilUs: until?.trueUs ?? this.#nowUs(),
+      }),
+    };
   }
 
   #findLatest(server: NodeId, value: string): Copy | undefined {

@@ -2,6 +2,7 @@ import { isNoScript, type RedisRequest, type Reply } from '../../../redis/index.
 import type { Message, NodeId } from '../../../sim/index.ts';
 import { getOrCreate } from '../../../util/index.ts';
 import type { MessageObserver, MissedBound, MonitorContext } from '../../kit/protocol.ts';
+import { HINDERS_MESSAGES, type Exemption } from '../../kit/exemption.ts';
 import { formatMs } from '../common/index.ts';
 import type { StoredCopy } from './assumptions.ts';
 import { getQuorum, type RedlockConfig } from './config.ts';
@@ -16,7 +17,7 @@ export interface KeySpan {
 /** A period in which a fault kept a server from granting the keys. */
 interface Blockage extends KeySpan {
   readonly server: NodeId;
-  readonly reason: string;
+  readonly cause: Exemption;
 }
 
 interface Release {
@@ -106,7 +107,7 @@ export class Blocking implements MessageObserver {
   explain(
     { boundUs, clients, unhealed }: MissedBound,
     copies: readonly StoredCopy[],
-  ): string | null {
+  ): Exemption | null {
     const { config, nameOf, nowUs } = this.#context;
     const blockages = this.#listBlockages(copies).filter(
       ({ server }) => !unhealed.includes(server),
@@ -124,8 +125,9 @@ export class Blocking implements MessageObserver {
         );
       const deniedUs = denials.reduce((sum, { fromUs, untilUs }) => sum + untilUs - fromUs, 0);
       if (deniedUs <= Math.max(config.ttlUs, boundUs / 2)) return null;
-      const { keys, reason } = denials.at(-1)!;
-      return `abandoned keys denied ${nameOf(client)} a quorum for lock ${keys[0]!} for ${formatMs(deniedUs)}, with a ttl of ${formatMs(config.ttlUs)}: ${reason}`;
+      const { keys, cause } = denials.at(-1)!;
+      const reason = `abandoned keys denied ${nameOf(client)} a quorum for lock ${keys[0]!} for ${formatMs(deniedUs)}, with a ttl of ${formatMs(config.ttlUs)}: ${cause.reason}`;
+      return { ...cause, reason };
     });
     return reasons.includes(null) ? null : (reasons[0] ?? null);
   }
@@ -136,7 +138,7 @@ export class Blocking implements MessageObserver {
       ...copies.flatMap(({ server, value, fromUs, untilUs, slowClock }) =>
         slowClock === null
           ? this.#blameRelease(server, { value, joinedUs: fromUs, fromUs, untilUs }, ttlUs)
-          : { server, keys: this.#attempts.keysOf(value), fromUs, untilUs, reason: slowClock },
+          : { server, keys: this.#attempts.keysOf(value), fromUs, untilUs, cause: slowClock },
       ),
       ...[...this.#queues.values()].flatMap(({ heads }) =>
         heads.flatMap((head) => this.#blameRelease(0, head, ttlUs + fairWaitUs)),
@@ -146,7 +148,7 @@ export class Blocking implements MessageObserver {
 
   /** Nothing explains an entry that outlives the arrival of its release, or its own timeout. */
   #blameRelease(server: NodeId, entry: Entry, timeoutUs: number): Blockage[] {
-    const { nameOf, config } = this.#context;
+    const { nameOf, config, injected } = this.#context;
     const release = this.#releases.get(entry.value)?.[server];
     if (release === undefined || !this.#attempts.isReleaseSent(entry.value, server)) return [];
     const arrivedUs = release.arrivalsUs.find((us) => us > entry.joinedUs) ?? Infinity;
@@ -154,7 +156,15 @@ export class Blocking implements MessageObserver {
     const fromUs = Math.max(entry.fromUs, release.sentUs);
     const untilUs = Math.min(entry.untilUs, arrivedUs, fromUs + timeoutUs);
     const reason = `the release that ${nameOf(release.client)} sent to ${nameOf(server)} at ${formatMs(release.sentUs)} was lost or reordered`;
-    return [{ server, keys: this.#attempts.keysOf(entry.value), fromUs, untilUs, reason }];
+    const faults = injected?.list({
+      traits: HINDERS_MESSAGES,
+      nodes: [release.client, server],
+      types: ['Release'],
+      sinceUs: release.sentUs,
+      untilUs: release.sentUs + config.nodeTimeoutUs,
+    });
+    const keys = this.#attempts.keysOf(entry.value);
+    return [{ server, keys, fromUs, untilUs, cause: { reason, faults } }];
   }
 
   #findRelease(server: NodeId, command: readonly string[]): Release | undefined {

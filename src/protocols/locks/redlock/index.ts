@@ -5,6 +5,7 @@
 // majority stores.
 
 import { countLeaseExpirations, countFinalReads, wait } from '../../kit/waits.ts';
+import { excuseWith } from '../../kit/exemption.ts';
 import {
   createGoals,
   endLocks,
@@ -129,10 +130,11 @@ export const redlock: ProtocolDefinition<RedlockConfig, RedlockMonitor> = define
   checks: {
     model: 'counter',
     invariants,
-    findExemption: (monitor, _property, _faults, _isUnreliable, { missedBound, violation } = {}) =>
+    findExemption: excuseWith((monitor, _property, { missedBound, violation }) =>
       missedBound === undefined
-        ? (violation?.brokenAssumption ?? null)
+        ? (violation?.exemption ?? null)
         : monitor.explainLiveness(missedBound),
+    ),
     listSkipped: (config, monitor) => [...listSkipped(config), ...listUnexercised(config, monitor)],
     listDelayBounds: (config) =>
       listLockDelayBounds(config, { setting: 'ttl', maxUs: config.ttlUs }),

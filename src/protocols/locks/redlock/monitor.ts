@@ -1,4 +1,5 @@
 import { aboutLock } from '../../kit/violation-subject.ts';
+import type { Exemption } from '../../kit/exemption.ts';
 import type { NodeChange, NodeId } from '../../../sim/index.ts';
 import { fact, type Fact } from '../../../checker/index.ts';
 import { addToGroup, getOrCreate } from '../../../util/index.ts';
@@ -564,7 +565,7 @@ export class RedlockMonitor implements RedisObserver {
   }
 
   /** Clocks explain an overstated validity only if it would have been right without their gain. */
-  #explainValidity(key: string, value: string, validityUs: number): string | null {
+  #explainValidity(key: string, value: string, validityUs: number): Exemption | null {
     const shortened = this.assumptions.listShortened(value, 'clientUs');
     const dueUs = this.#nodes.map(
       (node) =>
@@ -572,11 +573,11 @@ export class RedlockMonitor implements RedisObserver {
         this.#keyLifetimes.remainingUs(key, value, [node], 1),
     );
     if (validityUs <= 0 || validityUs > findQuorumValue(this.#quorum, dueUs)) return null;
-    return shortened[0]?.reason ?? null;
+    return shortened[0]?.explain() ?? null;
   }
 
   /** Without fencing, two live holders are a failure whatever the clocks did. */
-  #explainOverlap(other: GrantRecord, value: string): string | null {
+  #explainOverlap(other: GrantRecord, value: string): Exemption | null {
     if (!this.#isFenced && this.#attempts.get(other.value)!.died === null) return null;
     const { promisesUs } = this.#attempts.get(other.value)!;
     const promised = this.#nodes.filter((node) => (promisesUs[node] ?? 0) > this.#nowUs());
@@ -584,14 +585,14 @@ export class RedlockMonitor implements RedisObserver {
   }
 
   /** Only concurrent attempts can return their tokens out of order. */
-  #explainTokenOrder(value: string, highest: string): string | null {
+  #explainTokenOrder(value: string, highest: string): Exemption | null {
     const isConcurrent =
       this.#attempts.get(value)!.beganUs <= this.#attempts.get(highest)!.grantedUs!;
     return isConcurrent ? this.#explainDoubleVote(highest, value, []) : null;
   }
 
   /** Both locks must have had a quorum, and clocks must have taken that of the `promised` servers. */
-  #explainDoubleVote(one: string, other: string, promised: readonly NodeId[]): string | null {
+  #explainDoubleVote(one: string, other: string, promised: readonly NodeId[]): Exemption | null {
     const { assumptions } = this;
     if ([one, other].some((value) => assumptions.listServers(value).length < this.#quorum))
       return null;
@@ -600,10 +601,10 @@ export class RedlockMonitor implements RedisObserver {
       ...assumptions.listTakeovers(other, one),
     ];
     const kept = promised.filter((node) => !taken.some(({ server }) => server === node));
-    return kept.length < this.#quorum ? (taken[0]?.reason ?? null) : null;
+    return kept.length < this.#quorum ? (taken[0]?.explain() ?? null) : null;
   }
 
-  explainLiveness(missed: MissedBound): string | null {
+  explainLiveness(missed: MissedBound): Exemption | null {
     const isStored = (node: NodeId, value: string): boolean =>
       this.#keysOf(value).some((key) => this.#keyLifetimes.holdsValue(node, key, value));
     return this.#blocking.explain(missed, this.assumptions.listCopies(isStored));

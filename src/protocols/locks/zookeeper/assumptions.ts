@@ -1,6 +1,7 @@
 import type { Message, NodeChange, NodeEnv, NodeId } from '../../../sim/index.ts';
 import { getOrCreate } from '../../../util/index.ts';
-import type { MessageObserver, MonitorContext } from '../../kit/protocol.ts';
+import type { InjectedFaults, MessageObserver, MonitorContext } from '../../kit/protocol.ts';
+import { HINDERS_MESSAGES, type Exemption } from '../../kit/exemption.ts';
 import { ClientTime, formatMs, MessageLog, type Grant, type Transit } from '../common/index.ts';
 import type { ZookeeperConfig } from './config.ts';
 import type { ZkMessage } from './messages.ts';
@@ -24,7 +25,7 @@ export interface Expiry {
   readonly client: NodeId;
   readonly silentUs: number;
   /** The fault that kept the leader from hearing of the session, or null if there was none. */
-  readonly cause: string | null;
+  readonly cause: Exemption | null;
 }
 
 interface SessionRecord {
@@ -53,6 +54,7 @@ export class SessionAssumptions implements MessageObserver {
   readonly #config: ZookeeperConfig;
   readonly #nameOf: (id: NodeId) => string;
   readonly #nowUs: () => number;
+  readonly #injected: InjectedFaults | undefined;
   readonly #clientTime = new ClientTime();
   readonly #servers = new Map<NodeId, Clock>();
   readonly #sessions = new Map<number, SessionRecord>();
@@ -65,6 +67,7 @@ export class SessionAssumptions implements MessageObserver {
     this.#config = context.config;
     this.#nameOf = context.nameOf;
     this.#nowUs = context.nowUs;
+    this.#injected = context.injected;
     this.messages = new MessageLog(context, context.config.sessionTimeoutUs * MAX_DELAY_SHARE);
   }
 
@@ -139,22 +142,30 @@ export class SessionAssumptions implements MessageObserver {
     this.#endedBy.set(grantId, [session, term]);
   }
 
-  explainBelief({ id }: Grant): string | null {
+  explainBelief({ id, key }: Grant): Exemption | null {
     const end = this.#endedBy.get(id);
     const expiry = end && this.findExpiry(...end);
     if (expiry?.cause == null) return null;
     const { client, isServedProperly, trustedUs } = this.#sessions.get(end![0])!;
     if (!isServedProperly || client.monotonicUs() > trustedUs) return null;
-    return `${this.#nameOf(client.id)} still received responses, but no request of its session reached the leader ${this.#nameOf(expiry.leader)} for ${formatMs(expiry.silentUs)}, and sessionTimeout is ${formatMs(this.#config.sessionTimeoutUs)}: ${expiry.cause}`;
+    const reason = `${this.#nameOf(client.id)} held lock ${key} and still received responses, but no request of its session reached the leader ${this.#nameOf(expiry.leader)} for ${formatMs(expiry.silentUs)}, and sessionTimeout is ${formatMs(this.#config.sessionTimeoutUs)}: ${expiry.cause.reason}`;
+    return { ...expiry.cause, reason };
   }
 
   /** A client pings after a third of the timeout, and the ping gets another third to arrive. */
-  #explainSilence(session: number, leader: NodeId, last: Receipt): string | null {
+  #explainSilence(session: number, leader: NodeId, last: Receipt): Exemption | null {
     const { client, served } = this.#sessions.get(session)!;
     const { sessionTimeoutUs } = this.#config;
     const ranUs = this.#clientTime.getRunningUs(client.id) - last.clientUs;
     if (ranUs < (2 * sessionTimeoutUs) / 3)
-      return `pauses or clock faults left ${this.#nameOf(client.id)} only ${formatMs(ranUs)} of that time`;
+      return {
+        reason: `${this.#nameOf(client.id)} ran for only ${formatMs(ranUs)} of that time, by its own clock`,
+        faults: this.#injected?.list({
+          traits: ['pauses', 'changes-clock'],
+          nodes: [client.id, leader],
+          sinceUs: last.trueUs,
+        }),
+      };
     const isOnPath = ({ from, to, message }: Transit): boolean => {
       if ('session' in message && this.#isRequest(from, message))
         return message.session === session;
@@ -171,9 +182,17 @@ export class SessionAssumptions implements MessageObserver {
     const hindered = this.messages.listSince(last.trueUs - sessionTimeoutUs / 2).filter(isOnPath);
     const delayUs = hindered.reduce((sum, one) => sum + this.messages.getDelayUs(one), 0);
     if (delayUs < sessionTimeoutUs / 6) return null;
-    return this.messages.describe(
-      hindered.find(({ sentUs }) => sentUs >= last.trueUs) ?? hindered[0]!,
-    );
+    const transit = hindered.find(({ sentUs }) => sentUs >= last.trueUs) ?? hindered[0]!;
+    return {
+      reason: this.messages.describe(transit),
+      faults: this.#injected?.list({
+        traits: HINDERS_MESSAGES,
+        nodes: [transit.from, transit.to],
+        types: [transit.message.type],
+        sinceUs: transit.sentUs,
+        untilUs: Math.min(transit.arrivedUs, transit.sentUs + sessionTimeoutUs / 6),
+      }),
+    };
   }
 
   /** Raft's messages have sessions of their own. */

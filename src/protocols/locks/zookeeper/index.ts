@@ -4,6 +4,7 @@
 // applies the same transactions to its own tree and checks the queues and the sessions against it.
 
 import { countLeaseExpirations, wait } from '../../kit/waits.ts';
+import { excuseWith } from '../../kit/exemption.ts';
 import {
   createGoals,
   endLocks,
@@ -104,8 +105,7 @@ export const zookeeper: ProtocolDefinition<ZookeeperConfig, ZookeeperMonitor> = 
   checks: {
     model: 'counter',
     invariants,
-    findExemption: (_monitor, _property, _faults, _isUnreliable, evidence) =>
-      evidence?.violation?.brokenAssumption ?? null,
+    findExemption: excuseWith(),
     listSkipped: (config, { features }) => [...listSkipped(config), ...features.listUnexercised()],
     listDelayBounds: (config) =>
       listLockDelayBounds(config, { setting: 'sessionTimeout', maxUs: config.sessionTimeoutUs }),

@@ -4,6 +4,7 @@
 // up. B applies each version once and can reconcile with A.
 
 import { countAttempts, wait } from '../../kit/waits.ts';
+import { excuseWith } from '../../kit/exemption.ts';
 import { validateTwoLedgerValue } from '../../transactions/common/bank-workload.ts';
 import { generateBankValue } from '../../transactions/common/bank.ts';
 import { defineProtocol } from '../../kit/define-protocol.ts';
@@ -55,8 +56,12 @@ export const notification: ProtocolDefinition<NotificationConfig, NotificationMo
     checks: {
       model: null,
       invariants,
-      findExemption: (_monitor, _property, faults, _isUnreliable, evidence) =>
-        faults.length === 0 ? null : (evidence?.violation?.brokenAssumption ?? null),
+      // Unless the links are lossy, only a fault loses a fact.
+      findExemption: excuseWith((_monitor, _property, { violation }, isUnreliable, faults) => {
+        const { exemption = null } = violation ?? {};
+        const isLossy = isUnreliable && faults.includes('messages');
+        return isLossy || (exemption?.faults ?? []).length > 0 ? exemption : null;
+      }),
       ...historyChecks,
     },
     liveness: { recovery, listPending: (monitor) => monitor.unfinished() },
@@ -65,7 +70,7 @@ export const notification: ProtocolDefinition<NotificationConfig, NotificationMo
     report: { view, createLaneReader: lane, markTexts },
     search: {
       campaign,
-      monitorState: { ignored: ['#config', '#messages', '#window'] },
+      monitorState: { ignored: ['#config', '#messages', '#window', '#createdUs'] },
     },
   });
 

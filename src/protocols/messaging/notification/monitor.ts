@@ -1,11 +1,17 @@
 import { aboutTransaction } from '../../kit/violation-subject.ts';
+import { HINDERS_MESSAGES, type Exemption } from '../../kit/exemption.ts';
 import type { NodeId } from '../../../sim/index.ts';
 import { fact as say, phrase, type FactOrText } from '../../../checker/index.ts';
 import { addsUp } from '../../transactions/common/audit-checker.ts';
 import { addTo, type Kind, type Sums } from '../../transactions/common/bank.ts';
 import { AUDITS, FORCED_WRITES, MESSAGES, TORN_AUDITS } from '../../kit/shared-metrics.ts';
 import { createViolation, withBrokenAssumption, ViolationReporter } from '../../kit/violations.ts';
-import type { InvariantViolation, MetricValues, MonitorContext } from '../../kit/protocol.ts';
+import type {
+  InvariantViolation,
+  MetricValues,
+  InjectedFaults,
+  MonitorContext,
+} from '../../kit/protocol.ts';
 import { Spans } from '../../transactions/common/spans.ts';
 import { type RecordName, ShadowLog } from '../../kit/shadow-log.ts';
 import { CallChecker } from './call-checker.ts';
@@ -55,6 +61,8 @@ export class NotificationMonitor implements NotificationObserver {
   readonly #window = new Spans();
   /** With `storage: memory`, whether each acknowledged fact has since been lost in a restart. */
   readonly #inMemory = new Map<string, 'held' | 'lost'>();
+  readonly #createdUs = new Map<string, number>();
+  readonly #injected: InjectedFaults | undefined;
   #audits = 0;
   #torn = 0;
   #messages = 0;
@@ -72,13 +80,16 @@ export class NotificationMonitor implements NotificationObserver {
     nameOf: namer,
     report,
     nowUs,
+    injected,
   }: MonitorContext<NotificationConfig>) {
+    this.#injected = injected;
     this.#servers = servers;
     this.#config = config;
     this.#reporter = new ViolationReporter(report, namer);
     this.#nowUs = nowUs;
     this.#source = new ShadowLog<SourceRecord>(getRecordName, {
       onAppended: (record) => {
+        if (record.kind === 'fact') this.#createdUs.set(nameOf(record), this.#nowUs());
         this.#recordFact(record);
       },
       onDurable: (record) => {
@@ -313,15 +324,34 @@ export class NotificationMonitor implements NotificationObserver {
   }
 
   /** Each setting can lose a fact at one stage only, and reconciliation repairs both losses. */
-  #explainLoss(name: string): string | null {
+  #explainLoss(name: string): Exemption | null {
     const { publish, reconcileEveryUs } = this.#config;
     if (reconcileEveryUs > 0) return null;
+    const { source, notifiers, database } = assignRoles(this.#config, this.#servers);
+    const sinceUs = this.#createdUs.get(name) ?? 0;
     if (this.#inMemory.get(name) === 'lost')
-      return `the notifier lost ${name} in a restart, as storage: memory allows`;
+      return {
+        reason: `the notifier lost ${name} in a restart, as storage: memory allows`,
+        setting: 'storage',
+        faults: this.#injected?.list({
+          traits: ['restarts', 'fails-fsync'],
+          nodes: notifiers,
+          sinceUs,
+        }),
+      };
     const isAccepted = this.#inMemory.has(name) || this.#table.isDurable('pending', name);
-    return publish === 'afterCommit' && !isAccepted
-      ? `no notifier stored ${name}, and publish: afterCommit does not send it again`
-      : null;
+    if (publish !== 'afterCommit' || isAccepted) return null;
+    const nodes = [source, ...notifiers, ...(database === null ? [] : [database])];
+    return {
+      reason: `no notifier stored ${name}, and publish: afterCommit does not send it again`,
+      setting: 'publish',
+      faults: this.#injected?.list({
+        traits: [...HINDERS_MESSAGES, 'fails-fsync', 'delays-fsync'],
+        nodes,
+        // A notifier that has just restarted ignores messages until it has recovered.
+        sinceUs: sinceUs - this.#config.callTimeoutUs,
+      }),
+    };
   }
 }
 

@@ -5,6 +5,7 @@
 // checkers in `monitor/` follow the logs of all nodes.
 
 import { countAttempts, wait } from '../../kit/waits.ts';
+import { excuseWith } from '../../kit/exemption.ts';
 import {
   createFinalPayment,
   validateTwoLedgerValue,
@@ -76,8 +77,7 @@ export const messaging: ProtocolDefinition<MessagingConfig, MessagingMonitor> = 
     model: null,
     invariants,
     listDelayBounds,
-    findExemption: (_monitor, _property, _faults, _isUnreliable, evidence) =>
-      evidence?.violation?.brokenAssumption ?? null,
+    findExemption: excuseWith(),
     ...historyChecks,
   },
   liveness: {
@@ -90,7 +90,9 @@ export const messaging: ProtocolDefinition<MessagingConfig, MessagingMonitor> = 
   report: { view, createLaneReader: lane, markTexts },
   search: {
     campaign,
-    monitorState: { ignored: ['#config', '#messages', '#cachedViolations'] },
+    monitorState: {
+      ignored: ['#config', '#messages', '#cachedViolations', '#context', '#appendedUs', 'causes'],
+    },
   },
 });
 

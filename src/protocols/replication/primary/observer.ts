@@ -1,6 +1,19 @@
 import type { NodeId } from '../../../sim/index.ts';
 import type { Entry } from './entry.ts';
 
+/** A response that a client takes as the result of its operation. */
+export interface Served {
+  readonly server: NodeId;
+  readonly client: NodeId;
+  /** `compare` is a compare-and-set that found another value. */
+  readonly kind: 'read' | 'write' | 'compare';
+  readonly key: string;
+  /** The number of writes in the log that the operation saw, including its own. */
+  readonly length: number;
+  readonly epoch: number;
+  readonly isPrimary: boolean;
+}
+
 /** Callbacks from the servers to the monitor of primary-based and chain replication. */
 export interface StoreObserver {
   /** Called when a replica appends these writes. */
@@ -14,5 +27,11 @@ export interface StoreObserver {
   /** Called when the write at log position `length` is acknowledged to its client. */
   acknowledged(entry: Entry, length: number): void;
   /** Called when a server becomes primary. */
-  leads(primary: NodeId, epoch: number): void;
+  leads(primary: NodeId, epoch: number, isElected?: boolean): void;
+  /** Called when a server executes an operation. The response to a write follows later. */
+  served(served: Served): void;
+  /** Called when a primary stops waiting for its replicas, with the length that they have. */
+  fellBack(epoch: number, length: number): void;
+  /** Called when it waits for them again. */
+  caughtUp(epoch: number, length: number): void;
 }

@@ -12,7 +12,7 @@ import { Failover, leaseUs, type Candidate, type Role } from './failover.ts';
 import { Followers } from './followers.ts';
 import { PrefixState } from './prefix-state.ts';
 import type { Claim, Copy, Follow, Have, ReplicaMessage, Ship } from './messages.ts';
-import type { StoreObserver } from './observer.ts';
+import type { Served, StoreObserver } from './observer.ts';
 import { afterRestart, WriteLog } from './write-log.ts';
 
 /**
@@ -329,6 +329,7 @@ export class Replica extends StoreServer<StoreRecord, ReplicaMessage> implements
     const keys = this.visibleState();
     this.#maxReadLength = Math.max(this.#maxReadLength, keys.length);
     const seen = this.#seen(keys.length);
+    this.#observeServed(from, 'read', request.key, keys.length);
     this.respond(from, replyTo, 'ok', { value: keys.get(request.key), seen });
   }
 
@@ -363,6 +364,7 @@ export class Replica extends StoreServer<StoreRecord, ReplicaMessage> implements
     const { f, key, value } = request;
     const change = applyOperation(f, this.applied.get(key), value);
     const entry = change === null ? null : this.#append(key, change.value);
+    this.#observeServed(from, entry === null ? 'compare' : 'write', key, this.writes.length);
     this.#waiters.push({
       length: this.writes.length,
       from,
@@ -373,6 +375,12 @@ export class Replica extends StoreServer<StoreRecord, ReplicaMessage> implements
     });
     this.#scheduleAckTimeout();
     this.#replyToAcknowledged();
+  }
+
+  #observeServed(client: NodeId, kind: Served['kind'], key: string, length: number): void {
+    const { env, epoch, role } = this;
+    const isPrimary = role === 'primary';
+    this.#observer?.served({ server: env.id, client, kind, key, length, epoch, isPrimary });
   }
 
   #append(key: string | null, value: unknown): Entry {
@@ -400,6 +408,7 @@ export class Replica extends StoreServer<StoreRecord, ReplicaMessage> implements
     const held = this.followers.heldBy(this.config.acknowledge, this.localAckLength());
     if (held < this.writes.length) return;
     this.isAsynchronous = false;
+    this.#observer?.caughtUp(this.epoch, held);
     this.env.mark('synchronous');
   }
 
@@ -418,6 +427,7 @@ export class Replica extends StoreServer<StoreRecord, ReplicaMessage> implements
     const late = this.#waiters.filter(({ sinceUs }) => sinceUs <= beforeUs);
     if (late.length > 0 && this.mayFallBackToAsync()) {
       this.isAsynchronous = true;
+      this.#observer?.fellBack(this.epoch, this.acknowledged.length);
       this.env.mark('asynchronous');
       this.#replyToAcknowledged();
     } else {
@@ -642,6 +652,7 @@ export class Replica extends StoreServer<StoreRecord, ReplicaMessage> implements
   }
 
   lead(): void {
+    const isElected = this.role === 'claimant';
     this.role = 'primary';
     this.primary = this.env.id;
     this.#replacedUs = null;
@@ -654,7 +665,7 @@ export class Replica extends StoreServer<StoreRecord, ReplicaMessage> implements
     this.followers.reset(this.writes.length);
     this.#arrivals = [];
     this.#show(this.writes.length);
-    this.#observer?.leads(this.env.id, this.epoch);
+    this.#observer?.leads(this.env.id, this.epoch, isElected);
     this.env.mark('primary', { epoch: this.epoch });
     this.#append(null, null);
     if (this.config.newPrimaryShows === 'applied') this.acknowledged.advance(this.writes.length);

@@ -66,6 +66,7 @@ export class CasPaxosNode extends QuorumNode {
     if (isPromised) {
       this.#bind(message);
       this.log.append({ kind: 'promised', key, version: message.version });
+      this.observer?.promised(this.env.id, key, message.version);
     }
     const version = this.#promised.get(key)!;
     this.whenStored(() => {

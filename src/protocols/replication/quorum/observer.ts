@@ -1,5 +1,5 @@
 import type { NodeId } from '../../../sim/index.ts';
-import type { Stored } from './stored.ts';
+import type { Stored, Version } from './stored.ts';
 
 /** A mechanism of the leaderless store that a campaign must exercise. */
 export type Feature = 'repair' | 'hint' | 'tombstone';
@@ -13,6 +13,8 @@ export interface VersionObserver {
   has(replica: NodeId, stored: Stored): void;
   /** Reports the version that a region's reads return, which a faulty merge can set back. */
   exposes(replica: NodeId, stored: Stored): void;
+  /** Called when a replica promises a ballot. */
+  promised(replica: NodeId, key: string, version: Version): void;
   recovered(replica: NodeId, all: readonly Stored[]): void;
   /**
    * Called when a region applies a counter increment. The same increment may be reported several

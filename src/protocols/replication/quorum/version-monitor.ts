@@ -1,10 +1,10 @@
 import type { NodeId } from '../../../sim/index.ts';
 import { fact, type FactOrText } from '../../../checker/index.ts';
 import { addToGroup, getOrCreate } from '../../../util/index.ts';
-import { createViolation, ViolationReporter } from '../../kit/violations.ts';
+import { createViolation, ViolationReporter, withBrokenAssumption } from '../../kit/violations.ts';
+import { formatMs, HINDERS_MESSAGES, type Exemption } from '../../kit/exemption.ts';
 import type {
   FigureSeries,
-  InjectedFaults,
   InvariantViolation,
   MonitorContext,
   ViolationEvidence,
@@ -12,8 +12,9 @@ import type {
 import type { StoreConfig } from '../config.ts';
 import { quantile, type ReplicaMetrics, type StoreMonitor } from '../monitor.ts';
 import type { Feature, VersionObserver } from './observer.ts';
+import { describeStored, PowerLosses } from './power-losses.ts';
 import { preferenceList } from './ring.ts';
-import { isNewer, findNewest, type Stored } from './stored.ts';
+import { isNewer, findNewest, type Stored, type Version } from './stored.ts';
 
 export const NO_ANTI_ENTROPY =
   'anti-entropy is disabled (antiEntropy: 0s), so a replica that missed a write may never catch up';
@@ -47,17 +48,21 @@ export class VersionMonitor implements StoreMonitor, VersionObserver {
   readonly #sums = new Map<NodeId, Map<string, number>>();
   /** For each key, the newest tombstone that a replica has dropped. */
   readonly #forgotten = new Map<string, Stored>();
-  /** The versions that a replica had before a fault cost it its unsynced data, and not after. */
-  readonly #losses: { readonly replica: NodeId; readonly stored: Stored; readonly atUs: number }[] =
-    [];
-  /** When each replica first restarted after such a fault. */
-  readonly #powerLostUs = new Map<NodeId, number>();
-  readonly #injected: InjectedFaults | undefined;
+  /** Null if replicas sync before they respond. */
+  readonly #powerLosses: PowerLosses | null;
+  readonly #context: MonitorContext<StoreConfig>;
   /** Whether the run has waited for the replicas since the last write. */
   #hasSettled = false;
 
-  constructor({ servers, config, nameOf, report, nowUs, injected }: MonitorContext<StoreConfig>) {
-    this.#injected = injected;
+  constructor(context: MonitorContext<StoreConfig>) {
+    const { servers, config, nameOf, report, nowUs } = context;
+    this.#context = context;
+    this.#powerLosses =
+      config.flush === 'always'
+        ? null
+        : new PowerLosses(context, (key) =>
+            this.#findReplicas(key).map((id) => this.#replicas.get(id)!.get(key)),
+          );
     this.#servers = servers;
     this.#config = config;
     this.#reporter = new ViolationReporter(report, nameOf);
@@ -87,7 +92,16 @@ export class VersionMonitor implements StoreMonitor, VersionObserver {
     }
   }
 
+  promised(replica: NodeId, key: string, version: Version): void {
+    this.#powerLosses?.promised(replica, key, version);
+  }
+
   has(replica: NodeId, stored: Stored): void {
+    this.#store(replica, stored);
+    this.#powerLosses?.has(replica, stored);
+  }
+
+  #store(replica: NodeId, stored: Stored): void {
     const held = this.#replicas.get(replica)!;
     const before = held.get(stored.key);
     if (!isNewer(stored, before)) return;
@@ -111,13 +125,9 @@ export class VersionMonitor implements StoreMonitor, VersionObserver {
 
   recovered(replica: NodeId, all: readonly Stored[]): void {
     const kept = new Map(all.map((stored) => [stored.key, stored]));
-    if (this.#injected?.hasHit(replica, 'loses-unsynced-data') === true) {
-      const atUs = this.#nowUs();
-      if (!this.#powerLostUs.has(replica)) this.#powerLostUs.set(replica, atUs);
-      for (const [key, had] of this.#replicas.get(replica)!)
-        if (isNewer(had, kept.get(key))) this.#losses.push({ replica, stored: had, atUs });
-    }
+    const before = this.#replicas.get(replica)!;
     this.#replicas.set(replica, kept);
+    this.#powerLosses?.recovered(replica, before, kept);
   }
 
   added(stored: Stored, amount: number): void {
@@ -173,28 +183,54 @@ export class VersionMonitor implements StoreMonitor, VersionObserver {
             ),
           ];
       }
+    let excused: InvariantViolation | undefined;
     for (const key of new Set([...this.#writes.keys()].map((stored) => stored.key))) {
       const homes = this.#findReplicas(key);
       const received = new Map(homes.map((id) => [id, this.#replicas.get(id)!.get(key)]));
-      const violation = this.#compare(key, received) ?? this.#compare(key, this.#exposed.get(key));
+      const behind = [...this.#listBehind(key, received), ...this.#listBehind(key, this.#exposed.get(key))];
+      const violation = behind.find(({ exemption }) => exemption === undefined);
       if (violation !== undefined) return [violation];
+      excused ??= behind[0];
     }
-    return [];
+    return excused === undefined ? [] : [excused];
   }
 
-  #compare(
+  /** Only anti-entropy repairs a write that a fault kept from a replica. */
+  #explainMissedWrite(replica: NodeId, stored: Stored): Exemption | null {
+    const { writes, antiEntropyUs, sloppy, attemptTimeoutUs, retryHintsUs } = this.#config;
+    if (writes !== 'quorum' || antiEntropyUs > 0) return null;
+    const { injected } = this.#context;
+    // A ballot that proposes a value again is not a write of its own.
+    const beganUs = this.#writes.get(stored)?.beganUs ?? 0;
+    // A replica ignores messages while it recovers, and a sloppy quorum then skips it for a while.
+    const sinceUs = beganUs - attemptTimeoutUs - (sloppy ? retryHintsUs : 0);
+    const traits = [...HINDERS_MESSAGES, 'delays-fsync', 'fails-fsync'] as const;
+    const direct = injected?.list({ traits, nodes: [replica], sinceUs }) ?? [];
+    // A server that crashes takes its messages and hints with it.
+    const faults = direct.length > 0 ? direct : injected?.list({ traits: ['restarts'], sinceUs });
+    if (faults === undefined || faults.length === 0) return null;
+    return {
+      reason: `${this.#reporter.name(replica)} missed ${describeStored(stored)} from ${formatMs(beganUs)}, and ${NO_ANTI_ENTROPY}`,
+      setting: 'antiEntropy',
+      faults,
+    };
+  }
+
+  #listBehind(
     key: string,
     copies: ReadonlyMap<NodeId, Stored | undefined> = new Map(),
-  ): InvariantViolation | undefined {
+  ): InvariantViolation[] {
     const newest = findNewest([...copies.values()].map((stored) => stored ?? null));
-    const behind = [...copies].find(([, stored]) => newest && isNewer(newest, stored));
-    if (behind === undefined) return undefined;
-    const [replica, stored] = behind;
-    return createViolation(
-      'copies-agree',
-      [replica],
-      fact`${this.#reporter.name(replica)} has ${formatStored(stored)} for ${key}, but other replicas have ${formatStored(newest)}.`,
-    );
+    return [...copies].flatMap(([replica, stored]) => {
+      if (newest === undefined || !isNewer(newest, stored)) return [];
+      const [name, own, other] = [this.#reporter.name(replica), formatStored(stored), formatStored(newest)];
+      const message =
+        String(own) === String(other)
+          ? fact`${name} has ${own} for ${key}, but other replicas have a newer version of it.`
+          : fact`${name} has ${own} for ${key}, but other replicas have ${other}.`;
+      const violation = createViolation('copies-agree', [replica], message);
+      return withBrokenAssumption(this.#explainMissedWrite(replica, newest), violation);
+    });
   }
 
   /**
@@ -211,47 +247,23 @@ export class VersionMonitor implements StoreMonitor, VersionObserver {
         [],
         fact`An acknowledged write to ${key} (${formatStored(newest)}) was lost: the final state is an older version (${formatStored(left)}).`,
         [],
-        this.#explainLoss(newest),
+        this.#powerLosses?.explainLoss(newest),
       );
     }
   }
 
-  #explainLoss(write: Stored): string | null {
-    const { flush, writes, writeCopies, sloppy } = this.#config;
-    const losses = this.#losses.filter(
-      ({ stored }) => stored.key === write.key && !isNewer(write, stored),
-    );
-    const replicas = [...new Set(losses.map(({ replica }) => this.#reporter.name(replica)))];
-    // A sloppy quorum also counts hints, which the monitor does not see.
-    const copies = writes === 'quorum' && !sloppy ? writeCopies : 1;
-    if (flush === 'always' || replicas.length < copies) return null;
-    return `${replicas.join(', ')} lost the write in a power loss, and writes are acknowledged before they are synced to disk (flush: ${flush})`;
-  }
-
-  findExemption(property: string, evidence: ViolationEvidence, hadFaults: boolean): string | null {
+  findExemption(
+    property: string,
+    { violation, operations = [] }: ViolationEvidence,
+    isUnreliable: boolean,
+  ): Exemption | null {
     const { writes, antiEntropyUs } = this.#config;
-    if (property === 'copies-agree')
-      return writes === 'quorum' && antiEntropyUs === 0 && hadFaults ? NO_ANTI_ENTROPY : null;
-    return evidence.violation?.brokenAssumption ?? this.#explainAnomaly(evidence);
-  }
-
-  /** Two quorums share R + W - N replicas, so that many must have forgotten what they confirmed. */
-  #explainAnomaly({ operations = [] }: ViolationEvidence): string | null {
-    const { writes, flush, clock, copies, readCopies, writeCopies } = this.#config;
-    const shared = readCopies + writeCopies - copies;
-    if (writes !== 'quorum' || flush === 'always' || shared < 1) return null;
-    const endUs = Math.max(...operations.map((one) => one.completeTimeUs || one.invokeTimeUs));
-    const hasForgotten = (id: NodeId): boolean =>
-      // The monitor does not see promises, and one that is lost does as much harm as a lost write.
-      clock === 'promised'
-        ? (this.#powerLostUs.get(id) ?? Infinity) <= endUs
-        : this.#losses.some(
-            ({ replica, stored, atUs }) =>
-              replica === id && atUs <= endUs && operations.some(({ key }) => key === stored.key),
-          );
-    const replicas = this.#servers.filter(hasForgotten).map((id) => this.#reporter.name(id));
-    if (replicas.length < shared) return null;
-    return `${replicas.join(', ')} lost power, and replicas respond before they have synced to disk (flush: ${flush})`;
+    if (property !== 'copies-agree') return this.#powerLosses?.explainAnomaly(operations) ?? null;
+    if (writes !== 'quorum' || antiEntropyUs > 0 || !isUnreliable || !violation) return null;
+    return {
+      reason: `${violation.sentence.replace(/\.$/, '')}: the network is unreliable, and ${NO_ANTI_ENTROPY}`,
+      setting: 'antiEntropy',
+    };
   }
 
   measure(): ReplicaMetrics {

@@ -3,6 +3,7 @@
 // idempotently. at-coordinator.ts adds Seata's AT mode, which uses undo images and global locks.
 
 import { countAttempts, wait } from '../../kit/waits.ts';
+import { excuseWith } from '../../kit/exemption.ts';
 import { bankChecks, checkBankHistory } from '../common/bank-checks.ts';
 import { BankClient } from '../common/bank-client.ts';
 import { bankWorkload } from '../common/bank-workload.ts';
@@ -43,8 +44,7 @@ export const saga: ProtocolDefinition<SagaConfig, SagaMonitor> = defineProtocol(
     ...bankChecks,
     consistency: () => [],
     invariants,
-    findExemption: (_monitor, _property, _faults, _isUnreliable, evidence) =>
-      evidence?.violation?.brokenAssumption ?? null,
+    findExemption: excuseWith(),
     checkRun: (_monitor, run) => checkHistory(run),
   },
   liveness: { recovery, listPending: (monitor) => monitor.unfinished() },

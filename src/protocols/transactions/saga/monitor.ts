@@ -1,4 +1,5 @@
 import { aboutTransaction } from '../../kit/violation-subject.ts';
+import type { Exemption } from '../../kit/exemption.ts';
 import type { NodeId } from '../../../sim/index.ts';
 import { fact, phrase, type FactOrText } from '../../../checker/index.ts';
 import { AuditChecker } from '../common/audit-checker.ts';
@@ -451,8 +452,11 @@ function hasChanged({ node, state, changes }: StepGhost, at: NodeId, account: st
   return node === at && state === 'acted' && changes.some((change) => change.account === account);
 }
 
-function explainFailedUndo(step: StepGhost | undefined): string | null {
+function explainFailedUndo(step: StepGhost | undefined): Exemption | null {
   return step?.state === 'acted' && step.overwrittenBy !== null
-    ? `${step.overwrittenBy} overwrote the row, as globalLocks: false allows`
+    ? {
+        reason: `${step.overwrittenBy} overwrote the row, as globalLocks: false allows`,
+        setting: 'globalLocks',
+      }
     : null;
 }

@@ -4,6 +4,7 @@
 // when a partition looks like a crash.
 
 import { wait } from '../../kit/waits.ts';
+import { excuseWith } from '../../kit/exemption.ts';
 import { bankChecks } from '../common/bank-checks.ts';
 import { bankWorkload } from '../common/bank-workload.ts';
 import { CommitClient, decisionWaits, METRICS, search } from '../two-phase/index.ts';
@@ -54,7 +55,11 @@ export const threePhase: ProtocolDefinition<ThreePhaseConfig, ThreePhaseMonitor>
   checks: {
     ...bankChecks,
     invariants,
-    findExemption: (monitor, property, faults) => monitor.findExemption(property, faults),
+    findExemption: excuseWith((monitor, property, evidence, isUnreliable) =>
+      property === 'agreement'
+        ? monitor.explainDisagreement(isUnreliable)
+        : monitor.explainDamage(evidence),
+    ),
     hasTestedAbort: (monitor) => monitor.hasTestedAbort(),
     listSkipped: (_config, monitor) => monitor.listUnchecked(),
   },
@@ -66,7 +71,7 @@ export const threePhase: ProtocolDefinition<ThreePhaseConfig, ThreePhaseMonitor>
     ...search,
     campaign,
     monitorState: {
-      ignored: [...search.monitorState!.ignored, 'suspicions', '#ending'],
+      ignored: [...search.monitorState!.ignored, 'suspicions', '#ending', '#decidedUs'],
     },
   },
 });

@@ -1,4 +1,5 @@
 import { aboutTransaction } from '../../kit/violation-subject.ts';
+import type { Exemption } from '../../kit/exemption.ts';
 import type { Message, NodeId } from '../../../sim/index.ts';
 import { fact, phrase } from '../../../checker/index.ts';
 import type { MonitorContext } from '../../kit/protocol.ts';
@@ -20,12 +21,13 @@ export class ThreePhaseMonitor extends CommitMonitor {
   readonly suspicions: Suspicions;
   /** The transaction whose outcome is being checked. */
   #ending = '';
-  /** The cause of the first excused disagreement, after which the balances are wrong. */
-  #splitCause: string | null = null;
+  readonly #decidedUs = new Map<string, number>();
+  readonly #nowUs: () => number;
 
   constructor(context: MonitorContext<CommitConfig>) {
     super(context);
-    this.suspicions = new Suspicions(context.nowUs, context.nameOf);
+    this.suspicions = new Suspicions(context);
+    this.#nowUs = context.nowUs;
   }
 
   override crashed(node: NodeId): void {
@@ -45,12 +47,12 @@ export class ThreePhaseMonitor extends CommitMonitor {
     for (const node of silent) this.suspicions.timedOut(by, node, gid, timeoutUs);
   }
 
-  /** A false suspicion excuses the disagreement on its own transaction, and the wrong balances. */
-  findExemption(property: string, faults: readonly string[]): string | null {
-    if (['conservation', 'isolation', 'linearizable'].includes(property)) return this.#splitCause;
-    if (property !== 'agreement') return null;
-    const cause = this.suspicions.explain(this.#ending, faults);
-    this.#splitCause ??= cause;
+  /** A false suspicion excuses the disagreement on its own transaction, and the balances that it changes. */
+  explainDisagreement(isUnreliable: boolean): Exemption | null {
+    const gid = this.#ending;
+    const cause = this.suspicions.explain(gid, isUnreliable);
+    if (cause !== null)
+      this.damage.addSplit(this.ghosts.get(gid)!, cause, this.#decidedUs.get(gid) ?? 0);
     return cause;
   }
 
@@ -80,6 +82,7 @@ export class ThreePhaseMonitor extends CommitMonitor {
   protected override decision(gid: string, outcome: Outcome): void {
     this.#ending = gid;
     const decision = this.ghosts.get(gid)?.decision ?? null;
+    if (decision === null) this.#decidedUs.set(gid, this.#nowUs());
     if (decision === null || decision === outcome) super.decision(gid, outcome);
     else
       this.reporter.violated(

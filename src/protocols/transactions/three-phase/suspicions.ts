@@ -1,11 +1,7 @@
-import {
-  hasTrait,
-  type EffectTrait,
-  type FaultKind,
-  type Message,
-  type NodeId,
-} from '../../../sim/index.ts';
+import type { EffectTrait, Message, NodeId } from '../../../sim/index.ts';
 import { addToGroup } from '../../../util/index.ts';
+import type { Exemption } from '../../kit/exemption.ts';
+import type { InjectedFaults, MonitorContext } from '../../kit/protocol.ts';
 import type { ThreePhaseMessage } from './messages.ts';
 
 type Obstacle = 'network' | 'disk' | 'pause' | 'clock';
@@ -21,11 +17,14 @@ const OBSTACLES: Readonly<
       'holds-messages',
       'reorders-messages',
     ],
-    effect: 'kept a message between them from arriving',
+    effect: 'a message between them was lost or late',
   },
-  disk: { traits: ['delays-fsync', 'fails-fsync'], effect: 'held up the fsync before the answer' },
-  pause: { traits: ['pauses'], effect: 'suspended one of them' },
-  clock: { traits: ['drifts-clock'], effect: 'made the timeout fire early' },
+  disk: {
+    traits: ['delays-fsync', 'fails-fsync'],
+    effect: 'the fsync before the answer was held up',
+  },
+  pause: { traits: ['pauses'], effect: 'one of them was paused' },
+  clock: { traits: ['drifts-clock'], effect: 'the timeout fired early' },
 };
 
 /** An obstacle explains a timeout only if it took at least this share of the wait. */
@@ -36,11 +35,21 @@ interface Exchange {
   readonly asker: NodeId;
   readonly asked: NodeId;
   readonly topic: string;
+  readonly question: string;
   readonly startUs: number;
+  /** The type of the question or the answer, whichever was sent last. */
+  type: string;
   stage: 'question' | 'fsync' | 'answer';
   syncStartUs: number;
   syncUs: number;
   wasPaused: boolean;
+}
+
+interface Suspicion {
+  readonly sentence: string;
+  readonly obstacle: Obstacle;
+  readonly exchange: Exchange;
+  readonly atUs: number;
 }
 
 /**
@@ -53,9 +62,11 @@ export class Suspicions {
   readonly #running = new Set<NodeId>();
   readonly #paused = new Set<NodeId>();
   readonly #exchanges = new Map<string, Exchange>();
-  readonly #byGid = new Map<string, { readonly sentence: string; readonly obstacle: Obstacle }[]>();
+  readonly #byGid = new Map<string, Suspicion[]>();
+  readonly #injected: InjectedFaults | undefined;
 
-  constructor(nowUs: () => number, nameOf: (node: NodeId) => string) {
+  constructor({ nowUs, nameOf, injected }: Pick<MonitorContext, 'nowUs' | 'nameOf' | 'injected'>) {
+    this.#injected = injected;
     this.#nowUs = nowUs;
     this.#nameOf = nameOf;
   }
@@ -88,6 +99,8 @@ export class Suspicions {
         asked: to,
         topic: getTopic(message),
         startUs: this.#nowUs(),
+        question: type,
+        type,
         stage: 'question',
         syncStartUs: 0,
         syncUs: 0,
@@ -97,6 +110,7 @@ export class Suspicions {
     if (exchange === undefined) return;
     exchange.syncUs = this.#getSyncUs(exchange);
     exchange.stage = 'answer';
+    exchange.type = type;
   }
 
   handled(node: NodeId, from: NodeId, message: Message): void {
@@ -127,7 +141,7 @@ export class Suspicions {
     this.#exchanges.delete(toKey(asker, asked, gid));
     const sentence = `${this.#nameOf(asked)} was running but did not answer ${this.#nameOf(asker)} about ${gid} within ${timeoutUs / 1_000} ms`;
     for (const obstacle of this.#listObstacles(exchange, timeoutUs))
-      addToGroup(this.#byGid, gid, { sentence, obstacle });
+      addToGroup(this.#byGid, gid, { sentence, obstacle, exchange, atUs: this.#nowUs() });
   }
 
   #listObstacles(exchange: Exchange, timeoutUs: number): readonly Obstacle[] {
@@ -143,15 +157,24 @@ export class Suspicions {
     return stage === 'fsync' ? this.#nowUs() - syncStartUs : syncUs;
   }
 
-  /** Describes a false suspicion in this transaction that one of the `faults` caused, or returns null. */
-  explain(gid: string, faults: readonly string[]): string | null {
-    for (const { sentence, obstacle } of this.#byGid.get(gid) ?? []) {
+  /** Explains a false suspicion in this transaction by a fault on those two servers during the wait. */
+  explain(gid: string, isUnreliable: boolean): Exemption | null {
+    for (const { sentence, obstacle, exchange, atUs } of this.#byGid.get(gid) ?? []) {
       const { traits, effect } = OBSTACLES[obstacle];
-      const kinds = faults.filter((kind) =>
-        traits.some((trait) => hasTrait(kind as FaultKind, trait)),
-      );
-      if (kinds.length > 0)
-        return `${sentence}, because a fault (${kinds.join(' or ')}) ${effect}, and three-phase commit treats a timeout as a crash (Skeen 1981)`;
+      const nodes = [exchange.asker, exchange.asked];
+      const faults =
+        this.#injected?.list({
+          traits,
+          nodes,
+          types: [exchange.question, exchange.type],
+          sinceUs: exchange.startUs,
+          untilUs: atUs,
+        }) ?? [];
+      if (faults.length > 0 || (isUnreliable && obstacle === 'network'))
+        return {
+          reason: `${sentence}, because ${effect}, and three-phase commit treats a timeout as a crash (Skeen 1981)`,
+          faults,
+        };
     }
     return null;
   }

@@ -5,6 +5,7 @@
 // commit and Paxos Commit extend these classes.
 
 import { defineProtocol } from '../../kit/define-protocol.ts';
+import { excuseWith } from '../../kit/exemption.ts';
 import { noNeedlessWait } from '../../kit/needless-waits.ts';
 import type {
   ProtocolDefinition,
@@ -34,7 +35,7 @@ import { markTexts } from './mark-texts.ts';
  * State-search settings, shared with three-phase commit and Paxos Commit, which extend the monitor.
  */
 export const search: ProtocolSearch = {
-  monitorState: { ignored: ['metrics', 'features', 'waits', 'config', '#config'] },
+  monitorState: { ignored: ['metrics', 'features', 'waits', 'config', '#config', '#context', '#damagedUs'] },
 };
 
 export const commit: ProtocolDefinition<CommitConfig, CommitMonitor> = defineProtocol({
@@ -68,8 +69,7 @@ export const commit: ProtocolDefinition<CommitConfig, CommitMonitor> = definePro
     // A heuristic decision may apply only one side of a transfer.
     consistency: ({ heuristic }) => (heuristic === 'none' ? ['linearizable'] : []),
     invariants: [...invariants, noNeedlessWait],
-    findExemption: (monitor, _property, _faults, _isUnreliable, evidence) =>
-      monitor.explainByHeuristics(evidence),
+    findExemption: excuseWith((monitor, _property, evidence) => monitor.explainDamage(evidence)),
     hasTestedAbort: (monitor) => monitor.hasTestedAbort(),
     listSkipped: (_config, monitor) => monitor.listUnchecked(),
   },

@@ -5,7 +5,7 @@ import { AuditChecker } from '../common/audit-checker.ts';
 import type { ViolationReporter } from '../../kit/violations.ts';
 import { addTo, initialAmount, type Kind, type Sums } from '../common/bank.ts';
 import type { CommitConfig } from './config.ts';
-import type { HeuristicDamage } from './heuristic-damage.ts';
+import type { OutcomeDamage } from './outcome-damage.ts';
 import type { Branch, ResourceManager } from './resource-manager.ts';
 import type { BranchWork } from './work.ts';
 
@@ -39,9 +39,9 @@ export class Ledger {
   /** The work of each committed transaction. */
   readonly #committed = new Map<string, readonly BranchWork[]>();
   readonly #audits: AuditChecker;
-  readonly #damage: HeuristicDamage;
+  readonly #damage: OutcomeDamage;
 
-  constructor(config: CommitConfig, reporter: ViolationReporter, damage: HeuristicDamage) {
+  constructor(config: CommitConfig, reporter: ViolationReporter, damage: OutcomeDamage) {
     this.#damage = damage;
     this.#config = config;
     this.#reporter = reporter;

@@ -1,4 +1,5 @@
 import { aboutTransaction } from '../../kit/violation-subject.ts';
+import type { Exemption } from '../../kit/exemption.ts';
 import type { Message, NodeId } from '../../../sim/index.ts';
 import { addUnique, getOrCreate, removeItem } from '../../../util/index.ts';
 import { fact, phrase, type Fact } from '../../../checker/index.ts';
@@ -15,7 +16,7 @@ import type { CommitConfig } from './config.ts';
 import { CostMeter } from './cost-meter.ts';
 import { CommitFeatures } from './features.ts';
 import { Ghost } from './ghost.ts';
-import { HeuristicDamage } from './heuristic-damage.ts';
+import { OutcomeDamage } from './outcome-damage.ts';
 import { Ledger } from './ledger.ts';
 import { LockInvariants } from './lock-invariants.ts';
 import {
@@ -58,11 +59,12 @@ export class CommitMonitor implements CommitObserver {
   /** Decisions that each coordinator is still resending. */
   readonly #unended = new Map<NodeId, string[]>();
   readonly #ledger: Ledger;
-  readonly #damage: HeuristicDamage;
+  protected readonly damage: OutcomeDamage;
   readonly #locks: LockInvariants;
   protected readonly messageInvariants: MessageInvariants;
 
-  constructor({ servers, config, nameOf, report, nowUs }: MonitorContext<CommitConfig>) {
+  constructor(context: MonitorContext<CommitConfig>) {
+    const { servers, config, nameOf, report, nowUs } = context;
     this.#coordinators = servers.slice(0, config.coordinators);
     this.#nameOf = nameOf;
     this.config = config;
@@ -70,13 +72,13 @@ export class CommitMonitor implements CommitObserver {
     this.waits = new CommitWaits({ report, nameOf });
     this.reporter = new ViolationReporter(report, nameOf);
     this.#nowUs = nowUs;
-    this.#damage = new HeuristicDamage(config.heuristic, nameOf);
-    this.#ledger = new Ledger(config, this.reporter, this.#damage);
+    this.damage = new OutcomeDamage(context);
+    this.#ledger = new Ledger(config, this.reporter, this.damage);
     this.outcomes = new OutcomeInvariants(
       (gid) => this.#findCoordinator(gid),
       this.reporter,
       this.#ledger,
-      this.#damage,
+      this.damage,
     );
     this.#locks = new LockInvariants(this.reporter);
     this.messageInvariants = new MessageInvariants(this.reporter, this.logs);
@@ -204,7 +206,7 @@ export class CommitMonitor implements CommitObserver {
     const ghost = this.ghosts.get(gid);
     if (ghost === undefined) return;
     ghost.getBranch(node).workAccepted = true;
-    ghost.visibleDamage = this.#damage.sum();
+    ghost.visibleDamage = this.damage.sum();
   }
 
   decided(node: NodeId, gid: string, outcome: Outcome, isOnePhase?: boolean): void {
@@ -440,7 +442,7 @@ export class CommitMonitor implements CommitObserver {
           ),
         );
     });
-    for (const [{ gid }, { node, reported }] of this.#damage.list()) {
+    for (const [{ gid }, { node, reported }] of this.damage.list()) {
       if (reported) continue;
       const message = fact`No alert was raised for the heuristic outcome of ${gid} at ${this.reporter.name(node)}.`;
       violations.push(
@@ -465,8 +467,8 @@ export class CommitMonitor implements CommitObserver {
     );
   }
 
-  explainByHeuristics({ violation, operations = [] }: ViolationEvidence = {}): string | null {
-    return violation?.brokenAssumption ?? this.#damage.explainHistory(operations);
+  explainDamage({ violation, operations = [] }: ViolationEvidence): Exemption | null {
+    return violation?.exemption ?? this.damage.explainHistory(operations);
   }
 
   /** Isolation is checked only by audits, so it is reported as not checked if none ran. */

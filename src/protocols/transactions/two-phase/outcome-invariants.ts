@@ -3,7 +3,7 @@ import type { NodeId } from '../../../sim/index.ts';
 import { fact, phrase } from '../../../checker/index.ts';
 import type { ViolationReporter } from '../../kit/violations.ts';
 import type { Ghost, BranchGhost } from './ghost.ts';
-import type { HeuristicDamage } from './heuristic-damage.ts';
+import type { OutcomeDamage } from './outcome-damage.ts';
 import type { Ledger } from './ledger.ts';
 import type { BranchWork } from './work.ts';
 import type { Outcome } from './xa.ts';
@@ -16,14 +16,14 @@ export class OutcomeInvariants {
   readonly #coordinatorOf: (gid: string) => NodeId;
   readonly #reporter: ViolationReporter;
   readonly #ledger: Ledger;
-  readonly #damage: HeuristicDamage;
+  readonly #damage: OutcomeDamage;
   readonly #byRequest = new Map<string, string>();
 
   constructor(
     coordinatorOf: (gid: string) => NodeId,
     reporter: ViolationReporter,
     ledger: Ledger,
-    damage: HeuristicDamage,
+    damage: OutcomeDamage,
   ) {
     this.#damage = damage;
     this.#coordinatorOf = coordinatorOf;

@@ -27,7 +27,7 @@ export class Disturbance {
   readonly #config: RaftConfig;
   readonly #cluster: Cluster;
   readonly #nowUs: () => number;
-  #last: { readonly by: NodeId; readonly atUs: number } | null = null;
+  #last: { readonly by: NodeId; readonly term: number; readonly atUs: number } | null = null;
   /** The non-voters whose term has exceeded the cluster's. Any other deposes no leader. */
   readonly #ahead = new Set<NodeId>();
   /** The terms that such a server reached before the cluster. */
@@ -64,7 +64,8 @@ export class Disturbance {
       this.#ahead.add(node.id);
       this.#forcedTerms.add(node.currentTerm);
     }
-    if (this.#ahead.has(node.id)) this.#last = { by: node.id, atUs: this.#nowUs() };
+    if (this.#ahead.has(node.id))
+      this.#last = { by: node.id, term: node.currentTerm, atUs: this.#nowUs() };
   }
 
   /** Returns whether a voter has adopted such a term within the time that an election may take. */
@@ -75,8 +76,8 @@ export class Disturbance {
   /** Returns the reason why the cluster need not stabilize, or null if it must. */
   reason(): string | null {
     if (this.#last === null) return null;
-    const { by, atUs } = this.#last;
+    const { by, term, atUs } = this.#last;
     if (this.#nowUs() - atUs > QUIET_TIMEOUTS * this.#config.electionTimeoutMaxUs) return null;
-    return `${this.#reporter.name(by)} does not know that it was removed and keeps starting elections; without preVote, or stickyLeader with checkQuorum, it deposes every leader (Ongaro's dissertation, §4.2.3)`;
+    return `${this.#reporter.name(by)} does not know that it was removed and keeps starting elections, last for term ${term}; without preVote, or stickyLeader with checkQuorum, it deposes every leader (Ongaro's dissertation, §4.2.3)`;
   }
 }

@@ -2,6 +2,7 @@
 // survives their crashes. Each file checks one group of invariants incrementally.
 
 import { aboutElection, aboutEntry } from '../../../kit/violation-subject.ts';
+import type { Exemption } from '../../../kit/exemption.ts';
 import { INNER_STATE, type NodeId } from '../../../../sim/index.ts';
 import { fact, phrase } from '../../../../checker/index.ts';
 import {
@@ -198,7 +199,7 @@ export class RaftMonitor implements RaftObserver {
   }
 
   /** Returns the reason why correct code may violate this property in this run, or null. */
-  findExemption(property: string): string | null {
+  findExemption(property: string): Exemption | null {
     return this.#recovery.findExemption(property);
   }
 

@@ -1,4 +1,5 @@
 import { aboutEntry } from '../../../kit/violation-subject.ts';
+import type { Exemption } from '../../../kit/exemption.ts';
 import type { NodeId } from '../../../../sim/index.ts';
 import { fact } from '../../../../checker/index.ts';
 import { electionBoundUs } from '../../../kit/election-timeout.ts';
@@ -80,12 +81,13 @@ export class Recovery {
   }
 
   /** Exempts the stability properties while a removed server disrupts an unprotected cluster. */
-  findExemption(property: string): string | null {
+  findExemption(property: string): Exemption | null {
     // A term that rises breaks `terms-settle` at once. The others need a voter that followed it.
     const isExplained =
       property === 'terms-settle' ||
       (STABILITY_PROPERTIES.includes(property) && this.#disturbance.hasDeposed());
-    return isExplained ? this.#disturbance.reason() : null;
+    const reason = isExplained ? this.#disturbance.reason() : null;
+    return reason === null ? null : { reason, setting: 'preVote' };
   }
 
   sending(node: RaftView, to: NodeId, message: RaftMessage): void {

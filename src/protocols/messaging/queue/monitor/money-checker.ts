@@ -1,4 +1,5 @@
 import { aboutTransaction } from '../../../kit/violation-subject.ts';
+import type { Exemption } from '../../../kit/exemption.ts';
 import type { NodeId } from '../../../../sim/index.ts';
 import { fact, phrase, type Fact } from '../../../../checker/index.ts';
 import { getOrCreate } from '../../../../util/index.ts';
@@ -280,7 +281,7 @@ export class MoneyChecker {
     messages: ReadonlySet<string>,
     losses: FlushLosses | null,
   ): CachedViolations {
-    const explain = (owed: string): string | null =>
+    const explain = (owed: string): Exemption | null =>
       messages.has(owed) ? null : (losses?.explain(owed) ?? null);
     const unexplained = [...this.#owed].filter((ghost) => explain(ghost.key) === null);
     const candidates = unexplained.length > 0 ? unexplained : [...this.#owed];

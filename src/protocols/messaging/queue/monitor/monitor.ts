@@ -118,11 +118,12 @@ export class MessagingMonitor implements MessagingObserver {
   #alarms = 0;
   #withoutReplica = 0;
 
-  constructor({ servers, config, nameOf, report, nowUs }: MonitorContext<MessagingConfig>) {
+  constructor(context: MonitorContext<MessagingConfig>) {
+    const { servers, config, nameOf, report, nowUs } = context;
     this.#config = config;
     this.#roles = assignRoles(config, servers);
     this.#reporter = new ViolationReporter(report, nameOf);
-    this.#losses = config.flush === 'async' ? new FlushLosses(config) : null;
+    this.#losses = config.flush === 'async' ? new FlushLosses(context, this.#roles) : null;
     this.#money = new MoneyChecker(this.#reporter, servers, this.#roles, nowUs);
     const ended = (group: number, key: string): boolean => {
       const log = this.#consumers.get(this.#roles.consumers[group]!);
