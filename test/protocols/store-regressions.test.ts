@@ -161,3 +161,13 @@ workload: { mix: { read: 3, write: 1 }, keys: 1 }`;
   expect(seed).toBeDefined();
   expect(violatedOf(runText(text, seed))).toEqual([]);
 });
+
+it('a primary falls back to asynchronous replication once, while its own disk stalls', () => {
+  const result = runText(`protocol: replication
+config: { acknowledge: majority, acknowledgeWithin: 50ms, afterThat: asynchronous, failover: none }
+duration: 1s
+script: [{ at: 200ms, client: c1, do: write, value: 1 }]
+faults: [{ at: 100ms, for: 500ms, kind: stalled-disk, target: n1 }]`);
+  expect(violatedOf(result)).toEqual([]);
+  expect(result.events).toBeLessThan(2000);
+});

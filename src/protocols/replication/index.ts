@@ -4,6 +4,7 @@
 // PostgreSQL, Cassandra and others. consistency.ts derives the consistency level of a
 // configuration, which the history checker then verifies.
 
+import { selectFaults } from '../../sim/index.ts';
 import { defineProtocol } from '../kit/define-protocol.ts';
 import { excuseWith } from '../kit/exemption.ts';
 import { validateStoreValue } from '../kit/operation-values.ts';
@@ -108,6 +109,7 @@ export const replication: ProtocolDefinition<StoreConfig, StoreMonitor> = define
   search: {
     campaign: { smallRuns, smallRunVariants, variants: [], focuses: [], select: selectSuite },
     goals,
+    fatalFaults: (config) => (servesByLease(config) ? selectFaults(['freezes-clock']) : []),
     monitorState: {
       ignored: [
         'features',
@@ -123,6 +125,11 @@ export const replication: ProtocolDefinition<StoreConfig, StoreMonitor> = define
     },
   },
 });
+
+/** A replaced server stops answering reads when its own clock says that its lease has ended. */
+function servesByLease({ writes, reads, failover }: StoreConfig): boolean {
+  return writes === 'chain' || (writes === 'primary' && reads === 'primary' && failover !== 'none');
+}
 
 function listDelayBounds({ deletedKeptUs }: StoreConfig): readonly DelayBound[] {
   if (deletedKeptUs === 0) return [];

@@ -1,4 +1,10 @@
-import { isNoScript, type RedisRequest, type Reply } from '../../../redis/index.ts';
+import {
+  FILE_FAILING,
+  isError,
+  isNoScript,
+  type RedisRequest,
+  type Reply,
+} from '../../../redis/index.ts';
 import type { Message, NodeId } from '../../../sim/index.ts';
 import { getOrCreate } from '../../../util/index.ts';
 import type { MessageObserver, MissedBound, MonitorContext } from '../../kit/protocol.ts';
@@ -44,14 +50,16 @@ interface Attempts {
 }
 
 /**
- * Explains a missed liveness bound by abandoned keys that the bound does not allow for: those whose
- * release the links lost or reordered, and those on a server whose clock fell behind.
+ * Explains a missed liveness bound by what the bound does not allow for: keys whose release the links
+ * lost or reordered, keys on a server whose clock fell behind, and servers whose fsync failed.
  */
 export class Blocking implements MessageObserver {
   readonly #context: MonitorContext<RedlockConfig>;
   readonly #attempts: Attempts;
   /** By lock value and server. */
   readonly #releases = new Map<string, (Release | undefined)[]>();
+  /** The times of each server's first and last MISCONF reply. */
+  readonly #refusals = new Map<NodeId, { readonly fromUs: number; untilUs: number }>();
   readonly #queues = new Map<string, { joinedUs: Map<string, number>; readonly heads: Entry[] }>();
 
   constructor(context: MonitorContext<RedlockConfig>, attempts: Attempts) {
@@ -78,6 +86,16 @@ export class Blocking implements MessageObserver {
 
   replySent(server: NodeId, command: readonly string[], reply: Reply): void {
     if (isNoScript(reply)) this.#findRelease(server, command)?.arrivalsUs.pop();
+    if (!isError(reply) || !reply.error.includes(FILE_FAILING.error)) return;
+    const nowUs = this.#context.nowUs();
+    getOrCreate(this.#refusals, server, () => ({ fromUs: nowUs, untilUs: nowUs })).untilUs = nowUs;
+  }
+
+  /** Lists the servers that have refused a command since then, because an fsync failed. */
+  listRefusing(sinceUs: number): NodeId[] {
+    return [...this.#refusals].flatMap(([server, { untilUs }]) =>
+      untilUs < sinceUs ? [] : server,
+    );
   }
 
   queued(name: string, values: readonly string[]): void {
@@ -109,9 +127,13 @@ export class Blocking implements MessageObserver {
     copies: readonly StoredCopy[],
   ): Exemption | null {
     const { config, nameOf, nowUs } = this.#context;
-    const blockages = this.#listBlockages(copies).filter(
-      ({ server }) => !unhealed.includes(server),
+    const allKeys = clients.flatMap((one) =>
+      this.#attempts.listWaits(one).flatMap(({ keys }) => keys),
     );
+    const blockages = [
+      ...this.#listBlockages(copies),
+      ...this.#blameFsyncs([...new Set(allKeys)]),
+    ].filter(({ server }) => !unhealed.includes(server));
     const spare = config.nodes - getQuorum(config.nodes) - unhealed.length;
     const reasons = clients.map((client) => {
       const denials = this.#attempts
@@ -126,7 +148,7 @@ export class Blocking implements MessageObserver {
       const deniedUs = denials.reduce((sum, { fromUs, untilUs }) => sum + untilUs - fromUs, 0);
       if (deniedUs <= Math.max(config.ttlUs, boundUs / 2)) return null;
       const { keys, cause } = denials.at(-1)!;
-      const reason = `abandoned keys denied ${nameOf(client)} a quorum for lock ${keys[0]!} for ${formatMs(deniedUs)}, with a ttl of ${formatMs(config.ttlUs)}: ${cause.reason}`;
+      const reason = `${nameOf(client)} was denied a quorum for lock ${keys[0]!} for ${formatMs(deniedUs)}, with a ttl of ${formatMs(config.ttlUs)}: ${cause.reason}`;
       return { ...cause, reason };
     });
     return reasons.includes(null) ? null : (reasons[0] ?? null);
@@ -144,6 +166,19 @@ export class Blocking implements MessageObserver {
         heads.flatMap((head) => this.#blameRelease(0, head, ttlUs + fairWaitUs)),
       ),
     ];
+  }
+
+  /**
+   * With `everysec`, Redis refuses writes until an fsync succeeds, and only a write starts one
+   * (Redis 7.0, aof.c). No fsync fails after the heal, so a server refused without a break.
+   */
+  #blameFsyncs(keys: readonly string[]): Blockage[] {
+    const { nameOf, injected } = this.#context;
+    return [...this.#refusals].flatMap(([server, span]) => {
+      const faults = injected?.list({ traits: ['fails-fsync'], nodes: [server], sinceUs: 0 }) ?? [];
+      const reason = `${nameOf(server)} has refused writes since ${formatMs(span.fromUs)}, because Redis does not retry a failed fsync until it is restarted`;
+      return faults.length === 0 ? [] : { ...span, server, keys, cause: { reason, faults } };
+    });
   }
 
   /** Nothing explains an entry that outlives the arrival of its release, or its own timeout. */
@@ -185,8 +220,13 @@ function listDenials(wait: KeySpan, all: readonly Blockage[], spare: number): Bl
   return timesUs.slice(1).flatMap((untilUs, index) => {
     const fromUs = timesUs[index]!;
     const active = blockages.filter((one) => one.fromUs <= fromUs && untilUs <= one.untilUs);
-    const isDenied = new Set(active.map(({ server }) => server)).size > spare;
-    return isDenied ? { ...active[0]!, keys: wait.keys, fromUs, untilUs } : [];
+    const causes = [...new Map(active.map(({ server, cause }) => [server, cause])).values()];
+    if (causes.length <= spare) return [];
+    const cause = {
+      reason: causes.map(({ reason }) => reason).join('; '),
+      faults: causes.flatMap(({ faults = [] }) => faults),
+    };
+    return { ...active[0]!, keys: wait.keys, fromUs, untilUs, cause };
   });
 }
 

@@ -25,7 +25,7 @@ import {
 import { defineProtocol } from '../../kit/define-protocol.ts';
 import type { ProtocolDefinition, RecoveryContext, Wait } from '../../kit/protocol.ts';
 import { redisMessageTypes } from '../../../redis/index.ts';
-import { selectFaults } from '../../../sim/index.ts';
+import { MAX_STEP_US, selectFaults } from '../../../sim/index.ts';
 import { bugs, findObstacle } from './bugs.ts';
 import { RedlockClient } from './client/client.ts';
 import { campaign } from './campaign.ts';
@@ -55,6 +55,7 @@ const SILENT_DATA_LOSS = selectFaults(['loses-synced-data']).filter(
   (kind) => kind !== 'disk-damage',
 );
 const CLOCK_JUMPS = selectFaults(['jumps-clock', 'hits-servers']);
+const CLOCK_STEPS = selectFaults(['steps-clock', 'hits-servers']);
 
 const METRICS = {
   ...LOCK_METRICS,
@@ -179,14 +180,19 @@ export const redlock: ProtocolDefinition<RedlockConfig, RedlockMonitor> = define
     goals: createGoals<keyof typeof GOALS, RedlockMonitor>(GOALS),
     fatalFaults: (config) => [
       ...(config.persistenceChosen ? [] : RESTARTS),
-      // A jump ends a lease early. Fencing protects the resource, but not the holder's belief.
-      ...(config.serverClock === 'wall' && reliesOnLeases(config) ? CLOCK_JUMPS : []),
+      ...listFatalClockFaults(config),
       ...SILENT_DATA_LOSS,
       ...listFatalDelays(config, config.ttlUs),
     ],
     hasIndependentServers: (config) => !config.failover,
   },
 });
+
+/** A jump ends a lease early. Fencing protects the resource, but not the holder's belief. */
+function listFatalClockFaults(config: RedlockConfig): readonly string[] {
+  if (config.serverClock !== 'wall' || !reliesOnLeases(config)) return [];
+  return config.ttlUs - config.holdUs[1] > MAX_STEP_US ? CLOCK_JUMPS : CLOCK_STEPS;
+}
 
 /** Returns why a bare majority may never grant a lock under this configuration, or null. */
 function explainNeedForSpares({

@@ -236,9 +236,15 @@ export class RedlockMonitor implements RedisObserver {
       votes === null
         ? fact`${granted} of ${this.#nodes.length} nodes granted it, and the client is still waiting for the outcome of the vote`
         : fact`it counted ${votes} of ${this.#nodes.length} votes`;
+    const wait = fact`${this.#nameOf(client)} last asked for lock ${keys} at ${citeTime(beganUs, client)}: ${state}.`;
+    // The replies to this attempt may still be on their way.
+    const previous = this.#attempts.get(this.#valuesByClient.get(client)!.at(-2) ?? '');
+    const refusing = this.#blocking.listRefusing(previous?.beganUs ?? beganUs).map(this.#nameOf);
     return aboutLock(
       keys[0]!,
-      fact`${this.#nameOf(client)} last asked for lock ${keys} at ${citeTime(beganUs, client)}: ${state}.`,
+      refusing.length === 0
+        ? wait
+        : fact`${wait} After a failed fsync, Redis refuses writes (MISCONF) until it is restarted: ${refusing.sort()}.`,
     );
   }
 

@@ -425,7 +425,8 @@ export class Replica extends StoreServer<StoreRecord, ReplicaMessage> implements
     const { acknowledgeWithinUs } = this.config;
     const beforeUs = this.env.monotonicUs() - acknowledgeWithinUs;
     const late = this.#waiters.filter(({ sinceUs }) => sinceUs <= beforeUs);
-    if (late.length > 0 && this.mayFallBackToAsync()) {
+    // After the fallback, a write can still wait for the primary's own fsync.
+    if (late.length > 0 && !this.isAsynchronous && this.mayFallBackToAsync()) {
       this.isAsynchronous = true;
       this.#observer?.fellBack(this.epoch, this.acknowledged.length);
       this.env.mark('asynchronous');

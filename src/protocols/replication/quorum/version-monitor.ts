@@ -187,7 +187,10 @@ export class VersionMonitor implements StoreMonitor, VersionObserver {
     for (const key of new Set([...this.#writes.keys()].map((stored) => stored.key))) {
       const homes = this.#findReplicas(key);
       const received = new Map(homes.map((id) => [id, this.#replicas.get(id)!.get(key)]));
-      const behind = [...this.#listBehind(key, received), ...this.#listBehind(key, this.#exposed.get(key))];
+      const behind = [
+        ...this.#listBehind(key, received),
+        ...this.#listBehind(key, this.#exposed.get(key)),
+      ];
       const violation = behind.find(({ exemption }) => exemption === undefined);
       if (violation !== undefined) return [violation];
       excused ??= behind[0];
@@ -223,9 +226,13 @@ export class VersionMonitor implements StoreMonitor, VersionObserver {
     const newest = findNewest([...copies.values()].map((stored) => stored ?? null));
     return [...copies].flatMap(([replica, stored]) => {
       if (newest === undefined || !isNewer(newest, stored)) return [];
-      const [name, own, other] = [this.#reporter.name(replica), formatStored(stored), formatStored(newest)];
+      const [name, own, other] = [
+        this.#reporter.name(replica),
+        formatStored(stored),
+        formatStored(newest),
+      ];
       const message =
-        String(own) === String(other)
+        JSON.stringify(own) === JSON.stringify(other)
           ? fact`${name} has ${own} for ${key}, but other replicas have a newer version of it.`
           : fact`${name} has ${own} for ${key}, but other replicas have ${other}.`;
       const violation = createViolation('copies-agree', [replica], message);

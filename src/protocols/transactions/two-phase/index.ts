@@ -35,7 +35,9 @@ import { markTexts } from './mark-texts.ts';
  * State-search settings, shared with three-phase commit and Paxos Commit, which extend the monitor.
  */
 export const search: ProtocolSearch = {
-  monitorState: { ignored: ['metrics', 'features', 'waits', 'config', '#config', '#context', '#damagedUs'] },
+  monitorState: {
+    ignored: ['metrics', 'features', 'waits', 'config', '#config', '#context', '#damagedUs'],
+  },
 };
 
 export const commit: ProtocolDefinition<CommitConfig, CommitMonitor> = defineProtocol({

@@ -355,6 +355,8 @@ export const VIOLATIONS: Readonly<Record<string, string>> = {
     '{1} 个节点中有 {0} 个同意，客户端仍在等待投票结果',
   'it counted {0} of {1} votes': '它得到 {1} 票中的 {0} 票',
   '{0} last asked for lock {1} at {2}: {3}.': '{0} 最后一次申请锁 {1} 是在 {2}：{3}。',
+  '{0} After a failed fsync, Redis refuses writes (MISCONF) until it is restarted: {1}.':
+    '{0}fsync 失败后，Redis 在重启之前会拒绝写入（MISCONF）：{1}。',
   '{0} gave up with {1} of {2} votes and {3} of validity left.':
     '{0} 已得到 {2} 票中的 {1} 票，有效期还剩 {3}，却放弃了加锁。',
   '{0} votes are a majority; requiring more tolerates fewer failures.':
@@ -517,6 +519,8 @@ export const VIOLATIONS: Readonly<Record<string, string>> = {
     '{0} 是日志中的第 {1} 次写入，{2} 却把它当作第 {3} 次来应用。',
   '{0} has {1} for the counter {2}, but the increments total {3}.':
     '{0} 上计数器 {2} 的值是 {1}，但各次递增合计为 {3}。',
+  '{0} has {1} for {2}, but other replicas have a newer version of it.':
+    '{2} 在 {0} 上是 {1}，但其他副本上有更新的版本。',
   '{0} has {1} for {2}, but other replicas have {3}.':
     '{2} 在 {0} 上是 {1}，在其他副本上却是 {3}。',
   'An acknowledged write to {0} ({1}) was lost: the final state is an older version ({2}).':
