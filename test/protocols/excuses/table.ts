@@ -38,6 +38,7 @@ const cause = (kind: string, target: unknown, at: string, length: string, more =
 
 const IS_THE_SETTING = 'the bug does what the setting allows';
 const SAME_LOSS = 'the setting also acknowledges writes before an fsync';
+const ONLY_SERVER_REFUSES = 'the only server grants no lock after its failed fsync';
 const NO_REPLICA = 'the primary waits for no replica';
 
 const LEVELS = ['linearizable', 'sequential', 'monotonic-reads'];
@@ -287,6 +288,10 @@ export const ROWS: readonly Row[] = [
     },
     excuses: ['liveness'],
     blames: 'fault',
+    unfound: {
+      'fair-waiter-sleeps-its-timeout': ONLY_SERVER_REFUSES,
+      'waits-for-news-alone': ONLY_SERVER_REFUSES,
+    },
   },
   {
     name: 'a ZooKeeper leader that hears nothing of a session',

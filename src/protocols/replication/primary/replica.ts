@@ -14,6 +14,7 @@ import { PrefixState } from './prefix-state.ts';
 import type { Claim, Copy, Follow, Have, ReplicaMessage, Ship } from './messages.ts';
 import type { Served, StoreObserver } from './observer.ts';
 import { afterRestart, WriteLog } from './write-log.ts';
+import { commitsBySync, shipsAfterSync } from './sync-rules.ts';
 
 /**
  * A disk record: a write, a truncation after a failover, or an epoch that this server voted in or
@@ -246,21 +247,12 @@ export class Replica extends StoreServer<StoreRecord, ReplicaMessage> implements
     return rule === 'applied' ? this.applied : this.acknowledged;
   }
 
-  /**
-   * If a write waits only for the primary's fsync, that fsync commits it. A power loss would take
-   * back what a client had read before then.
-   */
   protected commitsBySync(): boolean {
-    return this.config.acknowledge === 1 && this.config.flush === 'always';
+    return commitsBySync(this.config);
   }
 
-  /**
-   * Returns true if only synced writes may be shipped. Where the store loses no committed write,
-   * a replica must not expose one that the primary's power loss can take back.
-   */
   protected shipsAfterSync(): boolean {
-    const isLossless = this.config.failover === 'none' || this.#servers.length <= 2;
-    return this.config.flush === 'buffered' || (isLossless && this.commitsBySync());
+    return shipsAfterSync(this.config, this.#servers.length);
   }
 
   /**
@@ -424,17 +416,16 @@ export class Replica extends StoreServer<StoreRecord, ReplicaMessage> implements
   #onAckTimeout(): void {
     const { acknowledgeWithinUs } = this.config;
     const beforeUs = this.env.monotonicUs() - acknowledgeWithinUs;
-    const late = this.#waiters.filter(({ sinceUs }) => sinceUs <= beforeUs);
-    // After the fallback, a write can still wait for the primary's own fsync.
-    if (late.length > 0 && !this.isAsynchronous && this.mayFallBackToAsync()) {
+    const isLate = ({ sinceUs }: { readonly sinceUs: number }): boolean => sinceUs <= beforeUs;
+    if (this.#waiters.some(isLate) && this.mayFallBackToAsync()) {
       this.isAsynchronous = true;
       this.#observer?.fellBack(this.epoch, this.acknowledged.length);
       this.env.mark('asynchronous');
       this.#replyToAcknowledged();
-    } else {
-      this.#waiters.splice(0, late.length);
-      for (const { from, replyTo } of late) this.respond(from, replyTo, 'unknown');
     }
+    // Even after the fallback, a write may still wait for the primary's own fsync.
+    const late = this.#waiters.splice(0, this.#waiters.filter(isLate).length);
+    for (const { from, replyTo } of late) this.respond(from, replyTo, 'unknown');
     this.#scheduleAckTimeout();
   }
 

@@ -8,6 +8,7 @@ import type { Restart } from '../restarts.ts';
 import type { Entry } from './entry.ts';
 import type { LostWrites, Takeover, Written } from './lost-writes.ts';
 import type { Served } from './observer.ts';
+import { commitsBySync, shipsAfterSync } from './sync-rules.ts';
 
 /** A write that a replica once had, and has not exposed again since it lost it. */
 interface Forgotten {
@@ -103,7 +104,8 @@ export class Responses {
   /** Explains that a write was visible, and that a later primary lacked it. */
   #explainRead(write: Written, isPrimary: boolean): Exemption | null {
     const lost = this.#lost;
-    const { primaryShows, newPrimaryShows, copiesShow, reads } = this.#context.config;
+    const { config, servers } = this.#context;
+    const { primaryShows, newPrimaryShows, copiesShow, reads } = config;
     const loss = lost.explain(write);
     const takeover = lost.listDrops(write).find((one) => one.isEntitled && !one.isBehindMajority);
     if (loss !== null || takeover === undefined || write.deposedBy !== undefined) return loss;
@@ -114,6 +116,7 @@ export class Responses {
         setting,
         `${subject} a write before it is acknowledged (${setting}: applied)`,
       );
+    if (commitsBySync(config) && (isPrimary || shipsAfterSync(config, servers.length))) return null;
     if (reads !== 'primary' && !isPrimary && copiesShow === 'applied')
       return blame('copiesShow', 'a replica exposes');
     if (isPrimary && primaryShows === 'applied')
