@@ -157,9 +157,11 @@ describe.each(RELEASES)('files stored by %s', (release) => {
 
 /**
  * Leaves out the keys that change with the runs: numeric ones, as in `tally.pairs`, the settings
- * that a shrunk scenario happens to need, and a source line, which is null if no node code ran.
+ * and words that a shrunk scenario happens to need, and a source line, which is null if no node
+ * code ran.
  */
 function withoutData(fields: Readonly<Record<string, string>>): Record<string, string> {
-  const isData = /\.\d+$|document\.(?:disk|network|script|topology\.|faults\[\]\.)|twin\.source$/;
+  const isData =
+    /\.\d+$|document\.(?:disk|network|script|topology\.|faults\[\]\.)|twin\.source$|text\.words/;
   return Object.fromEntries(Object.entries(fields).filter(([path]) => !isData.test(path)));
 }

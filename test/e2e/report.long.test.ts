@@ -109,7 +109,7 @@ describe('splitbrain report', () => {
 
 it('shrink names the source line of the first difference from a passing run', async () => {
   const scenario = packagePath('test/compat/e8ba7c0/files/votes-twice.yaml');
-  const { stdout } = await workshop.cli(['shrink', scenario, '--seed', '3', '-v']);
+  const { stdout } = await workshop.cli(['shrink', scenario, '--seed', '6', '-v']);
   const [, file, line] = /failing: \w+ (?:send|drop) .* at (protocols\/\S+):(\d+)/.exec(stdout)!;
   const source = readFileSync(packagePath(`src/${file!}`), 'utf8');
   expect(source.split('\n')[Number(line) - 1]).toContain('send');

@@ -134,7 +134,8 @@ export function recordTwoPhaseCommit(run: Run): Step[][] {
         add(message.gid, (tx) => ['send', tx, from === COORDINATOR ? to : from, body]);
     },
   };
-  const monitor = new Proxy(listeners, { get: (_, key) => listeners[key] ?? (() => undefined) });
+  const ignoreOthers = (own) => new Proxy(own, { get: (_, key) => own[key] ?? (() => undefined) });
+  const monitor = ignoreOthers({ ...listeners, waits: ignoreOthers({}) });
 
   function createServer(context) {
     const { id } = context.env;

@@ -9,6 +9,9 @@ const WIDTH = 100;
 const LABEL_WIDTH = 13;
 const DEPTHS = ['', 'one fault', 'up to two faults'];
 
+const LIMITS =
+  'Repeated heartbeats and retries count as one step. Latencies come from one seed, and a partial loss of unsynced writes is only sampled. A clock steps by exactly 2 s, jumps by 1 h or drifts by 10%. In a pair of faults, or in place of a workload, an outage ends only when some node waits for it.';
+
 type Row = readonly [label: string, text: string];
 
 /** Says which part of the systematic search is complete, and which is only sampled. */
@@ -28,6 +31,8 @@ export function formatSmallRunCoverage({ tally, plan, subjects }: CampaignResult
     const settings =
       length > titles.length ? ` (${length} small runs with different settings)` : '';
     const rows = [...describeProgress(coverage), ...describeOmissions(coverage)];
+    if (plan.swarm && settings === '')
+      rows.push(['left out', '--swarm, which found no settings to vary']);
     const { from, until } = typeof document.nemesis === 'object' ? document.nemesis : {};
     if (from !== undefined) rows.push(['left out', `the steps before ${from} (\`faults.from\`)`]);
     if (until !== undefined) rows.push(['left out', `the steps after ${until} (\`faults.until\`)`]);
@@ -45,18 +50,20 @@ export function formatSmallRunCoverage({ tally, plan, subjects }: CampaignResult
       ),
     ];
   });
+  return [...lines, '', ...wrapAfterLabel('  ', LIMITS, WIDTH), ...adviseOnDepth(all)];
+}
+
+function adviseOnDepth(all: readonly SmallRunCoverage[]): string[] {
+  const left = all.filter(({ completeFaults }) => completeFaults < 2);
+  if (left.length === 0) return [];
+  const isCutShort = left.some(
+    ({ completeFaults, runs }) => completeFaults === 0 || runs.pairs > 0,
+  );
   return [
-    ...lines,
     '',
-    '  Repeated heartbeats and retries count as one step. Latencies come from one seed, and a partial',
-    '  loss of unsynced writes is only sampled. In a pair of faults, or in place of a workload, an',
-    '  outage ends only when some node waits for it.',
-    ...(all.some(({ completeFaults }) => completeFaults < 2)
-      ? [
-          '',
-          '  To try every pair of faults, add --depth 2 --resume. To limit that, also add --time.',
-        ]
-      : []),
+    isCutShort
+      ? '  To continue the search, add --resume.'
+      : '  To try every pair of faults, use --depth 2 --resume, and limit it with --time.',
   ];
 }
 
@@ -104,7 +111,7 @@ function describeOmissions(coverage: SmallRunCoverage): Row[] {
     unenumeratedFaults.length > 0 &&
       `only random seeds inject these: ${unenumeratedFaults.join(', ')}`,
     omittedFaults.length > 0 &&
-      `where the settings or \`faults\` exclude them (\`faults.weights\` overrides both): ${omittedFaults.join(', ')}`,
+      `where the settings or \`faults\` exclude them (\`faults.weights\` replaces this selection): ${omittedFaults.join(', ')}`,
     omittedRuns.length > 0 && `small runs that do not fit the settings: ${omittedRuns.join('; ')}`,
     runs.beyondBounds > 0 &&
       `${formatCount(runs.beyondBounds, 'run')} that failed after a longer delay than the protocol assumes`,

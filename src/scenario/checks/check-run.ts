@@ -166,7 +166,7 @@ export function requireChecked(result: CheckResult, declared: boolean): CheckRes
   if (!declared || notJudged === undefined) return result;
   return {
     verdict: 'vacuous',
-    sentence: `the scenario declares this property, but it was not checked: ${notJudged}.`,
+    sentence: `the scenario declares this property, but ${result.excused === true ? 'it has a violation that is excused' : 'it was not checked'}: ${notJudged}.`,
     procedure: 'none',
   };
 }

@@ -3,6 +3,7 @@
 import { CLIENT_WAIT } from './client-waits.ts';
 import { because, fact, renderViolation, type Fact } from '../../checker/index.ts';
 import { CONVERGENCE } from '../model/consistency-levels.ts';
+import { BROKEN_ASSUMPTION } from '../monitors/delay-monitor.ts';
 import type { World } from '../run/world.ts';
 import type { CheckResult } from './check-result.ts';
 import { LIVENESS, QUORUM_COMMITS } from '../model/property-names.ts';
@@ -27,9 +28,9 @@ export function withServerStates(world: World, name: string, result: CheckResult
       fact`Final state of ${world.simulation.nameOf(node)}: ${world.describe(node)}.`,
     ),
   );
-  const waits = reasons.filter(({ kind }) => kind === CLIENT_WAIT);
-  const others = reasons.filter(({ kind }) => kind !== CLIENT_WAIT);
-  return { ...result, ...renderViolation(anomaly, [...waits, ...states, ...others]) };
+  const leading = reasons.filter(({ kind }) => kind === BROKEN_ASSUMPTION || kind === CLIENT_WAIT);
+  const others = reasons.filter((reason) => !leading.includes(reason));
+  return { ...result, ...renderViolation(anomaly, [...leading, ...states, ...others]) };
 }
 
 function listSources(world: World, operations: readonly number[]): Fact[] {

@@ -331,10 +331,10 @@ function requireSmallRuns({ subjects, plan, seeds }: CampaignOptions): void {
     throw new CampaignError(
       `--depth applies to a protocol or an adapter, but ${other.document.name} has services. Use --strategy systematic without it`,
     );
-  if (plan?.strategy !== 'systematic' || seeds.count !== Infinity)
-    throw new CampaignError(
-      '--depth selects the runs of --strategy systematic. Remove it, or --seeds and the other strategy',
-    );
+  if (plan?.strategy !== 'systematic')
+    throw new CampaignError('--depth needs --strategy systematic. Remove the other strategy');
+  if (seeds.count !== Infinity)
+    throw new CampaignError('--depth and --seeds both select runs. Remove one of them');
 }
 
 /**

@@ -2,6 +2,7 @@
 
 import { omitUntolerated, type Scenario } from '../../scenario/index.ts';
 import { NEMESIS_KINDS, selectFaults, type FaultSelector } from '../../sim/index.ts';
+import { PROTOCOL_KINDS } from '../strategies/swarm-faults.ts';
 import { listCuts, type Cut } from './cuts.ts';
 import { listNodeActions, type NodeAction } from './node-actions.ts';
 import { readTopology } from './topology.ts';
@@ -31,6 +32,7 @@ const KINDS = {
     ['interrupts-write', 'loses-unsynced-data'],
   ],
   'power loss of a majority': [[...GROUP_CRASH, 'loses-unsynced-data']],
+  'power loss of all servers': [[...GROUP_CRASH, 'loses-unsynced-data']],
   pause: [['pauses']],
   'held fsync': [['delays-fsync']],
   'failed fsync': [['fails-fsync']],
@@ -119,17 +121,14 @@ export function createFaultMenu(
     .map(({ kind, side }) =>
       allowed.servers.has(kind) || allowed.clients.has(kind) ? `${kind} of ${side}` : kind,
     );
-  const isPlainCrash = ({ kind, nodes }: NodeAction): boolean =>
-    GROUPED.includes(kind) &&
-    nodes.length === 1 &&
-    allowed.servers.has(kind === 'kill of a minority' ? 'kill' : 'power loss');
   return {
     allowed,
     cuts: listCuts(topology, (cut) => isAllowed(cut) && !(isSampled && GROUPED.includes(cut.kind))),
-    nodeActions: isSampled
-      ? []
-      : listNodeActions(topology).filter((one) => isAllowed(one) && !isPlainCrash(one)),
-    omitted: [...new Set(omitted)],
+    nodeActions: isSampled ? [] : listNodeActions(topology, isAllowed),
+    omitted: [
+      ...new Set(omitted),
+      ...UNMATCHED.filter((one) => PROTOCOL_KINDS.includes(one) && !isChosen([one])),
+    ],
     unenumerated: [
       ...UNMATCHED.filter((one) => isChosen([one])),
       ...(topology.isGroupable ? [] : GROUPED.filter((kind) => allowed.servers.has(kind))),

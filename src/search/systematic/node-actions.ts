@@ -19,7 +19,10 @@ export interface NodeAction {
 }
 
 /** Clocks change by the largest amounts that the random faults draw. */
-export function listNodeActions(topology: SmallTopology): NodeAction[] {
+export function listNodeActions(
+  topology: SmallTopology,
+  isAllowed: (action: Pick<NodeAction, 'kind' | 'side'>) => boolean,
+): NodeAction[] {
   const { names, servers, clients, quorum, expendable = [], isGroupable } = topology;
   const create = (
     kind: StepFaultKind,
@@ -33,6 +36,16 @@ export function listNodeActions(topology: SmallTopology): NodeAction[] {
   });
   const listGroups = (share: 'minority' | 'majority'): Nodes[] =>
     isGroupable ? listSubsets(quorum, countShare(quorum.length, share)) : [];
+  // A group of one server adds nothing to the plain crashes.
+  const crash = (
+    kind: StepFaultKind,
+    plain: 'kill' | 'power loss',
+    groups: Nodes[],
+  ): NodeAction[] =>
+    groups
+      .filter(({ length }) => length > 1 || !isAllowed({ kind: plain, side: 'servers' }))
+      .map((nodes) => create(kind, nodes, { kind: plain === 'kill' ? 'kill' : 'power-loss' }));
+  const majorities = listGroups('majority').filter(({ length }) => length < servers.length);
   return [
     ...[...servers, ...clients].flatMap((node) => [
       ...[1, -1].flatMap((sign) => [
@@ -43,12 +56,11 @@ export function listNodeActions(topology: SmallTopology): NodeAction[] {
       create('frozen clock', [node], { kind: 'clock-freeze' }),
     ]),
     create('clock jump', servers, { kind: 'clock-step', byUs: MAX_SHARED_JUMP_US }),
-    ...listGroups('minority').map((nodes) => create('kill of a minority', nodes, { kind: 'kill' })),
-    ...listGroups('majority').map((nodes) =>
-      create('power loss of a majority', nodes, { kind: 'power-loss' }),
-    ),
+    ...crash('kill of a minority', 'kill', listGroups('minority')),
+    ...crash('power loss of a majority', 'power loss', majorities),
+    ...crash('power loss of all servers', 'power loss', [servers]),
     ...(expendable.length > 0 ? expendable : servers).map((node) =>
       create('lost disk', [node], { kind: 'disk-loss' }),
     ),
-  ];
+  ].filter(isAllowed);
 }

@@ -45,6 +45,7 @@ const CRASHES: readonly StepFaultKind[] = [
   'kill of a minority',
   'power loss',
   'power loss of a majority',
+  'power loss of all servers',
   'lost disk',
 ];
 /** Quicker than a message or an fsync, so that the others are still in the same state. */
@@ -82,7 +83,7 @@ export function listStepFaults(
     if (!isInTime(step)) return [];
     return [
       ...listMessageFaults(step, sent, sentTo.get(step.node) ?? []),
-      ...listNodeFaults(step, sent),
+      ...listNodeFaults(step, sent, allowed[step.node < servers.length ? 'servers' : 'clients']),
     ].filter(isAllowed);
   });
   const ofTopology = [
@@ -136,7 +137,11 @@ function listMessageFaults(
   return faults;
 }
 
-function listNodeFaults(step: Step, sent: readonly SentMessage[]): StepFault[] {
+function listNodeFaults(
+  step: Step,
+  sent: readonly SentMessage[],
+  allowed: ReadonlySet<StepFaultKind>,
+): StepFault[] {
   const after = { step, atUs: step.timeUs + 1, messages: [] };
   const within = { ...after, atUs: step.timeUs };
   // A pause acts only from the first step that it holds up.
@@ -144,7 +149,8 @@ function listNodeFaults(step: Step, sent: readonly SentMessage[]): StepFault[] {
   // A crash forgets a step without output, as if it had struck before it.
   if (!step.hasOutput) return faults;
   faults.push({ kind: 'kill', ...after });
-  if (step.needsPower) faults.push({ kind: 'power loss', ...after });
+  // Without unsynced data, a power loss is a kill.
+  if (step.needsPower || !allowed.has('kill')) faults.push({ kind: 'power loss', ...after });
   if (step.beginsSync) faults.push({ kind: 'held fsync', ...after });
   // The nodes boot before the first fault can start.
   if (step.beginsSync && step.timeUs > 0) faults.push({ kind: 'failed fsync', ...within });

@@ -98,6 +98,7 @@ topology: { servers: 4, clients: 2 }
 config: { ${config} }
 network: { latency: 1ms }
 duration: 2s
+runToEnd: ${property === 'logs-converge'}
 workload: { mix: { increment: 1 }, keys: 1, think: [1ms, 5ms] }`;
       expect(runText(text).properties.find(({ name }) => name === property)).toMatchObject({
         verdict: 'holds',

@@ -130,3 +130,18 @@ faults:
   const reason = result.world.exemptions.reasons.get('copies-agree');
   expect([reason?.includes('early'), reason?.includes('late (isolate)')]).toEqual([false, true]);
 });
+
+it('a power loss of the primary excuses no write that it acknowledged alone', () => {
+  const text = `disk: { unsynced: none }
+script:
+  - { at: 300ms, client: c1, do: write, key: x, value: 1 }
+  - { at: 600ms, client: c1, do: write, key: x, value: 2 }
+faults:
+  - { at: 550ms, for: 3s, kind: isolate, target: n1 }
+  - { at: 800ms, for: 50ms, kind: power-loss, target: n1 }`;
+  const config = 'acknowledge: majority, acknowledgeWithin: 100ms, flush: everySecond';
+  expect(violatedOf(failover(config, `bug: goes-on-alone\n${text}`))).toContain(
+    'acknowledged-kept',
+  );
+  expect(violatedOf(failover(config, text))).toEqual([]);
+});

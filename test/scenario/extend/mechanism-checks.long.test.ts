@@ -28,7 +28,7 @@ const storedEverywhere = (Raft) =>
 
 /** The protocol, the checks that differ, a seed that shows it, the scenario and the change. */
 const SAFE = [
-  ['raft', ['own-term-commit'], 90, ONE_BY_ONE, storedEverywhere],
+  ['raft', ['own-term-commit'], 104, ONE_BY_ONE, storedEverywhere],
   [
     'raft',
     ['committed-on-durable-quorum'],

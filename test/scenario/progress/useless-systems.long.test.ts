@@ -58,7 +58,7 @@ const contract =
   };
 
 const ROWS = [
-  ['the suite raft', suite('raft'), {}],
+  ['the suite raft', suite('raft'), { 'never replicates': 'no-needless-wait' }],
   ['the suite redlock', suite('redlock'), LEADERLESS],
   ['the suite zookeeper', suite('zookeeper'), {}],
   ['the suite 2pc', suite('2pc'), UNREPLICATED],

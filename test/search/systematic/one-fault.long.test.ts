@@ -70,7 +70,26 @@ const CARELESS_STORE = {
   always: { 'confirmed writes are durable': (sim) => !sim.nodes('store')[0]?.isLost },
 };
 
+/** It relies on one copy in any memory, which outlives the power loss of two servers. */
+const UNSYNCED_STORE = {
+  nodes: Object.fromEntries(
+    ['a', 'b', 'c'].map((name) => [
+      name,
+      (env) => ({
+        hasValue: env.incarnation === 1,
+        onStart: () => env.setTimer('tick', 1000),
+        onTimer: () => env.mark('tick'),
+      }),
+    ]),
+  ),
+  always: {
+    'a copy remains': (sim) =>
+      sim.nowUs < 500 || ['a', 'b', 'c'].some((name) => sim.nodes(name)[0]?.hasValue),
+  },
+};
+
 it.each([
+  ['power-loss-majority', 'power-loss-one', UNSYNCED_STORE],
   ['one-way', 'isolate-one', FAILOVER],
   ['failed-sync', 'stalled-disk', CARELESS_STORE],
 ])('one %s finds a bug that %s does not', async (needed, other, system) => {

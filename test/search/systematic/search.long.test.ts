@@ -74,6 +74,7 @@ describe('the tree of a small run', () => {
       'pause',
       'power loss',
       'power loss of a majority',
+      'power loss of all servers',
     ]);
   });
 

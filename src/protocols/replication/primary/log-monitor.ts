@@ -60,6 +60,7 @@ export class LogMonitor implements StoreMonitor, StoreObserver {
     const log = this.#logs.get(replica)!;
     for (const entry of entries) {
       log.push(entry);
+      this.#lost.received(replica, entry);
       if (this.#lost.get(entry) === undefined) this.#lost.written(replica, log);
       else this.#checkPosition(replica, entry, log.length);
     }

@@ -1,5 +1,5 @@
 import type { NodeId } from '../../../sim/index.ts';
-import { addToGroup } from '../../../util/index.ts';
+import { addToGroup, getOrCreate } from '../../../util/index.ts';
 import { formatMs, HINDERS_MESSAGES, type Exemption } from '../../kit/exemption.ts';
 import type { MonitorContext } from '../../kit/protocol.ts';
 import type { StoreConfig } from '../config.ts';
@@ -47,6 +47,8 @@ export class LostWrites {
   readonly #written = new Map<Entry, Written>();
   readonly #takeovers: Takeover[] = [];
   readonly #lostInRestart = new Map<Entry, Restart[]>();
+  /** The replicas that have ever had each entry. */
+  readonly #holders = new Map<Entry, Set<NodeId>>();
   readonly #fallbacks: Fallback[] = [];
   /** The takeover with the highest epoch. */
   #latest: Takeover | undefined;
@@ -71,6 +73,10 @@ export class LostWrites {
       atUs: this.#context.nowUs(),
       deposedBy: this.findSuccessor(entry.epoch),
     });
+  }
+
+  received(replica: NodeId, entry: Entry): void {
+    getOrCreate(this.#holders, entry, () => new Set<NodeId>()).add(replica);
   }
 
   /** Returns the restart if a fault explains that the replica lost these unsynced entries. */
@@ -207,6 +213,9 @@ export class LostWrites {
       return successor === 'any'
         ? blame('successor', 'any replica may take over (successor: any)')
         : null;
+    // Without the fallback, no setting lets the primary acknowledge a write that too few received.
+    const isAsynchronous = this.#wasAsynchronous(write);
+    if (!isAsynchronous && this.#holders.get(write.entry)!.size < acknowledge) return null;
     // This many of the replicas that acknowledge a write are among the voters of any election.
     const shared = takeover.isElection ? acknowledge - ((servers.length - 1) >> 1) : 1;
     if (shared < 1)
@@ -214,7 +223,7 @@ export class LostWrites {
         'acknowledge',
         `a write is acknowledged once ${acknowledge === 1 ? 'the primary has' : `${acknowledge} of ${servers.length} replicas have`} it (acknowledge: ${acknowledge})`,
       );
-    if (takeover.isElection && this.#wasAsynchronous(write))
+    if (takeover.isElection && isAsynchronous)
       return blame(
         'afterThat',
         'the primary had stopped waiting for its replicas (afterThat: asynchronous)',

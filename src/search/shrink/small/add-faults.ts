@@ -40,7 +40,6 @@ const EFFECTS: Readonly<Partial<Record<StepFaultKind, readonly Trait[]>>> = {
   pause: ['pauses'],
   'held fsync': ['blocks-fsync'],
   isolation: ['cuts-links'],
-  'one-way cut': ['cuts-one-way'],
   'failed fsync': ['fails-fsync'],
 };
 
@@ -69,7 +68,13 @@ export function selectSimilarFaults(
     return new Set([...menu.allowed[side]].filter((kind) => EFFECTS[kind]?.some(occurred)));
   };
   const allowed = { servers: select('servers'), clients: select('clients') };
-  return { ...menu, allowed, cuts: menu.cuts.filter(({ kind, side }) => allowed[side].has(kind)) };
+  return {
+    ...menu,
+    allowed,
+    cuts: menu.cuts.filter(
+      ({ kind, side, action }) => action.kind === 'isolate' && allowed[side].has(kind),
+    ),
+  };
 }
 
 /** Yields the run without faults, and then runs with one fault. The kinds of fault take turns. */

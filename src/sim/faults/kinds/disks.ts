@@ -66,7 +66,8 @@ export const DISKS = {
     },
   }),
   'disk-restore': defineFault({
-    description: 'the machine goes down and its disk is restored from a backup',
+    description:
+      'the machine goes down and its disk is restored from a backup, unless the disk has not changed since',
     on: 'disk',
     keys: {
       target: TARGET,
