@@ -155,7 +155,9 @@ export class RedisNode implements NodeProgram {
   }
 
   onStart(): void {
+    const onRecovered = this.#observer?.savedKeys?.recovering(this.#env);
     for (const effect of this.recovered()) this.store.apply(effect);
+    onRecovered?.(this.store);
     this.#memory.onDataReplaced();
     if (this.#env.incarnation > 1) this.#markRestart();
     this.#neighbour?.start();
@@ -224,6 +226,7 @@ export class RedisNode implements NodeProgram {
     this.#open = false;
     this.replication?.handOver();
     const end = (): void => {
+      this.#observer?.savedKeys?.shutDown(this.#env, this.store);
       this.#env.exit('asked to end');
     };
     if (this.#snapshots === null) this.#aof.close(end);

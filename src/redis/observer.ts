@@ -1,6 +1,6 @@
-import type { NodeId } from '../sim/index.ts';
+import type { NodeEnv, NodeId } from '../sim/index.ts';
 import type { Reply } from './reply.ts';
-import type { Removal } from './store.ts';
+import type { RedisStore, Removal } from './store.ts';
 
 /** A string key on one node, as seen by an observer. */
 export interface ObservedKey {
@@ -16,6 +16,12 @@ export interface ObservedKey {
  * Reports changes of a node's keys to a checker. An observer does not affect the node's behaviour.
  */
 export interface RedisObserver {
+  readonly savedKeys?: {
+    /** Called before the files are read. The result is called with the recovered keys. */
+    recovering(env: NodeEnv): (store: RedisStore) => void;
+    /** Called just before a graceful shutdown exits. */
+    shutDown(env: NodeEnv, store: RedisStore): void;
+  };
   /** Called when a new incarnation starts. `peek` reads a key without side effects. */
   started(node: NodeId, peek: (key: string) => ObservedKey | null): void;
   /**

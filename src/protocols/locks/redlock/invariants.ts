@@ -83,6 +83,12 @@ export const invariants: readonly InvariantDefinition[] = [
     source: 'Redis 7.0, redis.conf: appendfsync and save',
   },
   {
+    name: 'restart-keeps-keys',
+    statement:
+      'With aof or a save point, a graceful shutdown saves every key, and a restart loads exactly the saved keys.',
+    source: 'Redis documentation, SHUTDOWN and Redis persistence',
+  },
+  {
     name: 'retries-are-paced',
     statement: 'A waiter retries only after a pause or a notification.',
     source: 'Redis documentation, Distributed Locks with Redis: retry on failure',

@@ -23,6 +23,7 @@ import type { ObservedKey, RedisObserver, Reply } from '../../../redis/index.ts'
 import { getDriftMarginUs, getQuorum, type RedlockConfig } from './config.ts';
 import { RedlockAssumptions } from './assumptions.ts';
 import { BackgroundSaves } from './background-saves.ts';
+import { SavedKeys } from './saved-keys.ts';
 import { Blocking, type KeySpan } from './blocking.ts';
 import { GoalTracker, type Goal } from './goals.ts';
 import { Renewals } from './renewals.ts';
@@ -89,6 +90,7 @@ export class RedlockMonitor implements RedisObserver {
   /** Null unless independent servers extend locks. */
   readonly renewals: Renewals | null;
   readonly saves: BackgroundSaves;
+  readonly savedKeys: SavedKeys;
   readonly pacing: RetryPacing;
   run: ObservedRun | null = null;
   readonly assumptions: RedlockAssumptions;
@@ -160,6 +162,7 @@ export class RedlockMonitor implements RedisObserver {
     this.#lockSets = sets ? new LockSets(this.#keyLifetimes, keysOf, nameOf, report) : null;
     this.renewals =
       config.extend === 'none' || config.failover ? null : new Renewals(context, this.assumptions);
+    this.savedKeys = new SavedKeys(context);
     this.saves = new BackgroundSaves(context, this.#keyLifetimes, this.features);
     this.pacing = new RetryPacing(context);
     this.#goals = new GoalTracker(context, this.features);

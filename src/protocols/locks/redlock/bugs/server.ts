@@ -37,6 +37,7 @@ export const serverBugs: readonly PlantedBug<RedlockClasses>[] = [
     mutation: 'a restarted server loses all of its data',
     source: restarts,
     caughtBy: [
+      'restart-keeps-keys',
       'mutual-exclusion-grant',
       'mutual-exclusion-belief',
       'belief-within-grant',

@@ -368,6 +368,7 @@ export const PROPERTIES: Readonly<Record<string, string>> = {
   'All reads agree once writes stop.': '写入停止后，所有读取的结果一致。',
   'renewal-keeps-lock': '续期保住锁',
   'saved-in-time': '按时持久化',
+  'restart-keeps-keys': '重启不丢键',
   'retries-are-paced': '重试有间隔',
   'asked-holder-yields': '持有者应请求让出锁',
   'inner-release-keeps-lock': '内层释放不丢锁',
