@@ -20,7 +20,11 @@ class ReservationExpires extends Service {
     super.write(record);
     if (record.kind === 'tried') this.env.setTimer(`expire:${record.gid}`, 60_000);
   }
-  protected override expire(gid: string): void {
+  protected override timeout(purpose = '', gid = ''): void {
+    if (purpose === 'expire') this.#expire(gid);
+    else super.timeout();
+  }
+  #expire(gid: string): void {
     const changes = this.store.frozen.get(gid) ?? [];
     const step = this.store.cancel(gid);
     if (step.write !== null) this.write({ kind: step.write, gid, changes });
@@ -83,8 +87,8 @@ class CancelsDeadlock extends Service {
       this.env.setTimer(`insert:${gid}`, READ_TO_INSERT_US);
     }
   }
-  protected override timeout(purpose: string, gid: string): void {
-    if (purpose !== 'insert') super.timeout(purpose, gid);
+  protected override timeout(purpose = '', gid = ''): void {
+    if (purpose !== 'insert') super.timeout();
     else if (!this.#deadlocked.has(gid)) {
       this.#inGap.get(gid)?.();
       this.#inGap.delete(gid);
