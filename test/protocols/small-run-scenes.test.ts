@@ -61,6 +61,13 @@ const REQUIREMENTS: Record<string, object> = {
   'a lock handed over across a failover': { ...handedOver, events: [{ mark: 'promoted' }] },
   'a lock that a full server evicts': { events: [{ mark: 'evicted' }, ...HANDOVER] },
   'a lock handed over by a naive recipe': handedOver,
+  'a lock on a server that shuts down gracefully': {
+    ...handedOver,
+    events: [{ mark: 'restarted', where: { keys: 1 } }],
+  },
+  'a session that expires while the former leader is cut off': {
+    events: [{ message: 'InstallSnapshot', to: 'n1', on: 'delivered' }, ...HANDOVER],
+  },
   'two writes and two reads': allOk,
   'a key that moves to a new shard': { ...allOk, events: [{ message: 'Given' }] },
   ...Object.fromEntries(

@@ -99,6 +99,20 @@ export const smallRuns: readonly SmallRun[] = [
     // The eviction can also precede the reply that grants the lock.
     properties: { ...LOST_LOCK, 'validity-at-return': 'violated' },
   },
+  {
+    name: 'a lock on a server that shuts down gracefully',
+    topology: { servers: 2, clients: 2 },
+    config: {
+      ...LEASE,
+      ...DELAYED_RESTART,
+      allowEven: true,
+      serverClock: 'monotonic',
+      holds: { c1: '100ms' },
+    },
+    duration: '1200ms',
+    script: contendAt('1ms', '1050ms'),
+    faults: [{ at: '50ms', for: '250ms', kind: 'stop', target: 'n1' }],
+  },
 ];
 
 export const smallRunVariants: CampaignHints['variants'] = [
@@ -108,6 +122,8 @@ export const smallRunVariants: CampaignHints['variants'] = [
     { ...DELAYED_RESTART, aof: 'everysec' },
     { ...DELAYED_RESTART, aof: 'no' },
     { ...DELAYED_RESTART, save: '1 1', saveTime: '5ms' },
+    // This save outlasts an expiry cycle.
+    { ...DELAYED_RESTART, save: '1 1', saveTime: '150ms' },
   ],
   [
     {},

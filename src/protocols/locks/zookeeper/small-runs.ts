@@ -72,6 +72,18 @@ export const smallRuns: readonly SmallRun[] = [
       liveness: 'violated',
     },
   },
+  {
+    name: 'a session that expires while the former leader is cut off',
+    topology: { servers: 4, clients: 2 },
+    config: { ...SESSION, sessionTimeout: '600ms', snapshotEvery: 3, holds: { c1: '50ms' } },
+    duration: '2s',
+    script: contendAt('20ms', '1400ms'),
+    faults: [
+      FIRST_ELECTION,
+      { at: '150ms', for: '1500ms', kind: 'isolate', target: 'n1' },
+      { at: '150ms', for: '1500ms', kind: 'kill', target: 'c1' },
+    ],
+  },
 ];
 
 export const smallRunVariants: CampaignHints['variants'] = [
@@ -90,7 +102,7 @@ export const smallRunVariants: CampaignHints['variants'] = [
   [{}, { retryWhenGone: true }],
   [{}, { revokeAfter: '10ms' }],
   [{}, { acquireTimeout: '1s' }],
-  [{}, { snapshotEvery: 3 }],
+  [{}, { snapshotEvery: 3 }, { snapshotEvery: 0 }],
   [{}, { firstSequence: 0x7fff_ffff }],
   [{}, { gap: '5ms' }],
 ];

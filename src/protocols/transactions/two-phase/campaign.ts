@@ -48,6 +48,41 @@ export const campaign: CampaignHints = {
       duration: '1200ms',
       script: CONFLICTING_TRANSFERS,
     },
+    {
+      name: 'a heuristic rollback while the coordinator is down',
+      topology: { servers: 3, clients: 1 },
+      config: {
+        ...FREQUENT_SCANS,
+        heuristic: 'rollback',
+        heuristicTimeout: '250ms',
+        readOnlyVote: true,
+      },
+      duration: '1500ms',
+      script: TRANSFER,
+      faults: [
+        { when: { mark: 'prepared' }, for: '300ms', kind: 'kill', target: 'n1' },
+        // By now, the branch has been reported and forgotten.
+        { at: '1300ms', for: '20ms', kind: 'kill', target: 'n2' },
+      ],
+    },
+    {
+      name: 'a retry that waits for the locks of its first attempt',
+      topology: { servers: 2, clients: 1 },
+      config: {
+        ...PATIENT,
+        attemptTimeout: '150ms',
+        onePhase: true,
+        readOnlyVote: true,
+        lastResource: false,
+      },
+      duration: '1200ms',
+      // The balance covers this amount twice, so an overdraft cannot hide a second commit.
+      script: [{ ...TRANSFER[0], value: { to: 'y', amount: 5 } }],
+      faults: [
+        { at: '0s', for: '50ms', kind: 'messages', types: ['OnePhase'], delay: '300ms' },
+        { at: '50ms', for: '20ms', kind: 'kill', target: 'n1' },
+      ],
+    },
   ],
   smallRunVariants: [
     [{}, { presume: 'commit' }, { presume: 'nothing' }],
