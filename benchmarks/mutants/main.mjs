@@ -84,7 +84,8 @@ addSearch('planted', 300)
   .option('--no-mechanism-checks', 'check each bug as a rule that a user has changed')
   .action((names, options) => measurePlanted(names, resolveOptions(options)));
 addMeasurement('branches', 1000)
-  .description('list the branches that the suites never take')
+  .description('list the branches that the suites never take, and that lack a reason')
+  .option('--batches <n>', 'the number of batches of single faults for each suite', parseCount, 150)
   .action(async (options) => {
     installInstrumenters();
     const { listUntakenBranches } = await import('./branches.mjs');

@@ -74,12 +74,24 @@ function* runAsCampaign(variant, seed) {
     return;
   }
   const batch = runner.search.findBatch(Number(seed)) ?? runner.search.drawSample(seed);
+  yield* runTrials(runner, batch);
+}
+
+function* runTrials(runner, batch) {
   for (const trial of batch.trials) {
     const steps = runner.runTrial(trial);
     let step = steps.next();
     while (!step.done) step = steps.next();
     if (step.value !== null) yield [step.value, () => trial.toDocument()];
   }
+}
+
+function findFailedTrial(runner, batch) {
+  for (const [{ result, seed }] of runTrials(runner, batch)) {
+    const failure = findFailure(result);
+    if (failure !== undefined) return { failure, seed };
+  }
+  return {};
 }
 
 /** Defines the protocol as `extendProtocol` would if a user had written the bug. */
@@ -139,6 +151,18 @@ const METHODS = {
     }
     return { ...counts, cpuMs: measureCpuMs(start) };
   },
+  /** Makes the small runs that a plain campaign samples after this seed. */
+  runSample({ seed, ...variant }) {
+    if (!simulator.isFollowedBySample(createSubject(variant), String(seed))) return {};
+    const runner = getRunner(variant);
+    return findFailedTrial(runner, runner.search.drawSample(String(seed), false));
+  },
+  /** Makes a batch of `--depth 1`. The systematic search keeps some numbers for samples. */
+  runSingleFaults({ seed, ...variant }) {
+    const runner = getRunner(variant);
+    const batch = seed <= runner.search.findLastBatch(1) ? runner.search.findBatch(seed) : null;
+    return batch === null ? {} : findFailedTrial(runner, batch);
+  },
   runWithoutBug({ suite, seed, document }) {
     delete document.bug;
     const scenario = simulator.compileDocument({ ...readSuite(suite), document });
@@ -160,7 +184,16 @@ const METHODS = {
       )
       .map(({ id }) => id);
   },
-  getCoverage: () => globalThis.__coverage__,
+  /** Returns Istanbul's counters of functions and branches, and resets them. */
+  takeCoverage() {
+    const counters = {};
+    for (const [file, { f, b }] of Object.entries(globalThis.__coverage__)) {
+      counters[file] = structuredClone({ f, b });
+      for (const id in f) f[id] = 0;
+      for (const id in b) b[id].fill(0);
+    }
+    return counters;
+  },
 };
 
 process.on('message', ({ method, argument }) => {
