@@ -27,6 +27,8 @@ export class KeyLifetimes {
   readonly #stored: (Set<string> | undefined)[] = [];
   /** The time at which each node's wall clock last jumped. */
   readonly #steppedUs = new Map<NodeId, number>();
+  /** A node grants nothing from a crash until it serves again, so its keys last as they were. */
+  readonly #silent = new Set<NodeId>();
 
   constructor(nowUs: () => number) {
     this.#nowUs = nowUs;
@@ -34,6 +36,11 @@ export class KeyLifetimes {
 
   started(node: NodeId, peek: Peek): void {
     this.#peeks[node] = peek;
+    this.#silent.delete(node);
+  }
+
+  crashed(node: NodeId): void {
+    this.#silent.add(node);
   }
 
   /** Records a clock jump. A key that the jump expires must not be backdated to before it. */
@@ -42,6 +49,7 @@ export class KeyLifetimes {
   }
 
   ended(node: NodeId, value: string, overdueMs: number): void {
+    if (this.#silent.has(node)) return;
     const { beginsUs, endsUs } = this.#getLifetime(value);
     this.#stored[node]?.delete(value);
     endsUs[node] ??= Math.max(beginsUs[node] ?? 0, this.#overdueSinceUs(node, overdueMs));

@@ -402,6 +402,7 @@ export class RedlockMonitor implements RedisObserver {
   crashed(node: NodeId): void {
     this.#clientTime.resumed(node);
     this.#orphans.crashed(node);
+    this.#keyLifetimes.crashed(node);
     for (const value of this.#valuesByClient.get(node) ?? [])
       this.#attempts.get(value)!.died ??= this.#getTimestamp(node);
     this.#valuesByClient.delete(node);
