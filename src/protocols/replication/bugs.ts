@@ -5,6 +5,7 @@ import { levelBugs } from './bugs/level-bugs.ts';
 import { primaryBugs } from './bugs/primary-bugs.ts';
 import { quorumBugs } from './bugs/quorum-bugs.ts';
 import { regionBugs } from './bugs/region-bugs.ts';
+import { speedBugs } from './bugs/speed-bugs.ts';
 import type { StoreClasses } from './node.ts';
 
 /** Each bug overrides one rule of the correct implementation. */
@@ -15,4 +16,5 @@ export const bugs: readonly PlantedBug<StoreClasses>[] = [
   ...regionBugs,
   ...lateMessageBugs,
   ...levelBugs,
+  ...speedBugs,
 ];

@@ -41,6 +41,13 @@ export const replication: ProtocolDefinition<StoreConfig, StoreMonitor> = define
   config: { options: configTable, expand: expandSystem, resolve: resolveConfig },
   monitor: {
     create: createMonitor,
+    observe: (monitor, run) => monitor.waits.observe(run),
+    onEvent: (monitor) => {
+      monitor.waits.endEvent();
+    },
+    onNodeChange: (monitor, node, change) => {
+      if (change === 'crash') monitor.waits.interrupted(node);
+    },
     onPhase: (monitor) => {
       monitor.onHealed?.();
     },
@@ -113,6 +120,7 @@ export const replication: ProtocolDefinition<StoreConfig, StoreMonitor> = define
     monitorState: {
       ignored: [
         'features',
+        'waits',
         'config',
         '#config',
         '#windows',

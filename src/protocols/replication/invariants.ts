@@ -1,3 +1,4 @@
+import { noNeedlessWait } from '../kit/needless-waits.ts';
 import type { InvariantDefinition } from '../kit/protocol.ts';
 
 /**
@@ -28,4 +29,5 @@ export const invariants: readonly InvariantDefinition[] = [
     from: 'healed',
     atEnd: true,
   },
+  noNeedlessWait,
 ];

@@ -1,3 +1,4 @@
+import type { Message } from '../../sim/index.ts';
 import type {
   FigureSeries,
   InvariantViolation,
@@ -5,6 +6,7 @@ import type {
   MetricValues,
 } from '../kit/protocol.ts';
 import type { Exemption } from '../kit/exemption.ts';
+import type { NeedlessWaits } from '../kit/needless-waits.ts';
 
 export const METRICS = {
   'window-median': {
@@ -33,6 +35,7 @@ export type ReplicaMetrics = MetricValues<typeof METRICS>;
 
 /** Checks and measures the replicas under any replication scheme. */
 export interface StoreMonitor {
+  readonly waits: Pick<NeedlessWaits<Message>, 'observe' | 'endEvent' | 'interrupted'>;
   /** Called when every server has been healed, and not only a quorum core. */
   onHealed?(): void;
   unfinished(): readonly InvariantViolation[];

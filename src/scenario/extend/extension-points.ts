@@ -128,7 +128,7 @@ export const EXTENSION_POINTS: {
   replication: {
     classes: ['replica', 'region'],
     rules: ['mayVoteFor', 'hasSeen', 'hasSession', 'hasDependencies'],
-    mechanismChecks: [],
+    mechanismChecks: ['no-needless-wait'],
   },
   saga: {
     classes: ['coordinator', 'atCoordinator'],

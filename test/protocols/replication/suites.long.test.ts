@@ -67,6 +67,18 @@ it.each([
   expect(findViolations(suite, bug)).toContain(property);
 });
 
+it.each([
+  ['sequential', 'write-awaits-heartbeat'],
+  ['sequential', 'ack-awaits-heartbeat'],
+  ['sequential', 'catch-up-awaits-heartbeat'],
+  ['causal', 'change-awaits-heartbeat'],
+  ['leaderless', 'writes-only-to-quorum'],
+  ['leaderless', 'skips-read-repair'],
+  ['leaderless', 'keeps-no-hints'],
+])('the suite %s finds the needless wait of %s', (suite, bug) => {
+  expect(findViolations(suite, bug, 100)).toEqual(['no-needless-wait']);
+});
+
 it('lagging links show missing dependencies within a short campaign', () => {
   expect(findViolations('causal', 'omits-dependencies', 30)).toContain('weak-causal');
 });

@@ -16,6 +16,7 @@ import { describeEntry, type Entry } from './entry.ts';
 import { LostWrites } from './lost-writes.ts';
 import type { Served, StoreObserver } from './observer.ts';
 import { Responses } from './responses.ts';
+import { ReplicaWaits } from './waits.ts';
 import { Windows } from './windows.ts';
 
 const isSessionGuarantee = (property: string): boolean =>
@@ -26,6 +27,7 @@ const isSessionGuarantee = (property: string): boolean =>
  * replication lag.
  */
 export class LogMonitor implements StoreMonitor, StoreObserver {
+  readonly waits: ReplicaWaits;
   readonly #reporter: ViolationReporter;
   readonly #nowUs: () => number;
   /** The log of each replica. */
@@ -46,6 +48,7 @@ export class LogMonitor implements StoreMonitor, StoreObserver {
 
   constructor(context: MonitorContext<StoreConfig>) {
     const { servers, config, nameOf, report, nowUs } = context;
+    this.waits = new ReplicaWaits(context);
     this.#lost = new LostWrites(context);
     this.#responses = new Responses(context, this.#lost);
     this.servers = servers;

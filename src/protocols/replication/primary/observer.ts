@@ -1,5 +1,6 @@
 import type { NodeId } from '../../../sim/index.ts';
 import type { Entry } from './entry.ts';
+import type { ReplicaWaits } from './waits.ts';
 
 /** A response that a client takes as the result of its operation. */
 export interface Served {
@@ -16,6 +17,7 @@ export interface Served {
 
 /** Callbacks from the servers to the monitor of primary-based and chain replication. */
 export interface StoreObserver {
+  readonly waits: ReplicaWaits;
   /** Called when a replica appends these writes. */
   has(replica: NodeId, entries: readonly Entry[]): void;
   /** Called when a replica discards these writes after a failover or a disk loss. */

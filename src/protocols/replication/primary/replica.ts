@@ -66,7 +66,7 @@ export class Replica extends StoreServer<StoreRecord, ReplicaMessage> implements
   readonly #failover: Failover;
   readonly #observer: StoreObserver | null;
   /** Number of durable writes. */
-  protected flushed = 0;
+  flushed = 0;
   /** Number of writes passed to the disk. Later ones are lost if the process dies. */
   #written = 0;
   /** Received writes that are waiting for `applyDelay`, and the time when each becomes visible. */
@@ -94,6 +94,13 @@ export class Replica extends StoreServer<StoreRecord, ReplicaMessage> implements
     this.#observer = observer;
     this.followers = new Followers(this.#others);
     this.#failover = new Failover(env, config, this.#others, this);
+    observer?.waits.watch(this);
+  }
+
+  /** True if this replica knows its common prefix with the primary, and so accepts its writes. */
+  get isFollowing(): boolean {
+    const hasPrimary = this.role === 'replica' && this.primary !== null;
+    return this.ready && hasPrimary && this.#catchUpTicket === 0;
   }
 
   protected override replay(records: readonly StoreRecord[]): void {
@@ -205,6 +212,10 @@ export class Replica extends StoreServer<StoreRecord, ReplicaMessage> implements
     return after > this.writes.length;
   }
 
+  protected selectNewEntries({ after, entries }: Ship): readonly Entry[] {
+    return entries.slice(this.writes.length - after);
+  }
+
   /**
    * Returns true if this replica has the session's writes. The epoch matters, because diverged logs
    * can have equal lengths.
@@ -249,6 +260,10 @@ export class Replica extends StoreServer<StoreRecord, ReplicaMessage> implements
 
   protected commitsBySync(): boolean {
     return commitsBySync(this.config);
+  }
+
+  protected shipsAtOnce(): boolean {
+    return this.config.shipEveryUs === 0;
   }
 
   protected shipsAfterSync(): boolean {
@@ -378,7 +393,7 @@ export class Replica extends StoreServer<StoreRecord, ReplicaMessage> implements
   #append(key: string | null, value: unknown): Entry {
     const entry: Entry = { kind: 'write', epoch: this.epoch, key, value };
     this.#appendEntries([entry]);
-    if (this.config.shipEveryUs === 0) this.#ship();
+    if (this.shipsAtOnce()) this.#ship();
     return entry;
   }
 
@@ -490,7 +505,7 @@ export class Replica extends StoreServer<StoreRecord, ReplicaMessage> implements
       this.#sendAck(from, 0);
       return;
     }
-    const hasNewEntries = this.#appendEntries(ship.entries.slice(this.writes.length - ship.after));
+    const hasNewEntries = this.#appendEntries(this.selectNewEntries(ship));
     this.acknowledged.advance(Math.min(ship.acknowledged, this.writes.length));
     if (!hasNewEntries || this.localAckLength() === this.writes.length)
       this.#sendAck(from, this.localAckLength());
@@ -592,15 +607,17 @@ export class Replica extends StoreServer<StoreRecord, ReplicaMessage> implements
     this.log.force(() => {
       if (this.writes.lineage !== lineage) return;
       this.flushed = Math.max(this.flushed, length);
-      const { flush, shipEveryUs } = this.config;
+      this.#observer?.waits.acted(this.env.id);
+      const { flush } = this.config;
       const isHeldBack = this.role === 'primary' && flush === 'always' && this.shipsAfterSync();
-      if (isHeldBack && shipEveryUs === 0) this.#ship();
+      if (isHeldBack && this.shipsAtOnce()) this.#ship();
       this.#progress();
     });
   }
 
   /** Applies the writes whose delay has elapsed. */
   #apply(): void {
+    this.#observer?.waits.acted(this.env.id);
     const nowUs = this.env.monotonicUs();
     while (this.#arrivals.length > 0 && this.#arrivals[0]!.atUs <= nowUs)
       this.#show(this.#arrivals.shift()!.length);
@@ -616,7 +633,11 @@ export class Replica extends StoreServer<StoreRecord, ReplicaMessage> implements
   /** Acknowledges the writes that have just become durable or visible. */
   #progress(): void {
     if (this.role === 'primary') this.#replyToAcknowledged();
-    else if (this.primary !== null && this.#catchUpTicket === 0)
+    else this.reportProgress();
+  }
+
+  protected reportProgress(): void {
+    if (this.primary !== null && this.#catchUpTicket === 0)
       this.#sendAck(this.primary, this.localAckLength());
   }
 

@@ -1,11 +1,13 @@
 import type { NodeId } from '../../../sim/index.ts';
 import type { Stored, Version } from './stored.ts';
+import type { VersionWaits } from './waits.ts';
 
 /** A mechanism of the leaderless store that a campaign must exercise. */
 export type Feature = 'repair' | 'hint' | 'tombstone';
 
 /** Callbacks from the servers to the monitor of leaderless and multi-region replication. */
 export interface VersionObserver {
+  readonly waits: VersionWaits;
   /** Called when a write is assigned its version. */
   began(stored: Stored): void;
   acknowledged(stored: Stored): void;

@@ -15,6 +15,7 @@ import type { Feature, VersionObserver } from './observer.ts';
 import { describeStored, PowerLosses } from './power-losses.ts';
 import { preferenceList } from './ring.ts';
 import { isNewer, findNewest, type Stored, type Version } from './stored.ts';
+import { VersionWaits } from './waits.ts';
 
 export const NO_ANTI_ENTROPY =
   'anti-entropy is disabled (antiEntropy: 0s), so a replica that missed a write may never catch up';
@@ -29,6 +30,7 @@ interface Write {
 /** Checks and measures the replicas of a leaderless or multi-region store. */
 export class VersionMonitor implements StoreMonitor, VersionObserver {
   readonly features: Set<Feature> = new Set();
+  readonly waits: VersionWaits;
   readonly #reporter: ViolationReporter;
   readonly #config: StoreConfig;
   readonly #servers: readonly NodeId[];
@@ -57,6 +59,7 @@ export class VersionMonitor implements StoreMonitor, VersionObserver {
   constructor(context: MonitorContext<StoreConfig>) {
     const { servers, config, nameOf, report, nowUs } = context;
     this.#context = context;
+    this.waits = new VersionWaits(context);
     this.#powerLosses =
       config.flush === 'always'
         ? null

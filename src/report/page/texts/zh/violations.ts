@@ -717,4 +717,18 @@ export const VIOLATIONS: Readonly<Record<string, string>> = {
     '事件一旦允许某一步，节点就立即执行，不等待计时器。',
   'A timeout or a retry may hide this, but operations take longer than they need to.':
     '超时或重试可能掩盖这一点，但操作会花费不必要的时间。',
+  '{0} has missed writes of {1}, but did not ask to catch up.':
+    '{0} 漏掉了 {1} 的写入，却没有请求追赶。',
+  '{0} has write {1} of the log, but did not acknowledge it to {2}.':
+    '{0} 已有日志中的第 {1} 条写入，却没有向 {2} 确认。',
+  '{0} can ship write {1} of the log, but did not send it to {2}.':
+    '{0} 已可发送日志中的第 {1} 条写入，却没有发给 {2}。',
+  '{0} sent a write of {1} to only {2} of its {3} replicas.':
+    '{0} 只把对 {1} 的写入发给了 {3} 个副本中的 {2} 个。',
+  '{0} has committed a write of {1}, but did not send it to {2}.':
+    '{0} 已提交对 {1} 的写入，却没有发给 {2}。',
+  '{0} has read a stale version of {1} from {2}, but did not repair it.':
+    '{0} 从 {2} 读到了 {1} 的旧版本，却没有修复它。',
+  '{0} knows that {1} may have missed a write of {2}, but did not send it a hint.':
+    '{0} 知道 {1} 可能漏掉了对 {2} 的写入，却没有向它发送提示（hint）。',
 };
