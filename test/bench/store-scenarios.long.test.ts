@@ -19,12 +19,12 @@ it.each(BUNDLED.filter((name) => name.startsWith('stores/')))(
 );
 
 it('keepSystem stops the shrinker from removing settings and servers', () => {
-  const subject = readSubject(readScenarioText('stores/async-pinned-keeps-writes'), 'a.yaml');
+  const subject = readSubject(readScenarioText('stores/async-unfenced-keeps-writes'), 'a.yaml');
   const options = { subject, seed: String(subject.document.seed), explain: false };
   const kept = shrink({ ...options, keepSystem: true });
   expect(kept.document.config).toEqual(subject.document.config);
   expect(kept.after.servers).toBe(3);
-  expect(shrink(options).document.config).not.toHaveProperty('reads');
+  expect(shrink(options).document.config).not.toHaveProperty('fenced');
 });
 
 it('a stale read that starts with the acknowledgement is printed without an age', () => {

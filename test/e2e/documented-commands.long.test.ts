@@ -52,7 +52,8 @@ it('the docs contain commands', () => {
 it.each([...commands])('the documented command works: splitbrain %s', async (command) => {
   const few = command
     .replace(/^(fuzz .*)--time \S+/, '$1--seeds 2')
-    .replace(/^fuzz (?!.*--seeds).*/, '$& --seeds 2')
+    .replace(/^fuzz .*--depth .*/, '$& --time 1s')
+    .replace(/^fuzz (?!.*--seeds|.*--depth).*/, '$& --seeds 2')
     .replace(/--seeds \S+/, '--seeds 2')
     .replace(/^fuzz (?!.*(?:--workers|-j) ).*/, '$& -j 0')
     .replace(/^fuzz (?!.*shrink).*/, '$& --shrink-runs 5')

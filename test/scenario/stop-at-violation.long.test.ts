@@ -10,7 +10,7 @@ import { listSeeds } from '../support/seeds.ts';
 
 const FOLDER = new URL('../../scenarios/raft/', import.meta.url);
 /** With leader-local reads, this seed has a stale read. */
-const STALE_READ = 5;
+const STALE_READ = 22;
 
 function scenario(name: string, change: (text: string) => string = (text) => text): Scenario {
   const text = readFileSync(new URL(`${name}.yaml`, FOLDER), 'utf8');

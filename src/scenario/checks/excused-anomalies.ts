@@ -25,9 +25,7 @@ export function excuseAnomalies(
   const mayRevise = (): boolean =>
     result.verdict === 'inconclusive' && world.scenario.subject.isBuiltIn;
   while (result.verdict === 'violated' || mayRevise()) {
-    const operations = mayRevise()
-      ? rest.operations()
-      : (result.operations ?? []).map((index) => rest.operation(index));
+    const operations = mayRevise() ? rest.operations() : listEvidence(rest, result);
     const exemption = world.exemptions.apply(level, { operations });
     if (exemption === null) return nameExcused(result, applied[0]);
     const revised = revise(rest, exemption.revise ?? selectEvidence(operations));
@@ -42,6 +40,16 @@ export function excuseAnomalies(
   }
   // The rest of the history may hide a violation that has no excuse.
   return result.verdict === 'inconclusive' ? result : reportExempt(world, level)!;
+}
+
+/** A long history is explained by its last operations, and those before them are evidence too. */
+function listEvidence(history: History, { operations = [], reasons }: CheckResult): Operation[] {
+  const cited = operations.map((index) => history.operation(index));
+  if (reasons?.some(({ kind }) => kind === 'settled') !== true) return cited;
+  const last = Math.max(...operations);
+  return history
+    .operations()
+    .filter(({ index, key }) => index <= last && cited.some((one) => one.key === key));
 }
 
 /** An excuse that names no operations explains the read that showed the anomaly, or else its writes. */

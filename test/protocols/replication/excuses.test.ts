@@ -1,5 +1,13 @@
 import { expect, it } from 'vitest';
 
+import { runScenario } from '../../../src/scenario/index.ts';
+import {
+  compileDocument,
+  DEFAULT_PLAN,
+  generateDocument,
+  readSubject,
+} from '../../../src/search/index.ts';
+import { readScenarioText } from '../../bundled/bundled.ts';
 import { excusedOf, runText, violatedOf } from '../run-text.ts';
 
 const failover = (config: string, more: string) =>
@@ -144,4 +152,12 @@ faults:
     'acknowledged-kept',
   );
   expect(violatedOf(failover(config, text))).toEqual([]);
+});
+
+it('a lost write is excused although a long history cites only the read that missed it', () => {
+  const subject = readSubject(readScenarioText('defaults/replication-defaults'), 'a.yaml');
+  const document = generateDocument(subject, '112', { ...DEFAULT_PLAN, swarm: true });
+  const result = runScenario(compileDocument({ ...subject, document }), { seed: '112' });
+  expect(violatedOf(result)).toEqual([]);
+  expect(excusedOf(result)).toContain('linearizable');
 });

@@ -205,6 +205,7 @@ describe('a campaign', () => {
     expect(head!.split('\n').flatMap((row) => /^ +(\w+) +2 runs /.exec(row)?.[1] ?? [])).toEqual([
       '2pc',
       'causal',
+      'leaderless',
       'raft',
       'redlock',
       'sequential',

@@ -357,6 +357,8 @@ export const VIOLATIONS: Readonly<Record<string, string>> = {
   '{0} last asked for lock {1} at {2}: {3}.': '{0} 最后一次申请锁 {1} 是在 {2}：{3}。',
   '{0} After a failed fsync, Redis refuses writes (MISCONF) until it is restarted: {1}.':
     '{0}fsync 失败后，Redis 在重启之前会拒绝写入（MISCONF）：{1}。',
+  '{0} did not recover key {1} as it was saved.': '{0} 恢复的键 {1} 与保存的不一致。',
+  '{0} shut down without saving key {1}.': '{0} 关闭时没有保存键 {1}。',
   '{0} gave up with {1} of {2} votes and {3} of validity left.':
     '{0} 已得到 {2} 票中的 {1} 票，有效期还剩 {3}，却放弃了加锁。',
   '{0} votes are a majority; requiring more tolerates fewer failures.':
