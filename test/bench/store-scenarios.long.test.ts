@@ -24,7 +24,7 @@ it('keepSystem stops the shrinker from removing settings and servers', () => {
   const kept = shrink({ ...options, keepSystem: true });
   expect(kept.document.config).toEqual(subject.document.config);
   expect(kept.after.servers).toBe(3);
-  expect(shrink(options).document.config).not.toHaveProperty('fenced');
+  expect(shrink(options).document.config ?? {}).not.toHaveProperty('fenced');
 });
 
 it('a stale read that starts with the acknowledgement is printed without an age', () => {
