@@ -12,6 +12,7 @@ import { SmallRuns } from '../../src/search/systematic/small-runs.ts';
 afterEach(() => vi.restoreAllMocks());
 
 const { apply } = ResourceManager.prototype;
+// Not product wording: the name of a small run.
 const SHUTDOWN = ['redlock', 'a lock on a server that shuts down gracefully', "save: '1 1'"];
 
 it.each([
@@ -27,6 +28,7 @@ it.each([
   ],
   [
     'zookeeper',
+    // Not product wording: the name of a small run.
     'a session that expires while the former leader is cut off',
     '',
     'state-bounded',
@@ -34,6 +36,7 @@ it.each([
   ],
   [
     'commit',
+    // Not product wording: the name of a small run.
     'a heuristic rollback while the coordinator is down',
     '',
     'state-bounded',
@@ -41,6 +44,7 @@ it.each([
   ],
   [
     'commit',
+    // Not product wording: the name of a small run.
     'a retry that waits for the locks of its first attempt',
     '',
     'once-per-request',

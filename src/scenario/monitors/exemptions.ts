@@ -27,7 +27,7 @@ interface ExemptionContext {
 export class Exemptions {
   /** The reason for the first excused violation, by property name. */
   readonly reasons = new Map<string, string>();
-  /** What caused the excused violations. A protocol that only returns text does not say. */
+  /** The causes of the excused violations. A protocol that only returns text does not say. */
   readonly causes = new Set<'setting' | 'fault' | 'unknown'>();
   /** The reasons for the properties that were not exempted, because the scenario is edited. */
   readonly withheld = new Map<string, string>();

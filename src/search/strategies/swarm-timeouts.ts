@@ -72,7 +72,7 @@ function drawMember(
 
 /**
  * The server soon leads, and then receives nothing from the others. They must recover while it keeps
- * campaigning (hashicorp/raft#609). Random faults would end that state by chance, so there are none.
+ * campaigning (hashicorp/raft#609). Random faults could end that state, so there are none.
  * Returns null if the others need not recover alone.
  */
 function drawOutsider(

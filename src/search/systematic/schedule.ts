@@ -2,7 +2,9 @@
 
 import type { Scenario } from '../../scenario/index.ts';
 import type { Fault, FaultAction } from '../../sim/index.ts';
+import type { StepFaultKind } from './fault-menu.ts';
 import { identifyMessage, INSTANT, type StepFault } from './step-faults.ts';
+import { toTarget } from './topology.ts';
 
 export type UnnamedFault = Omit<Fault, 'id'>;
 type MessageAction = Extract<FaultAction, { readonly kind: 'message' }>;
@@ -30,7 +32,7 @@ export function toSchedule(
       const { kind, atUs, endUs } = fault;
       const action = fault.action ?? toAction(fault, names);
       const forUs = INSTANT.includes(kind) ? 1 : endUs === undefined ? null : endUs - atUs;
-      return action === null
+      return action === undefined
         ? []
         : [{ start: { atUs }, end: forUs === null ? null : { forUs }, action }];
     }),
@@ -74,35 +76,27 @@ function listMessageActions(
   return [...actions.values()];
 }
 
-/** Returns null for the fault of one message. */
+/** Returns nothing for the fault of one message. */
 function toAction(
   { kind, step, messages, nthChange }: StepFault,
   names: readonly string[],
-): FaultAction | null {
-  const target = { kind: 'nodes', names: [names[step.node]!] } as const;
-  switch (kind) {
-    case 'held connection':
-      return {
-        kind: 'clog',
-        from: target,
-        to: { kind: 'nodes', names: [names[messages[0]!.to]!] },
-      };
-    case 'reset connection':
-      return { kind: 'reset-connections', target };
-    case 'kill':
-    case 'pause':
-      return { kind, target };
-    case 'kill between writes':
-      return { kind: 'kill-at-write', target, nth: nthChange! };
-    case 'power loss':
-      return nthChange === undefined
-        ? { kind: 'power-loss', target }
-        : { kind: 'power-loss-at-write', target, nth: nthChange };
-    case 'held fsync':
-      return { kind: 'stalled-disk', target };
-    case 'failed fsync':
-      return { kind: 'failed-sync', target, failPpm: 1_000_000 };
-    default:
-      return null;
-  }
+): FaultAction | undefined {
+  const target = toTarget([step.node], names);
+  if (kind === 'held connection')
+    return { kind: 'clog', from: target, to: toTarget([messages[0]!.to], names) };
+  if (nthChange !== undefined)
+    return {
+      kind: kind === 'power loss' ? 'power-loss-at-write' : 'kill-at-write',
+      target,
+      nth: nthChange,
+    };
+  const actions: Partial<Record<StepFaultKind, FaultAction>> = {
+    'reset connection': { kind: 'reset-connections', target },
+    kill: { kind: 'kill', target },
+    pause: { kind: 'pause', target },
+    'power loss': { kind: 'power-loss', target },
+    'held fsync': { kind: 'stalled-disk', target },
+    'failed fsync': { kind: 'failed-sync', target, failPpm: 1_000_000 },
+  };
+  return actions[kind];
 }

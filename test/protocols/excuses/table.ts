@@ -39,6 +39,7 @@ const cause = (kind: string, target: unknown, at: string, length: string, more =
 const IS_THE_SETTING = 'the bug does what the setting allows';
 const SAME_LOSS = 'the setting also acknowledges writes before an fsync';
 const ONLY_SERVER_REFUSES = 'the only server grants no lock after its failed fsync';
+// Not product wording: a reason of this table.
 const NO_REPLICA = 'the primary waits for no replica';
 
 const LEVELS = ['linearizable', 'sequential', 'monotonic-reads'];

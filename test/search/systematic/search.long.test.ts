@@ -73,7 +73,9 @@ describe('the tree of a small run', () => {
       'partition',
       'pause',
       'power loss',
+      // Not product wording: the name of a kind.
       'power loss of a majority',
+      // Not product wording: the name of a kind.
       'power loss of all servers',
     ]);
   });

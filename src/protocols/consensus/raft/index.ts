@@ -4,7 +4,7 @@
 // ghost state, which no server can see. Each planted bug in bugs/ is a subclass that overrides one
 // rule.
 
-import type { NodeProgram } from '../../../sim/index.ts';
+import { selectFaults, type NodeProgram } from '../../../sim/index.ts';
 import { electionBoundUs } from '../../kit/election-timeout.ts';
 import { excuseWith } from '../../kit/exemption.ts';
 import { noNeedlessWait } from '../../kit/needless-waits.ts';
@@ -175,7 +175,11 @@ export const raft: ProtocolDefinition<RaftConfig, RaftMonitor> = defineProtocol(
   report: { view, createLaneReader: lane, markTexts },
   search: {
     campaign,
-    fatalFaults: listFatalCopies,
+    // A lease assumes that the leader's clock drifts by at most `clockDriftPpm` (Raft thesis §6.4.1).
+    fatalFaults: (config) => [
+      ...listFatalCopies(config),
+      ...(config.reads === 'lease' ? selectFaults(['freezes-clock']) : []),
+    ],
     goals,
     states: {
       server: asRaft,

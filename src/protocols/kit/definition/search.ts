@@ -109,8 +109,8 @@ export interface UnevenTimer {
   readonly outsiderConfig?: Readonly<Record<string, unknown>>;
 }
 
-/** What distinguishes the suites of one protocol. @internal */
-export interface SuiteTraits {
+/** The traits that distinguish the suites of one protocol. @internal */
+interface SuiteTraits {
   readonly isSuite: boolean;
   readonly suiteLevel: 'sequential' | 'causal' | undefined;
   readonly config: Readonly<Record<string, unknown>>;

@@ -93,8 +93,8 @@ export class Blocking implements MessageObserver {
 
   /** Lists the servers that have refused a command since then, because an fsync failed. */
   listRefusing(sinceUs: number): NodeId[] {
-    return [...this.#refusals].flatMap(([server, { untilUs }]) =>
-      untilUs < sinceUs ? [] : server,
+    return this.#context.servers.filter(
+      (one) => (this.#refusals.get(one)?.untilUs ?? -1) >= sinceUs,
     );
   }
 

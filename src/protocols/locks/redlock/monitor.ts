@@ -247,7 +247,7 @@ export class RedlockMonitor implements RedisObserver {
       keys[0]!,
       refusing.length === 0
         ? wait
-        : fact`${wait} After a failed fsync, Redis refuses writes (MISCONF) until it is restarted: ${refusing.sort()}.`,
+        : fact`${wait} After a failed fsync, Redis refuses writes (MISCONF) until it is restarted: ${refusing}.`,
     );
   }
 

@@ -13,7 +13,7 @@ const ALLOWED_OUTCOMES: Readonly<Record<CommitConfig['heuristic'], Outcome | nul
   commit: 'commit',
 };
 
-/** What one branch that ended against the decision has done to the accounts. */
+/** The change to the accounts by one branch that ended against the decision. */
 interface Damage {
   readonly changes: readonly Change[];
   readonly exemption: Exemption | null;

@@ -74,6 +74,31 @@ faults:
 });
 
 it.each([
+  ['', []],
+  ['bug: covered-segment-stays', ['state-bounded']],
+])('a snapshot before the first fsync replaces the rewritten segment: %s', (bug, violated) => {
+  const text = `protocol: raft
+${bug}
+seed: 1.s5-1135e0
+config: { snapshotEvery: 2 }
+topology: { servers: 3, clients: 1 }
+network: { latency: [1ms, 2ms] }
+disk: { sync: 1ms, unsynced: none }
+duration: 500ms
+liveness: { check: full }
+script:
+  - { at: 20ms, client: c1, do: append, value: a }
+  - { at: 130ms, client: c1, do: append, value: b }
+faults:
+  - { at: 2ms, kind: fire-timer, timer: election, target: n1 }
+  - { at: 0s, for: 70ms, kind: isolate, target: n3 }
+  - { at: 158.373ms, for: 10us, kind: power-loss, target: [n2, n3] }`;
+  const scenario = compileScenario(text, 'covered.yaml', PROTOCOLS);
+  const result = runScenario(scenario, { seed: scenario.defaultSeed });
+  expect(listViolations(result).map(({ property }) => property)).toEqual(violated);
+});
+
+it.each([
   [300, []],
   [Infinity, ['logs-are-compacted']],
 ])('a changed rule that compacts after %d entries violates %j', (entries, violated) => {

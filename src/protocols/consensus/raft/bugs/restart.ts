@@ -46,6 +46,12 @@ class UnsyncedCleanUpStore extends RaftStore {
   }
 }
 
+class CoveredSegmentStore extends RaftStore {
+  protected override findFirstKept(fresh: number): number {
+    return fresh;
+  }
+}
+
 class DamageIgnoringStore extends RaftStore {
   protected override readFile(file: string): readonly unknown[] {
     return readDamageAsTorn(this.disk, file);
@@ -146,6 +152,16 @@ export const restartBugs: readonly PlantedBug<RaftClasses>[] = [
     rarity: 'hard',
     classes: withStore(UnsyncedCleanUpStore),
     setup: { config: { syncsInFlight: 4 }, byScript: true },
+  },
+  {
+    id: 'covered-segment-stays',
+    mutation: 'A restarted server keeps its rewritten log segment, although a snapshot covers it.',
+    source: 'an earlier version of this implementation',
+    caughtBy: ['state-bounded'],
+    needs: ['a snapshot before the first fsync after a restart'],
+    rarity: 'hard',
+    classes: withStore(CoveredSegmentStore),
+    setup: { config: { snapshotEvery: 2 }, byScript: true },
   },
   {
     id: 'wiped-server-rejoins',
