@@ -21,7 +21,7 @@ import { PLAIN } from '../../../src/report/text/format.ts';
 
 /** The seeds that show the bugs. */
 const PINNED: Readonly<Record<string, number>> = {
-  'commit-index-as-log-position': 30,
+  'commit-index-as-log-position': 38,
   'cancels-deadlock': 6,
   'expired-holder-goes-on': 21,
 };
