@@ -114,7 +114,16 @@ export const replication: ProtocolDefinition<StoreConfig, StoreMonitor> = define
     markTexts,
   },
   search: {
-    campaign: { smallRuns, smallRunVariants, variants: [], focuses: [], select: selectSuite },
+    campaign: {
+      smallRuns,
+      smallRunVariants,
+      variants: [],
+      focuses: [],
+      select: selectSuite,
+      // A leaderless read may repair before it responds, which takes a round trip with an fsync.
+      answersWithinUs: ({ writes, attemptTimeoutUs }: StoreConfig) =>
+        writes === 'quorum' ? attemptTimeoutUs : Infinity,
+    },
     goals,
     fatalFaults: (config) => (servesByLease(config) ? selectFaults(['freezes-clock']) : []),
     monitorState: {
