@@ -76,6 +76,7 @@ export {
 export { CLIENT_MOVED, STICKY_ADVICE } from './checks/client-moves.ts';
 export { getClientName, listRecordingNodes, withClientNames } from './run/client-names.ts';
 export { formatQuorumCore } from './run/healing.ts';
+export type { DeferredScans } from './services/lifecycle/deferred-scans.ts';
 export { PackageCache } from './services/lifecycle/package-cache.ts';
 export type { RunOptions } from './run/run-options.ts';
 export {

@@ -24,6 +24,7 @@ export { SERVICE_INVARIANTS } from '../services/checks/service-monitor.ts';
 export { formatRequestCounts, summarizeServices } from '../services/checks/service-summary.ts';
 export { listExperiments } from '../services/experiments/plan-experiments.ts';
 export { findExperiment } from '../services/experiments/run-experiment.ts';
+export { DeferredScans } from '../services/lifecycle/deferred-scans.ts';
 export { PackageCache } from '../services/lifecycle/package-cache.ts';
 export { runtime } from '../services/lifecycle/service-runtime.ts';
 export { recordCallSites } from '../services/resilience/observations.ts';

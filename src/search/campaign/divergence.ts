@@ -1,21 +1,23 @@
-import { formatDuration, runInSteps, type RunResult, type Scenario } from '../../scenario/index.ts';
+import { formatDuration, runInSteps, type RunOptions, type RunResult, type Scenario } from '../../scenario/index.ts';
 import { firstDivergence, KIND_NAMES, type Divergence, type TraceRow } from '../../sim/index.ts';
 
 /**
  * Repeats a run and returns null if the hashes match. Otherwise it runs twice more with a trace,
  * and describes the first event at which those runs differ. If they do not differ, the first run
  * must have left state behind.
+ * @param repeat Performs the first repetition.
  */
 export function* findDivergence(
   scenario: Scenario,
   first: RunResult,
   invariants: boolean,
+  repeat = (options: RunOptions): Generator<unknown, RunResult> => runInSteps(scenario, options),
 ): Generator<unknown, string | null> {
-  const rerun = (trace: 'off' | 'events'): Generator<unknown, RunResult> =>
-    runInSteps(scenario, { seed: first.seed, trace, invariants, judgeBug: false });
-  const second = yield* rerun('off');
+  const options = { seed: first.seed, invariants, judgeBug: false };
+  const second = yield* repeat({ ...options, trace: 'off' });
   if (second.hash === first.hash) return null;
-  const [left, right] = [yield* rerun('events'), yield* rerun('events')];
+  const trace = (): Generator<unknown, RunResult> => runInSteps(scenario, { ...options, trace: 'events' });
+  const [left, right] = [yield* trace(), yield* trace()];
   const divergence = firstDivergence(left.trace, right.trace);
   const names = [...scenario.servers, ...scenario.clients];
   const details =

@@ -5,6 +5,7 @@ import {
   SetupError,
   loadServices,
   isFromSimulation,
+  type DeferredScans,
   type Experiment,
   type RunOptions,
   type RunResult,
@@ -13,13 +14,16 @@ import {
   type PackageCache,
 } from '../../scenario/index.ts';
 import { omit } from '../../util/index.ts';
+import { hasViolation } from './signature.ts';
 
 /**
  * Speeds up a search by caching the npm packages that services load. Any run that will be reported
- * is repeated without the cache.
+ * is repeated without the cache. Adapters always get new processes, and defer the scans of built-in
+ * objects instead.
  */
 export class SearchRuns {
   #cache: PackageCache | undefined;
+  #deferredScans: DeferredScans | undefined;
   readonly #repeated = new WeakSet<RunResult>();
 
   /** The hash of a baseline that has yet to be repeated with the cache. */
@@ -29,6 +33,11 @@ export class SearchRuns {
   get #packages(): PackageCache {
     const { PackageCache } = loadServices();
     return (this.#cache ??= new PackageCache());
+  }
+
+  get #scans(): DeferredScans {
+    const { DeferredScans } = loadServices();
+    return (this.#deferredScans ??= new DeferredScans());
   }
 
   /** True if two runs had this result's hash, which makes a check of determinism redundant. */
@@ -79,6 +88,8 @@ export class SearchRuns {
     matters: (result: RunResult) => boolean,
   ): Generator<unknown, RunResult> {
     if (!isFromSimulation(scenario.subject)) return yield* runInSteps(scenario, options);
+    if (scenario.subject.adapter !== undefined)
+      return yield* this.#runAdapter(scenario, options, matters);
     this.#runCount += 1;
     if (this.#uncheckedHash !== null) {
       // The first result does not wait for the check of the cache.
@@ -113,5 +124,55 @@ export class SearchRuns {
       return options.prepare === undefined ? fresh : yield* runInSteps(scenario, options);
     this.#repeated.add(fresh);
     return fresh;
+  }
+
+  /** Runs a seed again on new processes, to check its determinism. */
+  *repeat(scenario: Scenario, options: RunOptions): Generator<unknown, RunResult> {
+    const isAdapter = scenario.subject.adapter !== undefined;
+    const deferred = isAdapter ? yield* this.#runWithDeferredScans(scenario, options) : null;
+    return deferred ?? (yield* runInSteps(scenario, options));
+  }
+
+  *#runAdapter(
+    scenario: Scenario,
+    options: RunOptions,
+    matters: (result: RunResult) => boolean,
+  ): Generator<unknown, RunResult> {
+    const found = yield* this.#runWithDeferredScans(scenario, options);
+    if (found === null) return yield* runInSteps(scenario, options);
+    if (!matters(found) || !hasViolation(found)) return found;
+
+    const unobserved = omit(options, 'prepare');
+    const replay = yield* runInSteps(scenario, unobserved);
+    if (replay.hash === found.hash) {
+      this.#repeated.add(replay);
+      return replay;
+    }
+    // Either the code is non-deterministic, which the caller reports, or the scans missed a change.
+    const again = yield* this.#runWithDeferredScans(scenario, unobserved);
+    this.#scans.isValid = false;
+    return again === null || again.hash === found.hash
+      ? yield* runInSteps(scenario, options)
+      : found;
+  }
+
+  /** Returns null if this run, or an earlier one, has changed a built-in object. */
+  *#runWithDeferredScans(
+    scenario: Scenario,
+    options: RunOptions,
+  ): Generator<unknown, RunResult | null> {
+    if (!this.#scans.isValid) return null;
+    const scans = this.#scans;
+    const prepare = (world: World): void => {
+      scans.prepare(world);
+      options.prepare?.(world);
+    };
+    try {
+      const result = yield* runInSteps(scenario, { ...options, prepare });
+      return scans.isValid ? result : null;
+    } catch (error) {
+      if (scans.isValid) throw error;
+      return null;
+    }
   }
 }

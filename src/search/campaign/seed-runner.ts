@@ -47,7 +47,7 @@ import {
   plansExperiments,
 } from './planned-runs.ts';
 import { generatesScenarios, isLimitedToPlan, type Strategy } from './seeds.ts';
-import { listFailures, type Failure } from './signature.ts';
+import { hasViolation, listFailures, type Failure } from './signature.ts';
 import { isStartupFailure } from './startup-failure.ts';
 
 /** Settings that determine how a campaign turns each seed into a run. */
@@ -295,7 +295,8 @@ export class SeedRunner {
       outcome,
       failures,
       divergence: needsRepeat
-        ? yield* findDivergence(scenario, result, this.#plan.invariants)
+        ? yield* findDivergence(scenario, result, this.#plan.invariants, (options) =>
+this.#runs.repeat(scenario, options))
         : null,
       verified,
       failsAtStartup: hasFailed && (yield* isStartupFailure(result)),
@@ -354,10 +355,6 @@ function collectMarks({ simulation }: World, marks: Set<string>): void {
     onMark?.(node, name, detail);
   };
   observer.onMark = collect;
-}
-
-function hasViolation(result: RunResult): boolean {
-  return listFailures(result).some(({ violated }) => violated);
 }
 
 /** Marks a run in which no service responded to any request. Such a run passes trivially. */

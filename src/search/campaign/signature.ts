@@ -189,3 +189,7 @@ function buildSignature({ history }: RunResult, property: PropertyResult): strin
   const functions = new Set(operations.map((index) => history.operation(index).f));
   return `${name}: ${anomaly.kind} [${[...functions].sort(compareText).join(' ')}]`;
 }
+
+export function hasViolation(result: RunResult): boolean {
+  return listFailures(result).some(({ violated }) => violated);
+}

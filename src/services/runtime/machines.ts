@@ -30,6 +30,7 @@ export interface Machines extends RunResources {
 const MACHINES: ContextKey<Machines> = Symbol('machines');
 const INITIAL_VOLUMES: ContextKey<SavedVolumes> = Symbol('initial volumes');
 const POOL: ContextKey<ProcessPool> = Symbol('pool');
+const REALM: ContextKey<SharedRealm> = Symbol('realm');
 const PROGRAMS: ContextKey<readonly ProgramSource[]> = Symbol('programs');
 
 /** Makes the directories of these programs readable. Call it before the first process boots. */
@@ -41,6 +42,11 @@ export function declarePrograms(env: NodeEnv, sources: readonly ProgramSource[])
 export function attachProcessPool(simulation: Simulation, pool: ProcessPool): void {
   pool.beginRun();
   simulation.context.set(POOL, pool);
+}
+
+/** See the constructor of {@link SharedRealm}. Call it before the first process boots. */
+export function deferScans(simulation: Simulation, onChange: () => void): void {
+  simulation.context.set(REALM, new SharedRealm(onChange));
 }
 
 /** Sets the volumes that a simulation starts with. Call it before the first process boots. */
@@ -90,7 +96,7 @@ export function getMachines(env: NodeEnv): Machines {
   // The checks, the summaries and the rows of a full trace all read this one record of requests.
   CallLog.of(simulation);
   simulation.createCallDecoder = (sink) => new ConnectionDecoder(sink);
-  const realm = created.pool?.realm ?? new SharedRealm();
+  const realm = created.pool?.realm ?? simulation.context.get(REALM) ?? new SharedRealm();
   simulation.realm = combineRealms(
     ...PortableStacks.createForEachContext(),
     realm,

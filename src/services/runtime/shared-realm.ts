@@ -2,7 +2,7 @@
 // `instanceof` in a separate `vm` context. So they share prototypes, and polyfills change those.
 // Whenever another process becomes active, the realm removes the changes of the last one and
 // applies those of the next one. Invariant: shared objects = baseline + patches of the active
-// process.
+// process. A realm with deferred scans assumes that there are no patches, and reports any it finds.
 
 import { pinDefaultLocale, type Realm } from '../../sim/index.ts';
 import { redirectAssigned, redirectHost } from './isolation/host-redirects.ts';
@@ -25,6 +25,12 @@ export class SharedRealm implements Realm {
   /** Changes made by simulated servers and by test code. They persist after the run. */
   #host = new RealmPatches();
   #active = this.#host;
+  readonly #onChange: (() => void) | undefined;
+
+  /** @param onChange Defers the scans. It is called if one finds a change, which is then undone. */
+  constructor(onChange?: () => void) {
+    this.#onChange = onChange;
+  }
 
   enter(): void {
     SharedRealm.current = this;
@@ -52,8 +58,15 @@ export class SharedRealm implements Realm {
   leave(): void {
     this.#active.needsThoroughCheck = true;
     this.activate(this.#host);
+    this.#runDeferredScan();
     this.#replacements.undo();
     SharedRealm.current = null;
+  }
+
+  /** Activates a new process, which must not see what an earlier one has left behind. */
+  start(patches: RealmPatches): void {
+    this.activate(patches);
+    this.#runDeferredScan();
   }
 
   /** Applies `patches` whenever the process with these globals is active. */
@@ -71,15 +84,21 @@ export class SharedRealm implements Realm {
 
   activate(next: RealmPatches): void {
     if (next === this.#active) return;
-    this.#active.uninstall();
+    if (this.#onChange === undefined) this.#active.uninstall();
+    else this.#active.uninstallWithoutScan();
     this.#active = next;
     next.install();
+  }
+
+  #runDeferredScan(): void {
+    if (this.#onChange !== undefined && this.#active.discardChanges()) this.#onChange();
   }
 
   /** Makes the bare identifier resolve to the active process's global of that name. */
   exposeGlobal(name: string): void {
     if (this.#assignedNames.has(name)) return;
     this.#assignedNames.add(name);
+    this.#runDeferredScan();
     const watched = SHARED_OBJECTS.get(serviceGlobal)!;
     this.#active.withoutPatches(() => {
       this.#active.drop(watched, name);

@@ -85,7 +85,7 @@ export class ProcessIsolation implements Boundary {
     });
     // The process is about to copy `Math` and other objects, which must not contain another
     // process's patches.
-    SharedRealm.current?.activate(this.#patches);
+    SharedRealm.current?.start(this.#patches);
   }
 
   get node(): string {

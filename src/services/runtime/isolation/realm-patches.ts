@@ -56,6 +56,23 @@ export class RealmPatches {
     this.#remove();
   }
 
+  /** Leaves any new changes in place, for a later {@link discardChanges} to find. */
+  uninstallWithoutScan(): void {
+    this.owner.onDeactivate?.();
+    this.#restoreConstructors();
+  }
+
+  /** Restores the baseline, whoever changed it. Returns true if anything had changed. */
+  discardChanges(): boolean {
+    this.needsThoroughCheck = true;
+    this.#remove();
+    const hasChanged = !this.isEmpty;
+    this.#patches = [];
+    this.#settings = null;
+    this.#apply();
+    return hasChanged;
+  }
+
   /** The process stays active, so its running code keeps its `AsyncLocalStorage` values. */
   withoutPatches(work: () => void): void {
     this.#remove();
@@ -74,9 +91,13 @@ export class RealmPatches {
     });
   }
 
-  #remove(): void {
+  #restoreConstructors(): void {
     for (const [prototype, constructor] of this.#replacedConstructors)
       Reflect.set(prototype, 'constructor', constructor);
+  }
+
+  #remove(): void {
+    this.#restoreConstructors();
     const patches: Patch[] = [];
     for (const watched of WATCHED) watched.takePatches(patches, this.needsThoroughCheck);
     this.#patches = patches;
