@@ -1,4 +1,10 @@
-import { formatDuration, runInSteps, type RunOptions, type RunResult, type Scenario } from '../../scenario/index.ts';
+import {
+  formatDuration,
+  runInSteps,
+  type RunOptions,
+  type RunResult,
+  type Scenario,
+} from '../../scenario/index.ts';
 import { firstDivergence, KIND_NAMES, type Divergence, type TraceRow } from '../../sim/index.ts';
 
 /**
@@ -16,7 +22,8 @@ export function* findDivergence(
   const options = { seed: first.seed, invariants, judgeBug: false };
   const second = yield* repeat({ ...options, trace: 'off' });
   if (second.hash === first.hash) return null;
-  const trace = (): Generator<unknown, RunResult> => runInSteps(scenario, { ...options, trace: 'events' });
+  const trace = (): Generator<unknown, RunResult> =>
+    runInSteps(scenario, { ...options, trace: 'events' });
   const [left, right] = [yield* trace(), yield* trace()];
   const divergence = firstDivergence(left.trace, right.trace);
   const names = [...scenario.servers, ...scenario.clients];

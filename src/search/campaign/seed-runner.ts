@@ -296,7 +296,8 @@ export class SeedRunner {
       failures,
       divergence: needsRepeat
         ? yield* findDivergence(scenario, result, this.#plan.invariants, (options) =>
-this.#runs.repeat(scenario, options))
+            this.#runs.repeat(scenario, options),
+          )
         : null,
       verified,
       failsAtStartup: hasFailed && (yield* isStartupFailure(result)),

@@ -31,7 +31,7 @@ export class PackageSideEffects implements PackageLoads {
   readonly #globals: object;
   readonly #rng: ProcessRng;
   /** The globals before any code was loaded. */
-  readonly #initialGlobals: PropertyDescriptorMap;
+  #initialGlobals: PropertyDescriptorMap = {};
   /** The globals that packages added, replaced or deleted (undefined) while they loaded. */
   readonly #changedGlobals = new Map<PropertyKey, PropertyDescriptor | undefined>();
   readonly #listeners: (readonly [name: string, listener: Listener])[] = [];
@@ -49,7 +49,11 @@ export class PackageSideEffects implements PackageLoads {
     this.#process = process;
     this.#globals = globals;
     this.#rng = rng;
-    this.#initialGlobals = Object.getOwnPropertyDescriptors(globals);
+  }
+
+  /** Records the globals that {@link start} restores. */
+  saveGlobals(): void {
+    this.#initialGlobals = Object.getOwnPropertyDescriptors(this.#globals);
   }
 
   has(path: string): boolean {

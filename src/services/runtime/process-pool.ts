@@ -72,7 +72,8 @@ export class ProcessPool {
     this.#idle.delete(key);
     if (pooled !== undefined) this.isReused = true;
     const process =
-      pooled?.process.reuse(machines, env, main) ?? new ServiceProcess(machines, env, start);
+      pooled?.process.reuse(machines, env, main) ??
+      new ServiceProcess(machines, env, start).prepareForReuse();
     this.#running.set(key, {
       process,
       paths: machines.paths,

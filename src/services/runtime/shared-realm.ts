@@ -6,7 +6,7 @@
 
 import { pinDefaultLocale, type Realm } from '../../sim/index.ts';
 import { redirectAssigned, redirectHost } from './isolation/host-redirects.ts';
-import { RealmPatches } from './isolation/realm-patches.ts';
+import { RealmPatches, type ClassProxy } from './isolation/realm-patches.ts';
 import { Replacements } from '../../util/index.ts';
 import { keepChangesReversible } from './isolation/reversible-changes.ts';
 import { serviceGlobal } from './isolation/service-global.ts';
@@ -58,7 +58,7 @@ export class SharedRealm implements Realm {
   leave(): void {
     this.#active.needsThoroughCheck = true;
     this.activate(this.#host);
-    this.#runDeferredScan();
+    this.#runDeferredScan(true);
     this.#replacements.undo();
     SharedRealm.current = null;
   }
@@ -66,15 +66,13 @@ export class SharedRealm implements Realm {
   /** Activates a new process, which must not see what an earlier one has left behind. */
   start(patches: RealmPatches): void {
     this.activate(patches);
-    this.#runDeferredScan();
+    this.#runDeferredScan(false);
   }
 
   /** Applies `patches` whenever the process with these globals is active. */
-  register(globals: object, patches: RealmPatches): void {
+  register(globals: object, patches: RealmPatches, classProxies: readonly ClassProxy[]): void {
     this.#patchesByGlobals.set(globals, patches);
-    const processGlobals = globals as typeof globalThis;
-    if (patches.classProxies.length === 0)
-      patches.classProxies = [processGlobals.Date, processGlobals.AbortSignal];
+    patches.classProxies = classProxies;
     this.activate(patches);
   }
 
@@ -90,15 +88,15 @@ export class SharedRealm implements Realm {
     next.install();
   }
 
-  #runDeferredScan(): void {
-    if (this.#onChange !== undefined && this.#active.discardChanges()) this.#onChange();
+  #runDeferredScan(isThorough: boolean): void {
+    if (this.#onChange !== undefined && this.#active.discardChanges(isThorough)) this.#onChange();
   }
 
   /** Makes the bare identifier resolve to the active process's global of that name. */
   exposeGlobal(name: string): void {
     if (this.#assignedNames.has(name)) return;
     this.#assignedNames.add(name);
-    this.#runDeferredScan();
+    this.#runDeferredScan(true);
     const watched = SHARED_OBJECTS.get(serviceGlobal)!;
     this.#active.withoutPatches(() => {
       this.#active.drop(watched, name);

@@ -51,7 +51,7 @@ const hostRequire = createRequire(import.meta.url);
 export class BuiltIns {
   readonly timers: TimersBinding;
   readonly loop: EventLoop;
-  readonly atomics: Atomics;
+  readonly createAtomics: () => Atomics;
   readonly queueMicrotask: typeof queueMicrotask;
   /** Whether any diagnostics channel of the process has a subscriber. */
   readonly hasSubscribers: () => boolean;
@@ -133,7 +133,10 @@ export class BuiltIns {
       },
     };
     const setTimer = this.load('timers')['setTimeout'] as typeof setTimeout;
-    this.atomics = createAtomics({ context, group: deps.workers.group, clocks, setTimer, later });
+    this.createAtomics = () =>
+      createAtomics({ context, group: deps.workers.group, clocks, setTimer, later });
+    // Loading the module connects a thread or a forked process to its parent.
+    if (deps.workers.thread !== undefined) this.load('worker_threads');
   }
 
   load(name: string): Exports {
@@ -162,5 +165,5 @@ function extendHostModule(name: string, overrides: Exports): Exports {
 
 /** Creates the `console` of one process, which also serves as the `node:console` module. */
 function createConsole({ stdout, stderr }: NodeJS.Process): Console {
-  return withOverrides(new Console({ stdout, stderr }), { Console });
+  return Object.assign(new Console({ stdout, stderr }), { Console });
 }

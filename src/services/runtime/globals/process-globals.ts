@@ -1,15 +1,15 @@
 // Overview: Deterministic replacements for the globals of a simulated process. Clocks follow
 // virtual time, randomness comes from the seed, and asynchronous work becomes simulation events.
 
+import { getOrCreate } from '../../../util/index.ts';
+import type { BuiltIns } from '../built-ins/built-ins.ts';
 import { CPU_COUNT } from '../built-ins/os.ts';
-import { serviceGlobal } from '../isolation/service-global.ts';
-import { SHARED_OBJECTS } from '../isolation/shared-objects.ts';
 import { createDateClass, type Clocks } from './clocks.ts';
 import { getBlobClasses } from './blobs.ts';
 import { defineCompressionStreams } from './compression-streams.ts';
 import { createWebAssembly } from './web-assembly.ts';
 import { createMath, type ProcessRng } from './random.ts';
-import { SHARED_GLOBALS } from '../isolation/shared-globals.ts';
+import { createGlobalObject } from './global-object.ts';
 import { withOverrides } from '../built-ins/with-overrides.ts';
 import { registerZoneSource } from './local-time.ts';
 
@@ -30,17 +30,6 @@ const hostNavigator = Reflect.get(globalThis, 'navigator') as { userAgent: strin
 
 type Class = (new (...args: unknown[]) => object) & { readonly prototype: object };
 
-type Names = Record<PropertyKey, unknown>;
-
-const ADDITIONS: object = new Proxy(
-  {},
-  {
-    has: (plain, key) => key in plain || findAddition(key) !== undefined,
-    get: (plain, key, receiver) =>
-      (findAddition(key)?.value ?? Reflect.get(plain, key, receiver)) as unknown,
-  },
-);
-
 type Values = Record<string, unknown>;
 
 /** Globals that Node.js takes from its bundled `undici`. */
@@ -54,80 +43,72 @@ const UNDICI_GLOBALS = [
   ...['CloseEvent', 'ErrorEvent'].filter((name) => name in globalThis),
 ] as const;
 
+const COMPRESSION_STREAMS = ['CompressionStream', 'DecompressionStream'] as const;
+const TIMERS = ['Timeout', 'Interval', 'Immediate'].flatMap((kind) => [
+  `set${kind}`,
+  `clear${kind}`,
+]);
 const CHANNELS = ['MessageChannel', 'MessagePort', 'BroadcastChannel'] as const;
 
 export interface GlobalDeps {
   readonly clocks: Clocks;
   readonly chance: ProcessRng;
-  readonly atomics: Atomics;
   readonly process: NodeJS.Process;
-  readonly timers: Values;
-  readonly performance: unknown;
-  readonly observer: unknown;
-  readonly console: unknown;
-  readonly crypto: { readonly webcrypto: object };
-  /** Node's `undici` on the simulated network. */
-  readonly undici: () => Values;
-  readonly queueMicrotask: typeof queueMicrotask;
-  readonly workerThreads: Values;
-  readonly zlib: () => Values;
+  readonly builtIns: Pick<BuiltIns, 'createAtomics' | 'load' | 'queueMicrotask' | 'undici'>;
   /** Called when the process assigns a global. */
   readonly assign: (name: string, value: unknown) => void;
 }
 
 /**
- * Creates the process's replacements for the globals that expose time, randomness or I/O.
- * `globalThis` is a separate object, because values that other code has put on the host's could
- * reach real sockets.
+ * Creates the process's replacements for the globals that expose time, randomness or I/O. Each is
+ * built when it is first read. `globalThis` is a separate object, because values that other code
+ * has put on the host's could reach real sockets.
  */
 export function createProcessGlobals(deps: GlobalDeps): Values {
-  const { clocks, process, timers, undici } = deps;
-  const overrides: Values = {
-    process,
-    Date: createDateClass(clocks),
-    Math: createMath(deps.chance),
-    Atomics: deps.atomics,
+  const { clocks, process, builtIns } = deps;
+  // A copy, because a program may patch the module before it reads a global.
+  const timers = { ...builtIns.load('timers') };
+  const undici = (): Values => builtIns.undici();
+  const factories: Record<string, () => unknown> = {
+    process: () => process,
+    Date: () => createDateClass(clocks),
+    Math: () => createMath(deps.chance),
+    Atomics: builtIns.createAtomics,
     // reflect-metadata adds a dozen properties here, too many to swap at every event.
-    Reflect: withOverrides(Reflect, {}),
-    performance: deps.performance,
-    PerformanceObserver: deps.observer,
-    console: deps.console,
-    crypto: deps.crypto.webcrypto,
-    queueMicrotask: deps.queueMicrotask,
-    ...getBlobClasses(clocks),
-    ...createNewerGlobals(clocks),
-    ...defineCompressionStreams(deps.zlib as never),
-    AbortSignal: createAbortSignalClass(timers['setTimeout'] as typeof setTimeout),
-    fetch: (...args: unknown[]) => (undici()['fetch'] as (...all: unknown[]) => unknown)(...args),
-    WebAssembly: createWebAssembly(),
-    WeakRef: StrongRef,
-    FinalizationRegistry: NoopRegistry,
+    Reflect: () => withOverrides(Reflect, {}),
+    performance: () => builtIns.load('perf_hooks')['performance'],
+    PerformanceObserver: () => builtIns.load('perf_hooks')['PerformanceObserver'],
+    console: () => builtIns.load('console'),
+    crypto: () => builtIns.load('crypto')['webcrypto'],
+    queueMicrotask: () => builtIns.queueMicrotask,
+    Blob: () => getBlobClasses(clocks).Blob,
+    File: () => getBlobClasses(clocks).File,
+    // These two exist only in newer Node.js releases.
+    ...(hostTemporal && { Temporal: () => createTemporal(hostTemporal, clocks) }),
+    ...(hostNavigator && { navigator: () => createNavigator(hostNavigator.userAgent) }),
+    AbortSignal: () => createAbortSignalClass(timers['setTimeout'] as typeof setTimeout),
+    fetch: () => fetch,
+    WebAssembly: createWebAssembly,
+    WeakRef: () => StrongRef,
+    FinalizationRegistry: () => NoopRegistry,
+    globalThis: () => globalObject,
+    global: () => globalObject,
   };
-  for (const name of ['setTimeout', 'clearTimeout', 'setInterval', 'clearInterval'])
-    overrides[name] = timers[name];
-  for (const name of ['setImmediate', 'clearImmediate']) overrides[name] = timers[name];
-  for (const name of CHANNELS) overrides[name] = deps.workerThreads[name];
-  for (const name of UNDICI_GLOBALS) overrides[name] = createLazyClass(() => undici()[name]);
+  const fetch = (...args: unknown[]): unknown =>
+    (undici()['fetch'] as (...all: unknown[]) => unknown)(...args);
+  for (const name of COMPRESSION_STREAMS)
+    factories[name] = () => defineCompressionStreams(() => builtIns.load('zlib') as never)[name];
+  for (const name of TIMERS) factories[name] = () => timers[name];
+  for (const name of CHANNELS) factories[name] = () => builtIns.load('worker_threads')[name];
+  for (const name of UNDICI_GLOBALS) factories[name] = () => createLazyClass(() => undici()[name]);
 
-  const names = Object.create(Object.prototype) as Values;
-  const globalObject = createGlobalObject(names, deps.assign);
-  registerZoneSource(globalObject, clocks);
-  const host = globalThis as unknown as Values;
-  for (const name of SHARED_GLOBALS)
-    if (name in host && !(name in overrides)) define(names, name, host[name]);
-  for (const [name, value] of Object.entries(overrides)) define(names, name, value);
-  for (const name of ['globalThis', 'global']) define(names, name, globalObject);
-  Object.defineProperty(names, Symbol.toStringTag, { value: 'global', configurable: true });
-  return { ...overrides, globalThis: globalObject, global: globalObject };
-}
-
-function define(target: object, name: string, value: unknown): void {
-  Object.defineProperty(target, name, {
-    value,
-    writable: true,
-    configurable: true,
-    enumerable: false,
+  const values = new Map<string, unknown>();
+  const globals: Values = new Proxy(factories, {
+    get: (_, name: string) => getOrCreate(values, name, factories[name]!),
   });
+  const globalObject = createGlobalObject(globals, deps.assign);
+  registerZoneSource(globalObject, clocks);
+  return globals;
 }
 
 function createAbortSignalClass(wait: typeof setTimeout): typeof AbortSignal {
@@ -169,43 +150,6 @@ class NoopRegistry {
 }
 
 /**
- * Finds a property that the active process has put on the host's global object, as
- * `Function('x = 1')()` does.
- */
-function findAddition(key: PropertyKey): PropertyDescriptor | undefined {
-  if (SHARED_OBJECTS.get(serviceGlobal)!.hasInBaseline(key)) return undefined;
-  const property = Reflect.getOwnPropertyDescriptor(serviceGlobal, key);
-  return property?.writable === true ? property : undefined;
-}
-
-/**
- * Creates the `globalThis` of one process. `onAssign` must make an assigned value visible as a bare
- * identifier.
- */
-function createGlobalObject(
-  names: object,
-  onAssign: (name: string, value: unknown) => void,
-): object {
-  const defineProperty = (
-    target: object,
-    key: string | symbol,
-    property: PropertyDescriptor,
-  ): boolean => {
-    const isDone = Reflect.defineProperty(target, key, property);
-    if (isDone && typeof key === 'string') onAssign(key, (target as Names)[key]);
-    return isDone;
-  };
-  const deleteProperty = (target: object, key: string | symbol): boolean => {
-    const isOwn = Object.hasOwn(target, key);
-    const isDone = Reflect.deleteProperty(target, key);
-    if (isDone && isOwn && typeof key === 'string') onAssign(key, undefined);
-    return isDone;
-  };
-  Object.setPrototypeOf(names, ADDITIONS);
-  return new Proxy(names, { defineProperty, deleteProperty });
-}
-
-/**
  * Returns a proxy that loads an expensive class on first use. Modules capture their globals when
  * they load, so the proxy is permanent and becomes the `constructor` of the class's instances.
  */
@@ -236,14 +180,6 @@ function createLazyClass(loadClass: () => unknown): unknown {
     getPrototypeOf: () => Reflect.getPrototypeOf(load()),
   });
   return proxy;
-}
-
-/** The globals of newer Node.js releases that would describe the host or read its clock. */
-function createNewerGlobals(clocks: Clocks): Record<string, unknown> {
-  return {
-    ...(hostTemporal && { Temporal: createTemporal(hostTemporal, clocks) }),
-    ...(hostNavigator && { navigator: createNavigator(hostNavigator.userAgent) }),
-  };
 }
 
 function createTemporal(host: Temporal, clocks: Clocks): Temporal {

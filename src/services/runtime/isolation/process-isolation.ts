@@ -12,7 +12,7 @@ import type { Boundary } from './boundary.ts';
 import { createDomainModule } from './domain.ts';
 import { HostModules } from './host-modules.ts';
 import { NativeAddOns } from './native-add-ons.ts';
-import { RealmPatches } from './realm-patches.ts';
+import { RealmPatches, type ClassProxy } from './realm-patches.ts';
 import { ThreadWork } from './thread-work.ts';
 import { createVmModule } from './vm.ts';
 
@@ -21,6 +21,8 @@ type Exports = Record<string, unknown>;
 export interface IsolationDeps extends Pick<SqliteDeps, 'clocks' | 'loop'> {
   readonly process: () => NodeJS.Process;
   readonly globals: () => object;
+  /** See {@link RealmPatches.classProxies}. */
+  readonly listClassProxies: () => readonly ClassProxy[];
   /** Returns a built-in module of the process. */
   readonly load: (name: string) => Exports;
   /** Runs a callback in a later event. */
@@ -83,8 +85,7 @@ export class ProcessIsolation implements Boundary {
     context.onReuse(() => {
       for (const [message, kind] of this.#notes) this.note(kind, message);
     });
-    // The process is about to copy `Math` and other objects, which must not contain another
-    // process's patches.
+    // The process is about to copy shared objects, which must not contain another process's patches.
     SharedRealm.current?.start(this.#patches);
   }
 
@@ -111,7 +112,11 @@ export class ProcessIsolation implements Boundary {
    * code.
    */
   readonly beforeLoad = (): void => {
-    SharedRealm.current?.register(this.#deps.globals(), this.#patches);
+    SharedRealm.current?.register(
+      this.#deps.globals(),
+      this.#patches,
+      this.#deps.listClassProxies(),
+    );
     this.#patches.needsThoroughCheck = true;
   };
 

@@ -63,8 +63,8 @@ export class RealmPatches {
   }
 
   /** Restores the baseline, whoever changed it. Returns true if anything had changed. */
-  discardChanges(): boolean {
-    this.needsThoroughCheck = true;
+  discardChanges(isThorough: boolean): boolean {
+    this.needsThoroughCheck = isThorough;
     this.#remove();
     const hasChanged = !this.isEmpty;
     this.#patches = [];

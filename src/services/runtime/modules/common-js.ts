@@ -45,7 +45,7 @@ export interface CommonJsDeps {
   readonly files: ModuleFiles;
   readonly paths: ProjectPaths;
   readonly resolver: Resolver;
-  readonly globals: readonly unknown[];
+  readonly readGlobals: (unit: SourceUnit) => unknown[];
   readonly globalPaths: readonly string[];
   readonly registerSetter: (path: string) => RegisterFile;
   readonly esModules: EsModuleSide;
@@ -239,7 +239,7 @@ export function createCommonJsLoader(deps: CommonJsDeps): CommonJs {
       }
       const importCall = (specifier: string, options?: unknown): Promise<unknown> =>
         esModules.import(specifier, file, options);
-      const run = unit.bind(...deps.globals, deps.registerSetter(file), importCall) as (
+      const run = unit.bind(...deps.readGlobals(unit), deps.registerSetter(file), importCall) as (
         ...args: unknown[]
       ) => unknown;
       const require = makeRequire(this);

@@ -61,7 +61,7 @@ export interface EsModuleDeps {
   readonly files: ModuleFiles;
   readonly paths: ProjectPaths;
   readonly resolver: Resolver;
-  readonly globals: readonly unknown[];
+  readonly readGlobals: (unit: SourceUnit) => unknown[];
   readonly registerSetter: (path: string) => RegisterFile;
   readonly packages: PackageLoads | undefined;
   readonly onEvaluated: OnEvaluated | undefined;
@@ -163,7 +163,8 @@ export class EsModules implements EsModuleSide {
       const record = this.#record(url, type, from, fresh, createdKeys);
       for (const each of fresh) each.instantiate(this.#bindBody(each));
       for (const each of fresh) checkImports(each, this.#deps.files);
-      for (const key of createdKeys) this.#records.get(key)!.populateNamespace();
+      for (const { syntax, requested } of fresh)
+        for (const { request, name } of syntax.imports) requested[request]!.addToView(name);
       return record;
     } catch (error) {
       // Discard the partial graph, so that the next import starts from scratch.
@@ -234,9 +235,15 @@ export class EsModules implements EsModuleSide {
     const meta = record.syntax.usesImportMeta
       ? this.#createImportMeta(record.url, path)
       : undefined;
-    const bind = this.#deps.getUnit(path).bind;
-    const { globals, registerSetter } = this.#deps;
-    return bind(...globals, registerSetter(path), importCall, meta, AwaitedLoop) as BodyFunction;
+    const unit = this.#deps.getUnit(path);
+    const { readGlobals, registerSetter } = this.#deps;
+    return unit.bind(
+      ...readGlobals(unit),
+      registerSetter(path),
+      importCall,
+      meta,
+      AwaitedLoop,
+    ) as BodyFunction;
   }
 
   #createImportMeta(url: string, path: string): object {
@@ -267,18 +274,15 @@ export class EsModules implements EsModuleSide {
     >;
     const names = new Set([...Object.keys(exports), 'default']);
     return new ValueRecord(url, names, () => {
-      const values: Record<string, unknown> = { default: exports };
+      const values: Record<string, unknown> = Object.create(null) as Record<string, unknown>;
+      values['default'] = exports;
       // Some exports are lazy getters, such as `http.WebSocket`, which loads all of `fetch`. Keep
       // them lazy.
       for (const name of names)
-        if (name !== 'default')
-          Object.defineProperty(values, name, {
-            ...(Object.getOwnPropertyDescriptor(exports, name)?.get === undefined
-              ? { value: exports[name] }
-              : { get: () => exports[name] }),
-            configurable: true,
-            enumerable: true,
-          });
+        if (name === 'default') continue;
+        else if (Object.getOwnPropertyDescriptor(exports, name)?.get === undefined)
+          values[name] = exports[name];
+        else Object.defineProperty(values, name, { get: () => exports[name] });
       return values;
     });
   }
@@ -296,7 +300,7 @@ export class EsModules implements EsModuleSide {
             `Import attribute "type" with value "${type}" is not supported`,
             TypeError,
           );
-    return new ValueRecord(url, ['default'], () => ({
+    return new ValueRecord(url, new Set(['default']), () => ({
       default: this.#deps.commonJs.load(path).exports,
     }));
   }
@@ -322,7 +326,7 @@ export class EsModules implements EsModuleSide {
             // Node.js ignores a getter that throws.
           }
         }
-      return values;
+      return Object.setPrototypeOf(values, null) as typeof values;
     });
   }
 }

@@ -82,8 +82,8 @@ export class ModuleGraph {
   readonly #packages: PackageLoads | undefined;
   readonly #findCoverage: ModuleEnvironment['findCoverage'];
   readonly #names: readonly string[];
-  /** The current values of the globals in {@link #names}. */
-  readonly #globals: unknown[];
+  readonly #initialGlobals: ModuleEnvironment['globals'];
+  readonly #assignedGlobals = new Map<string, unknown>();
   #setters: { readonly path: string; readonly set: SetGlobal }[] = [];
 
   constructor(environment: ModuleEnvironment) {
@@ -100,12 +100,12 @@ export class ModuleGraph {
     );
     this.#compiler = Compiler.for(names);
     this.#names = names;
-    this.#globals = names.map((name) => environment.globals[name]);
+    this.#initialGlobals = environment.globals;
     const shared = {
       paths: environment.paths ?? ProjectPaths.UNCHANGED,
       files: this.#files,
       resolver: this.#resolver,
-      globals: this.#globals,
+      readGlobals: ({ globals }: SourceUnit) => globals.map((name) => this.#readGlobal(name)),
       packages: environment.packages,
       onEvaluated: environment.onEvaluated,
       registerSetter: (path: string): RegisterFile => {
@@ -176,10 +176,9 @@ export class ModuleGraph {
    * not inject that name.
    */
   assign(name: string, value: unknown): boolean {
-    const index = this.#names.indexOf(name);
-    if (index < 0) return false;
-    if (Object.is(this.#globals[index], value)) return true;
-    this.#globals[index] = value;
+    if (!this.#names.includes(name)) return false;
+    if (Object.is(this.#readGlobal(name), value)) return true;
+    this.#assignedGlobals.set(name, value);
     for (const { set } of this.#setters) set(name, value);
     return true;
   }
@@ -200,6 +199,12 @@ export class ModuleGraph {
   /** Calls `import(specifier)` as if from the file `from`. */
   import(specifier: string, from: string): Promise<unknown> {
     return this.#esModules.import(specifier, from);
+  }
+
+  #readGlobal(name: string): unknown {
+    return this.#assignedGlobals.has(name)
+      ? this.#assignedGlobals.get(name)
+      : this.#initialGlobals[name];
   }
 
   #entryPath(path: string): string {
@@ -224,7 +229,7 @@ export class ModuleGraph {
   }
 
   #getFormat(path: string): SourceFormat {
-    return getSourceFormat(path, this.#resolver.packages.findScope(dirname(path)));
+    return getSourceFormat(path, () => this.#resolver.packages.findScope(dirname(path)));
   }
 
   #compile(path: string, text: string): SourceUnit {

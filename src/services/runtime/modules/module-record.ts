@@ -1,25 +1,24 @@
+import { getOrCreate } from '../../../util/index.ts';
+
 /**
  * A getter for a live export. Each export has exactly one getter, so two bindings are the same if
  * their getters are.
  */
 export type Binding = () => unknown;
+type Namespace = Readonly<Record<string, unknown>>;
 type Found = Binding | 'ambiguous' | null;
 
 /** A module as its importers see it: its exported names and its namespace object. */
 export abstract class ModuleRecord {
   readonly url: string;
-  /** The object that `import * as namespace` returns. */
-  readonly namespace = Object.create(null) as Readonly<Record<string, unknown>>;
   /**
-   * The object that rewritten imports read from. It has all exports, plus the namespace under the
-   * key `*`.
+   * The object that rewritten imports read from. It has the exports that were imported by name, plus
+   * the namespace under the key `*`.
    */
-  readonly view: object = Object.create(this.namespace, {
-    '*': { value: this.namespace },
-  }) as object;
+  readonly view: object = Object.create(null, { '*': { get: () => this.namespace } }) as object;
   readonly namespaceBinding: Binding = () => this.namespace;
   readonly #found = new Map<string, Found>();
-  #isPopulated = false;
+  #namespace: Namespace | undefined;
 
   constructor(url: string) {
     this.url = url;
@@ -52,17 +51,26 @@ export abstract class ModuleRecord {
     return found;
   }
 
-  /** Populates the namespace object. All modules in the graph must already be instantiated. */
-  populateNamespace(): void {
-    if (this.#isPopulated) return;
-    this.#isPopulated = true;
-    for (const name of [...new Set(this.names())].sort(byCodeUnits)) {
-      const binding = this.resolve(name);
-      if (typeof binding === 'function')
-        Object.defineProperty(this.namespace, name, { get: binding, enumerable: true });
-    }
-    Object.defineProperty(this.namespace, Symbol.toStringTag, { value: 'Module' });
-    Object.preventExtensions(this.namespace);
+  /**
+   * The object that `import * as namespace` returns. All modules in the graph must already be
+   * instantiated.
+   */
+  get namespace(): Namespace {
+    if (this.#namespace !== undefined) return this.#namespace;
+    const namespace = Object.create(null) as Namespace;
+    for (const name of [...new Set(this.names())].sort(byCodeUnits)) this.#define(namespace, name);
+    Object.defineProperty(namespace, Symbol.toStringTag, { value: 'Module' });
+    return (this.#namespace = Object.preventExtensions(namespace));
+  }
+
+  addToView(name: string): void {
+    if (!(name in this.view)) this.#define(this.view, name);
+  }
+
+  #define(target: object, name: string): void {
+    const binding = this.resolve(name);
+    if (typeof binding === 'function')
+      Object.defineProperty(target, name, { get: binding, enumerable: true });
   }
 }
 
@@ -70,32 +78,36 @@ const byCodeUnits = (a: string, b: string): number => (a < b ? -1 : a > b ? 1 : 
 
 /** A CommonJS, JSON or built-in module. Its exported values are copied once it has run. */
 export class ValueRecord extends ModuleRecord {
-  readonly #values: Record<string, unknown> = Object.create(null) as Record<string, unknown>;
+  readonly #names: ReadonlySet<string>;
   readonly #bindings = new Map<string, Binding>();
   readonly #load: () => Readonly<Record<string, unknown>>;
-  #isLoaded = false;
+  #values: Namespace | undefined;
 
-  constructor(url: string, names: Iterable<string>, load: () => Readonly<Record<string, unknown>>) {
+  constructor(
+    url: string,
+    names: ReadonlySet<string>,
+    load: () => Readonly<Record<string, unknown>>,
+  ) {
     super(url);
     this.#load = load;
-    for (const name of names) this.#bindings.set(name, () => this.#values[name]);
+    this.#names = names;
   }
 
   names(): string[] {
-    return [...this.#bindings.keys()];
+    return [...this.#names];
   }
 
   protected find(name: string): Binding | null {
-    return this.#bindings.get(name) ?? null;
+    if (!this.#names.has(name)) return null;
+    return getOrCreate(this.#bindings, name, () => () => this.#values?.[name]);
   }
 
   override run(): void {
-    if (!this.#isLoaded) this.refresh();
-    this.#isLoaded = true;
+    if (this.#values === undefined) this.refresh();
   }
 
   /** Copies the values again, for `syncBuiltinESMExports`. */
   refresh(): void {
-    Object.defineProperties(this.#values, Object.getOwnPropertyDescriptors(this.#load()));
+    this.#values = this.#load();
   }
 }

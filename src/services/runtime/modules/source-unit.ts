@@ -33,8 +33,10 @@ export interface SourceUnit {
    */
   readonly format: 'commonjs' | 'module' | 'typed';
   readonly syntax: EsModuleSyntax | null;
+  /** The injected globals that the code can reach. */
+  readonly globals: readonly string[];
   /**
-   * Takes the process's globals, a {@link RegisterFile}, and then the
+   * Takes the values of {@link globals}, a {@link RegisterFile}, and then the
    * implementations of `import()`, `import.meta` and `for await`.
    */
   readonly bind: (...values: unknown[]) => (...wrapper: never[]) => unknown;
@@ -56,12 +58,14 @@ const COMMONJS_PARAMETERS = ['exports', 'require', 'module', '__filename', '__di
 const IMPORT_CALL = /\bimport\s*(?:\(|\/[*/])/;
 /** JSDoc types often contain `import(…)`. Stripping comments first avoids parsing most files. */
 const COMMENTS = /^[ \t]*(?:\/\*\*[^]*?\*\/|\/\/.*)[ \t]*$/gm;
+/** Code can reach a name that it does not spell out through `eval` or an escape sequence. */
+const HIDDEN_NAMES = /\beval\b|\\u/;
 const MODULE_SYNTAX = /\b(?:import|export|await)\b/;
 
-export function getSourceFormat(path: string, scope: PackageJson | null): SourceFormat {
+export function getSourceFormat(path: string, findScope: () => PackageJson | null): SourceFormat {
   const letter = /\.([cm])[jt]sx?$/.exec(path)?.[1];
   if (letter !== undefined) return letter === 'm' ? 'module' : 'commonjs';
-  return scope?.type ?? 'detect';
+  return findScope()?.type ?? 'detect';
 }
 
 /** Compiles files for all processes that inject the same set of global names. */
@@ -135,7 +139,12 @@ export class Compiler {
   #module(source: ModuleSource, syntax: EsModuleSyntax, format: 'module' | 'typed'): SourceUnit {
     const { setter, importCall, importMeta, awaitedLoop } = syntax.helperNames;
     const isTyped = format === 'typed';
-    const outer = this.#open(source, syntax.helperNames, [importCall, importMeta, awaitedLoop]);
+    const globals = this.#listReachable(source);
+    const outer = this.#open(source, globals, syntax.helperNames, [
+      importCall,
+      importMeta,
+      awaitedLoop,
+    ]);
     const wrapper = isTyped ? `return function(${COMMONJS_PARAMETERS.join()}){` : '';
     let generator = syntax.code.slice(0, syntax.headLength);
     let scope = '';
@@ -155,20 +164,27 @@ export class Compiler {
       tail: `\n${exposeVariables(source, setter)}})${isTyped ? '}' : ''}})`,
       shifts: syntax.shifts,
     });
-    return { format, syntax, bind };
+    return { format, syntax, globals, bind };
+  }
+
+  /** A process builds a global only if it is passed to a file, or if `globalThis` is used. */
+  #listReachable({ code, mode }: ModuleSource): readonly string[] {
+    if (mode === 'debugger' || HIDDEN_NAMES.test(code)) return this.#globals;
+    return this.#globals.filter((name) => name === 'globalThis' || code.includes(name));
   }
 
   /** Generates the start of the function that receives the process's globals. */
   #open(
     source: ModuleSource,
+    globals: readonly string[],
     { setter, globalObject }: HelperNames,
     helpers: readonly string[],
   ): string {
     const { code, mode } = source;
     // V8 discards the parameters that no inner function uses, even for a debugger.
-    const retained = mode === 'debugger' ? `()=>[${this.#globals.join()}];` : '';
+    const retained = mode === 'debugger' ? `()=>[${globals.join()}];` : '';
     const probe = 'handlers' in source ? [PROBE] : [];
-    const parameters = [...probe, ...this.#globals, setter, ...helpers].join();
+    const parameters = [...probe, ...globals, setter, ...helpers].join();
     return `(function(${parameters}){const ${globalObject}=globalThis;${retained}${this.#setterFor(code, setter)}`;
   }
 
@@ -192,15 +208,16 @@ export class Compiler {
     const needsEdits =
       callsImport || mayAssignGlobal(code, this.#assignable, source.mode === 'unmapped');
     const edits = needsEdits ? rewriteCommonJs(code, path, this.#assignable) : null;
+    const globals = this.#listReachable(source);
     try {
       const bind = createScript(source, {
         filename: path,
-        head: `${this.#open(source, helperNames, [importCall])}return (function(${COMMONJS_PARAMETERS.join()}){`,
+        head: `${this.#open(source, globals, helperNames, [importCall])}return (function(${COMMONJS_PARAMETERS.join()}){`,
         body: edits?.toString() ?? code,
         tail: `\n${exposeVariables(source, setter)}})})`,
         shifts: edits?.listShifts() ?? [],
       });
-      return { format: 'commonjs', syntax: null, bind };
+      return { format: 'commonjs', syntax: null, globals, bind };
     } catch (error) {
       // Recompile without the wrapper, so that V8 reports the syntax error as it would in Node.js.
       compileFunction(code, COMMONJS_PARAMETERS, { filename: path });

@@ -61,15 +61,15 @@ export interface ProcessDeps {
 
 const NS = 1_000n;
 
-/** Members of `process` that only newer Node.js releases have. */
-const NEWER = [
+/** Members of `process` that only newer Node.js releases have, and this one lacks. */
+const ABSENT = [
   'addUncaughtExceptionCaptureCallback',
   'execve',
   'finalization',
   'ref',
   'threadCpuUsage',
   'unref',
-];
+].filter((name) => !(name in process));
 
 export interface ProcessObject {
   /**
@@ -79,9 +79,10 @@ export interface ProcessObject {
   readonly process: NodeJS.Process;
   readonly capture: ExceptionCapture;
   /**
-   * Restores the initial state, so that packages that hold a reference see a newly started process.
+   * Returns a function that restores the initial state, so that packages that hold a reference see
+   * a newly started process.
    */
-  readonly reset: () => void;
+  readonly save: () => () => void;
 }
 
 export function createProcessObject(start: ProcessStart, deps: ProcessDeps): ProcessObject {
@@ -167,14 +168,13 @@ export function createProcessObject(start: ProcessStart, deps: ProcessDeps): Pro
   // Packages such as @fastify/autoload load .ts files only if the runtime says that it can.
   if (/\.[cm]?tsx?$/.test(start.argv[1] ?? ''))
     members['features'] = { ...process.features, typescript: 'transform' };
-  for (const name of NEWER) if (!(name in process)) Reflect.deleteProperty(members, name);
-  Object.defineProperties(self, Object.getOwnPropertyDescriptors(members));
+  for (const name of ABSENT) Reflect.deleteProperty(members, name);
+  Object.assign(self, members);
   Object.defineProperty(self, Symbol.toStringTag, { value: 'process', writable: true });
   defineExitCode(self);
   definePlatform(self);
   Object.defineProperty(self, 'stdin', { get: lazily(createEmptyStdin), configurable: true });
-  const properties = Object.getOwnPropertyDescriptors(self);
-  const reset = (): void => {
+  const reset = (properties: PropertyDescriptorMap): void => {
     for (const key of Reflect.ownKeys(self))
       if (!(key in properties)) Reflect.deleteProperty(self, key);
     Object.defineProperties(self, { ...properties, _events: { value: undefined, writable: true } });
@@ -187,7 +187,8 @@ export function createProcessObject(start: ProcessStart, deps: ProcessDeps): Pro
     Object.assign(state, first);
     capture.reset();
   };
-  return { process: self, capture, reset };
+  const save = (): (() => void) => reset.bind(null, Object.getOwnPropertyDescriptors(self));
+  return { process: self, capture, save };
 }
 
 const noop = (): undefined => undefined;
