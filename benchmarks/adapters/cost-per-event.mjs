@@ -25,9 +25,9 @@ function measure(checkout) {
     );
     if (status !== 0) throw new Error(`fuzz exited with code ${status} in ${checkout}:\n${stderr}`);
     const { user, system } = JSON.parse(stderr.trim().split('\n').at(-1));
-    const { events, verified, digest } = JSON.parse(stdout);
+    const { events, verified } = JSON.parse(stdout);
     const cpuUs = user + system;
-    console.log(JSON.stringify({ checkout, cpuSeconds: cpuUs / 1e6, events, verified, digest }));
+    console.log(JSON.stringify({ checkout, cpuSeconds: cpuUs / 1e6, events, verified }));
     return cpuUs / events;
   } finally {
     rmSync(cwd, { recursive: true });

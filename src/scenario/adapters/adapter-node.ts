@@ -120,7 +120,8 @@ export class AdapterNode<Monitor = unknown> implements ClientProgram {
     };
     createDirectory(env);
     this.#process = runtime.loaded.createFunctionProcess(
-      runtime.loaded.getMachines(env),
+      // A reused process could keep state in its packages and built-in modules.
+      { ...runtime.loaded.getMachines(env), pool: null },
       env,
       (_context, open) => this.#main(open),
       createContext,
