@@ -40,6 +40,7 @@ export {
   type Expanded,
 } from './define/expand-compose.ts';
 export { hasProtocolFile, hasServices } from './compile/has-services.ts';
+export { withDeadline, type Deadline, type Stall } from './runner/watchdog.ts';
 export { omitUntolerated } from './compile/nemesis.ts';
 export { compileLatency, compileLink } from './compile/network.ts';
 export { expandNames } from './compile/node-names.ts';

@@ -36,6 +36,7 @@ export interface FileContext {
   /** The open files, if the process's threads share them. */
   readonly descriptors?: Map<number, OpenFile>;
   readonly onReuse?: (reset: () => void) => void;
+  readonly onStdinRead?: () => void;
 }
 
 /** A path as Node.js passes it to its bindings. */
@@ -43,6 +44,7 @@ export type FilePath = string | Uint8Array;
 
 const FIRST_DESCRIPTOR = 3;
 const STANDARD_STREAMS = 3;
+const STDIN_PATHS: readonly string[] = ['/dev/stdin', '/dev/fd/0', '/proc/self/fd/0'];
 const LETTERS = 'ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789';
 const PERMISSIONS = 0o7777;
 const EXT4_MAGIC = 0xef53;
@@ -149,6 +151,7 @@ export class SystemCalls {
     return this.call(syscall, [path], () => {
       const decoded = decodeOpenFlags(flags);
       const absolute = this.absolute(path);
+      if (STDIN_PATHS.includes(absolute)) this.#context.onStdinRead?.();
       if (decoded.creates && !this.#exists(absolute)) this.beforeChange('create', absolute);
       else if (decoded.truncates && !decoded.isExclusive) this.beforeChange('empty', absolute);
       const file = this.files.system.open(absolute, decoded, mode & ~this.user.umask & PERMISSIONS);
@@ -167,6 +170,7 @@ export class SystemCalls {
   }
 
   getOpenFile(descriptor: number): OpenFile {
+    if (descriptor === 0) this.#context.onStdinRead?.();
     const file = this.#open.get(descriptor);
     if (file === undefined) throw new FileError('EBADF');
     return file;
@@ -175,8 +179,11 @@ export class SystemCalls {
   /** Fills the views in order. A null or negative `position` reads from the current file offset. */
   read(descriptor: number, views: readonly Uint8Array[], position: number | bigint | null): number {
     return this.call('read', [], () => {
-      // Standard input is always at EOF.
-      if (descriptor === 0) return 0;
+      if (descriptor === 0) {
+        this.#context.onStdinRead?.();
+        // Standard input is always at EOF.
+        return 0;
+      }
       const file = this.getOpenFile(descriptor);
       let at = position === null || Number(position) < 0 ? null : Number(position);
       let read = 0;

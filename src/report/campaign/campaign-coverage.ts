@@ -55,8 +55,10 @@ export function formatCampaignCoverage(
   const intended = omissions.filter(({ isIntended }) => isIntended === true);
   // Checks, plans and the end of the campaign have lines of their own.
   const skipped = intended.filter(
-    ({ kind }) =>
-      kind !== 'check' && kind !== 'plan' && (kind !== 'seed' || result.ended === 'complete'),
+    ({ kind, scenario }) =>
+      kind !== 'check' &&
+      kind !== 'plan' &&
+      (kind !== 'seed' || scenario !== undefined || result.ended === 'complete'),
   );
   const lines: readonly LabelledTexts[] = [
     ...(detailed.length === 0 ? [] : listDetails(result, detailed)),

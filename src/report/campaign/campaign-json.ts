@@ -85,6 +85,7 @@ export function serializeCampaign(
     notes: tally.notes ?? [],
     exemptions: listExemptions(tally),
     ended: result.ended,
+    ...(result.ended === 'time' && { cutOffSeeds: result.cutOffSeeds }),
     seeds: tally.runs,
     ...outcomes,
     vacuous: tally.vacuous,

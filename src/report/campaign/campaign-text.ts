@@ -193,12 +193,27 @@ function formatVerdictSign(verdict: string, style: Style): string {
 
 function formatEndReason(result: CampaignResult, hasState: boolean): string {
   const done = `${result.seedsDone}${result.seedsAsked === Infinity ? '' : ` of ${result.seedsAsked}`} ${nameWorkUnits(result.tally)}`;
-  if (result.ended === 'time') return `Reached the time limit after ${done}.`;
+  if (result.ended === 'time')
+    return `Reached the time limit after ${done}.${formatCutOffSeeds(result)}`;
   if (result.ended === 'bail')
     return `Stopped at the first failure after ${done}${hasState ? '; to continue, replace --bail with --resume' : ''}.`;
   if (result.ended === 'state-file')
     return `Stopped after ${done}: cannot write the state file (${result.stateError ?? ''}). Choose another file with --state, or pass --no-state.`;
   return `Interrupted after ${done}${hasState ? '; continue with --resume' : ''}.`;
+}
+
+/** Writes consecutive numbers as a range of `--seeds`. */
+function formatCutOffSeeds({ cutOffSeeds: seeds = [] }: CampaignResult): string {
+  const follows = (index: number): boolean => Number(seeds[index]) === Number(seeds[index - 1]) + 1;
+  const list = seeds
+    .map((seed, index) => {
+      if (!follows(index)) return `${index === 0 ? '' : ', '}${seed}`;
+      return follows(index + 1) ? '' : `..${seed}`;
+    })
+    .join('');
+  return seeds.length === 0
+    ? ''
+    : ` Cut off without a result: ${seeds.length === 1 ? 'seed' : 'seeds'} ${list}.`;
 }
 
 function formatSelection({ selection, seedsAsked, header }: CampaignResult): string[] {

@@ -10,6 +10,7 @@ import type {
   Outcome,
   ProtocolOptions,
 } from '../../protocols/index.ts';
+import type { ValueRules } from '../model/subject.ts';
 import type { ScenarioFile } from '../spec/schema.ts';
 import type { AdapterNode } from './adapter-node.ts';
 import type { ChoiceRecord } from './choices.ts';
@@ -42,6 +43,7 @@ export interface Contract<Monitor = unknown> extends Omit<
   readonly fixedNetwork?: ScenarioFile['network'];
   readonly fixedClients?: number;
   readonly serverNames?: readonly string[];
+  readonly valueRules?: ValueRules;
   /** Stands in for the exports of the adapter's file. `open` runs a file as the main module. */
   createExports?(node: AdapterNode, open: (file: string) => unknown): Record<string, unknown>;
   /** Replaces {@link ContractEntry.choices}. */

@@ -4,8 +4,10 @@ import { because, fact, type Fact } from '../../checker/index.ts';
 import type { NodeActivity, ProcessExitRecord } from '../../services/runtime/index.ts';
 import {
   CallLog,
+  IncarnationEnv,
   type ContextKey,
   type MachineFiles,
+  type NodeEnv,
   type NodeHost,
   type Simulation,
 } from '../../sim/index.ts';
@@ -27,17 +29,21 @@ const SHUTDOWN_TIMEOUTS = 2;
 const EXIT_STACK_FRAMES = 30;
 /** A Go library panics when one of its invariants is broken. */
 const GO_CRASHES: readonly string[] = ['panic', 'fatal error'];
+const SERVICE_RESTART_US = 100_000;
 const EXIT_ON_EIO = "if (error.code === 'EIO') process.exit(1);";
 
-/** The record of one node, across its processes. */
-export interface WatchedNode {
+interface Machine {
   readonly host: NodeHost;
   readonly activity: NodeActivity;
   readonly files: MachineFiles;
+  pausedAtUs: number;
+}
+
+/** The record of one node, across its processes. */
+export interface WatchedNode extends Machine {
   readonly restarter: Restarter;
   /** Whether `server` or `client` has returned in the current process. */
   hasStarted: boolean;
-  pausedAtUs: number;
   /** The exits that no disk error explains. */
   crashes: number;
   /** Those of them that neither a fault nor a dependency explains. */
@@ -45,17 +51,34 @@ export interface WatchedNode {
   isLooping: boolean;
 }
 
+interface ProcessEnd {
+  readonly exit: ProcessExitRecord;
+  readonly error: Error;
+  readonly isThrown: boolean;
+  /** Whether a disk error explains and excuses it. */
+  readonly isForDisk: boolean;
+}
+
 export class AdapterExits implements ExitRules {
   readonly #simulation: Simulation;
   readonly #settings: AdapterSettings;
   readonly #options: ExitRulesOptions;
   readonly #nodes = new Map<number, WatchedNode>();
+  readonly #services = new Map<number, Machine>();
   readonly #hints = new Map<string, Fact>();
   /** Null until the heal. */
   #unhealed: readonly string[] | null = null;
 
   static of(simulation: Simulation): AdapterExits {
     return simulation.context.get(EXITS)!;
+  }
+
+  /** Allows a service to exit after a disk error. Its own policy covers its other exits. */
+  static watchService(env: NodeEnv): void {
+    const host = IncarnationEnv.hostOf(env);
+    const { tcp, files } = getKernel(env);
+    const machine = { host, activity: runtime.loaded.getActivity(tcp), files, pausedAtUs: 0 };
+    AdapterExits.of(host.simulation).#services.set(host.id, machine);
   }
 
   constructor(simulation: Simulation, settings: AdapterSettings, options: ExitRulesOptions) {
@@ -94,10 +117,12 @@ export class AdapterExits implements ExitRules {
   }
 
   onNodeChange(id: number, change: string): void {
-    const node = this.#nodes.get(id);
+    const own = this.#nodes.get(id);
+    const node = own ?? this.#services.get(id);
     if (node === undefined) return;
     const { nowUs } = this.#simulation;
-    if (change === 'crash') this.#onEnd(node);
+    if (change === 'crash' && own !== undefined) this.#onEnd(own);
+    else if (change === 'crash') this.#onServiceEnd(node);
     if (change === 'pause') node.pausedAtUs = nowUs;
     // A paused process cannot react to the error.
     if (change === 'resume' && node.files.lastDiskError !== null)
@@ -128,30 +153,47 @@ export class AdapterExits implements ExitRules {
   }
 
   /** Whether the disk gave this process an error just now, or earlier if `error` passes it on. */
-  followsDiskError({ host, files }: WatchedNode, error: Error): boolean {
+  followsDiskError({ host, files }: Machine, error: Error): boolean {
     const last = files.lastDiskError;
     if (last?.incarnation !== host.incarnation) return false;
     const shutdownUs = SHUTDOWN_TIMEOUTS * parseDurationUs(this.#settings.timeout);
     return this.#simulation.nowUs - last.atUs <= shutdownUs || hasDiskErrorCode(error);
   }
 
-  #onEnd(node: WatchedNode): void {
-    const { host, activity, restarter } = node;
-    const { restart } = this.#settings;
+  /** Returns null if a fault has ended the process. Withdraws the failure of an excused exception. */
+  #readEnd(node: Machine): ProcessEnd | null {
+    const { host, activity } = node;
     const { failures } = this.#simulation;
     const last = failures.at(-1);
     const isThrown =
       last?.node === host.id && last.incarnation === host.incarnation && last.summary === undefined;
     const exit = findFinalExit(activity);
-    if (exit === undefined && !isThrown) return;
+    if (exit === undefined && !isThrown) return null;
     const error = isThrown ? last.error : createExitError(exit!);
     const isForDisk =
-      restart !== 'no' &&
+      this.#settings.restart !== 'no' &&
       findProgrammingError(error) === undefined &&
       this.followsDiskError(node, error);
-    if (isThrown && (isForDisk || exit !== undefined)) failures.pop();
-    // A fault has asked the process to stop, and restarts it.
-    if (exit === undefined) return;
+    if (isThrown && isForDisk) failures.pop();
+    // Without an exit, a fault has asked the process to stop, and restarts it.
+    return exit === undefined ? null : { exit, error, isThrown, isForDisk };
+  }
+
+  #onServiceEnd(service: Machine): void {
+    if (this.#readEnd(service)?.isForDisk !== true) return;
+    const { host } = service;
+    const { incarnation } = host;
+    this.#simulation.control(host.nowUs + SERVICE_RESTART_US, `restart ${host.name}`, () => {
+      if (host.isDown && host.incarnation === incarnation) this.#simulation.start(host.id);
+    });
+  }
+
+  #onEnd(node: WatchedNode): void {
+    const end = this.#readEnd(node);
+    if (end === null) return;
+    const { host, restarter } = node;
+    const { exit, error, isThrown, isForDisk } = end;
+    if (isThrown && !isForDisk) this.#simulation.failures.pop();
     const isRestarted = isForDisk || this.#mayRestart(host);
     if (isRestarted) restarter.onExit(1, exit.uptimeUs);
     if (isForDisk) return;

@@ -330,6 +330,7 @@ class Compilation {
         durationUs,
         config === null ? [] : (subject.fatal?.(config) ?? []),
         this.#problems,
+        subject.adapter !== undefined,
       ),
       ...compileChecks(file, subject, clients, this.#problems),
       requireOkDuringFaults: this.#compileOkDuringFaults(subject),

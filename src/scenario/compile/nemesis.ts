@@ -12,10 +12,7 @@ import type { ScenarioFile } from '../spec/schema.ts';
 import { parseDurationUs, parsePercentPpm } from '../spec/units.ts';
 import { adviseAdding } from './target.ts';
 
-/**
- * Removes the fault kinds that the protocol cannot tolerate from the weights, unless that would
- * leave none.
- */
+/** Removes the fault kinds that the subject cannot tolerate from the weights. None may remain. */
 export function omitUntolerated(
   weights: NemesisProfile['weights'],
   untolerated: readonly string[],
@@ -23,7 +20,7 @@ export function omitUntolerated(
   const rest = Object.entries(weights).filter(
     ([kind]) => ![kind, toShortKind(kind)].some((name) => untolerated.includes(name)),
   );
-  return rest.length === 0 ? weights : Object.fromEntries(rest);
+  return Object.fromEntries(rest);
 }
 
 /** A protocol that does not tolerate `duplicate` or `kill-leader` does not tolerate the long form. */
@@ -41,6 +38,7 @@ export function compileNemesis(
   durationUs: number,
   untolerated: readonly string[],
   problems: Pick<Problems, 'add'>,
+  hasContract = false,
 ): Scenario['nemesis'] {
   if (nemesis === undefined) return null;
   const entry = typeof nemesis === 'string' ? { profile: nemesis } : nemesis;
@@ -63,7 +61,19 @@ export function compileNemesis(
   };
   const [gapMinUs, gapMaxUs] = range('gap', [base.gapMinUs, base.gapMaxUs]);
   const [forMinUs, forMaxUs] = range('for', [base.forMinUs, base.forMaxUs]);
-  const weights = entry.weights ?? omitUntolerated(base.weights, untolerated);
+  const tolerated = entry.weights ?? omitUntolerated(base.weights, untolerated);
+  const isEmptied = entry.weights === undefined && Object.keys(tolerated).length === 0;
+  if (isEmptied && hasContract) {
+    if ((entry.profile ?? 'default') !== 'default')
+      problems.add(
+        ['nemesis'],
+        `the options of the adapter rule out every fault of the profile \`${entry.profile!}\``,
+        'use another profile, or change `adapter.assumes` or `adapter.maelstrom`',
+      );
+    return null;
+  }
+  // A scenario may name a profile to show how it breaks a protocol.
+  const weights = isEmptied ? base.weights : tolerated;
   if (Object.values(weights).every((weight) => weight === 0))
     problems.add(
       ['nemesis', 'weights'],

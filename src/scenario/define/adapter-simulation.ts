@@ -162,6 +162,7 @@ function createSubject(parts: Parts): RunSubject {
       suites: CONTRACTS[settings.contract].suites,
       choices: parts.contract.choices ?? CONTRACTS[settings.contract].choices,
       agreement: findAgreement(definition.promises ?? ['linearizable']),
+      valueRules: parts.contract.valueRules,
       throwMistake: throwAdapterMistake,
       createExitRules: (simulation, options) => new AdapterExits(simulation, settings, options),
     },
@@ -216,6 +217,7 @@ function createProtocol({ definition, settings, contract, services }: Parts): Pr
       'fixedNetwork',
       'fixedClients',
       'serverNames',
+      'valueRules',
       'createExports',
       'durationInTimeouts',
       'startServer',
@@ -233,6 +235,10 @@ function createProtocol({ definition, settings, contract, services }: Parts): Pr
       createServer: (context) => {
         if (!Object.hasOwn(builders, context.env.name)) return startNode(context);
         runtime.loaded.declarePrograms(context.env, programs);
+        const { name: node } = context.env;
+        const service = services.plan?.services.find(({ nodes }) => nodes.includes(node));
+        if (programNodes.includes(node) && service?.restart !== 'no')
+          AdapterExits.watchService(context.env);
         return builders[context.env.name]!(context.env, context.record!);
       },
       createClient: startNode,

@@ -46,6 +46,8 @@ interface SubjectInterface<Monitor> extends Omit<
     /** The keys that the `choices` of a step may have. */
     readonly choices: readonly string[];
     readonly agreement: Agreement;
+    /** @internal */
+    readonly valueRules?: ValueRules | undefined;
     /** @throws SetupError if the run was stopped because the adapter broke its contract. */
     throwMistake(simulation: Simulation): void;
     /** @internal */
@@ -159,4 +161,13 @@ export function getBaseName({ basedOn, name }: RunSubject): string {
 export function isFromSimulation(definition: ProtocolDefinition): boolean {
   const { kind, adapter } = toRunSubject(definition);
   return kind !== 'protocol' || adapter !== undefined;
+}
+
+/** How a workload numbers its values. @internal */
+export interface ValueRules {
+  readonly first: number;
+  /** What a compare-and-set expects of a key whose value no client has seen. */
+  readonly expectedIfUnseen: number | null;
+  /** Whether the argument of `add` is a new element, and not the amount 1. */
+  readonly addsElements: boolean;
 }

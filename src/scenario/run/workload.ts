@@ -2,10 +2,15 @@ import { Popularity } from '../../resilience/index.ts';
 import { keyName, type OperationRequest, type ProtocolDefinition } from '../../protocols/index.ts';
 import type { RandomStream } from '../../sim/index.ts';
 import type { Scenario, WorkloadPlan } from '../model/scenario.ts';
+import type { ValueRules } from '../model/subject.ts';
+
+const DEFAULT_RULES: ValueRules = { first: 1, expectedIfUnseen: null, addsElements: false };
 
 /** The state that all clients of a run share, which makes written values unique across them. */
 export interface WorkloadState {
+  /** The number of unique values so far. */
   nextValue: number;
+  readonly rules?: ValueRules | undefined;
   /**
    * The last value that any client read or wrote, by key. It is the expected value of the next
    * compare-and-set. Null if the workload has none.
@@ -60,6 +65,7 @@ export class OperationSource {
   /** The distribution of keys, or null if it is uniform. */
   readonly #popularity: Popularity | null;
   readonly #valueOf: ProtocolDefinition['valueFor'];
+  readonly #rules: ValueRules;
   #generated = 0;
 
   /** @param valueOf The protocol's value generator. By default, values are numbers. */
@@ -72,6 +78,7 @@ export class OperationSource {
     this.#plan = plan;
     this.#valueOf = valueOf;
     this.#state = state;
+    this.#rules = state.rules ?? DEFAULT_RULES;
     this.#stream = stream;
     const { keys, popularity, bag } = getChoices(plan);
     this.#keys = keys;
@@ -115,7 +122,7 @@ export class OperationSource {
       case 'cas':
         return [this.#expected(key), this.#newValue()];
       case 'add':
-        return 1;
+        return this.#rules.addsElements ? this.#newValue() : 1;
       case 'append':
         return `${String(this.#newValue())} `;
       default:
@@ -124,14 +131,14 @@ export class OperationSource {
   }
 
   #newValue(): number {
-    if (this.#plan.values !== 'unique') return 1 + this.#stream.below(this.#plan.values);
-    this.#state.nextValue += 1;
-    return this.#state.nextValue;
+    const { values } = this.#plan;
+    const offset = values === 'unique' ? this.#state.nextValue++ : this.#stream.below(values);
+    return this.#rules.first + offset;
   }
 
   #expected(key: string): unknown {
     return this.#plan.values === 'unique'
-      ? (this.#state.lastSeen?.get(key) ?? null)
+      ? (this.#state.lastSeen?.get(key) ?? this.#rules.expectedIfUnseen)
       : this.#newValue();
   }
 }

@@ -8,6 +8,7 @@ import {
   runPromiseJobs,
   START,
   TIMER,
+  type ContextKey,
   type Simulation,
   type Watchdog,
 } from '../../sim/index.ts';
@@ -66,6 +67,36 @@ const WORK = Symbol.for('splitbrain/watched-work');
 const TIMED_OUT = 'ERR_SCRIPT_EXECUTION_TIMEOUT';
 const now = performance.now.bind(performance);
 
+/** At a deadline, an event that has taken less real time than this is not worth a diagnosis. */
+const MIN_STALL_MS = 1_000;
+
+/** A sentence on why this run's programs may never return to the event loop. */
+export const STALL_ADVICE: ContextKey<string> = Symbol('advice on an endless event');
+
+/** An event that was still running at a deadline. */
+export interface Stall {
+  readonly message: string;
+  readonly cpuMs: number;
+}
+
+/** The time, by this thread's `performance.now()`, at which a stalled event is aborted early. */
+export interface Deadline {
+  readonly atMs: number;
+  /** Once it is set, every run under this deadline is aborted, and its result is void. */
+  stall?: Stall;
+}
+
+let deadline: Deadline | null = null;
+
+export function withDeadline<T>(own: Deadline | null, work: () => T): T {
+  deadline = own;
+  try {
+    return work();
+  } finally {
+    deadline = null;
+  }
+}
+
 interface ThreadState {
   readonly script: Script;
   /** The script's `globalThis`, which differs from this module's under a test runner such as Jest. */
@@ -111,6 +142,7 @@ class EventWatchdog implements Watchdog {
   }
 
   watch(simulation: Simulation, runSlice: () => boolean): boolean {
+    if (deadline?.stall !== undefined) throw new EndlessEventError(deadline.stall.message);
     const sliceMs = Math.min(SLICE_MS, this.#limitMs);
     const startMs = now();
     this.#sliceEndMs = startMs + sliceMs;
@@ -124,13 +156,22 @@ class EventWatchdog implements Watchdog {
       Math.ceil(share.toRealMs(this.#limitMs * MARGIN + sliceMs)),
       MAX_TIMEOUT_MS,
     );
-    const done = runWithTimeout(timeoutMs, runSlice);
+    const leftMs = Math.max((deadline?.atMs ?? Infinity) - startMs, sliceMs + MIN_STALL_MS);
+    const done = runWithTimeout(Math.ceil(Math.min(timeoutMs, leftMs)), runSlice);
     const cpuMs = readCpuMs() - startCpuMs;
     share.add(cpuMs, now() - startMs);
     if (done !== null) return done.value;
-    const error = new EndlessEventError(
-      formatTimeoutMessage(simulation, this.#limitMs, cpuMs, timeoutMs),
-    );
+    const isEarly = leftMs < timeoutMs;
+    const message = [
+      isEarly
+        ? formatStallMessage(simulation, this.#limitMs, leftMs)
+        : formatTimeoutMessage(simulation, this.#limitMs, cpuMs, timeoutMs),
+      simulation.context.get(STALL_ADVICE) ?? [],
+    ]
+      .flat()
+      .join(' ');
+    if (isEarly) deadline!.stall = { message, cpuMs };
+    const error = new EndlessEventError(message);
     // The aborted code did not run its `finally` blocks, so clean up here.
     leaveContexts(outside);
     dropJobs(simulation, outside);
@@ -197,16 +238,26 @@ function formatTimeoutMessage(
   cpuMs: number,
   realMs: number,
 ): string {
-  const { hosts, lastEvent, nowUs } = simulation;
-  const globals = AmbientGuard.programGlobals;
-  const acting = hosts.find(({ ownGlobals }) => globals !== null && ownGlobals === globals);
-  const name = acting?.name ?? hosts[lastEvent.node]?.name ?? 'a node';
   const seconds = limitMs / 1_000;
   const cause =
     cpuMs >= limitMs / 2
       ? `it used about ${seconds} s of CPU time without returning to the event loop. Check for an infinite loop. If the computation is just slow`
       : `it did not return to the event loop for ${(realMs / 1_000).toFixed(1)} s, although it used less than the limit of ${seconds} s of CPU time. Check for a blocking call. If the machine was just busy or suspended`;
-  return `${name} timed out during ${describeEvent(lastEvent)} at ${(nowUs / 1_000_000).toFixed(3)} s: ${cause}, raise the limit with ${LIMIT_VARIABLE}=${Math.ceil(seconds * 4)}.`;
+  return `${findActingNode(simulation)} timed out ${describeMoment(simulation)}: ${cause}, raise the limit with ${LIMIT_VARIABLE}=${Math.ceil(seconds * 4)}.`;
+}
+
+function formatStallMessage(simulation: Simulation, limitMs: number, realMs: number): string {
+  return `${findActingNode(simulation)} ran for about ${Math.round(realMs / 1_000)} s without waiting ${describeMoment(simulation)}. Check for an infinite loop. One event may use ${limitMs / 1_000} s of CPU time (${LIMIT_VARIABLE}).`;
+}
+
+function findActingNode({ hosts, lastEvent }: Simulation): string {
+  const globals = AmbientGuard.programGlobals;
+  const acting = hosts.find(({ ownGlobals }) => globals !== null && ownGlobals === globals);
+  return acting?.name ?? hosts[lastEvent.node]?.name ?? 'a node';
+}
+
+function describeMoment({ lastEvent, nowUs }: Simulation): string {
+  return `during ${describeEvent(lastEvent)} at ${(nowUs / 1_000_000).toFixed(3)} s`;
 }
 
 function describeEvent({ kind, name }: Simulation['lastEvent']): string {

@@ -12,7 +12,14 @@ import { compileDocument, type Subject } from '../documents/document.ts';
 import type { Omission } from '../documents/omission.ts';
 import { countRemainingInLineage } from '../strategies/lineage.ts';
 import { createPool, workerCount, type Pool } from '../pool/pool.ts';
-import type { KeptRun, PlansPart, SeedsPart, SeedsTask, TaskContext } from '../pool/tasks.ts';
+import type {
+  KeptRun,
+  PlansPart,
+  SeedsPart,
+  SeedsTask,
+  StalledRun,
+  TaskContext,
+} from '../pool/tasks.ts';
 import { findInputBase, type InputFingerprints } from './campaign-inputs.ts';
 import {
   limitToSelection,
@@ -21,7 +28,7 @@ import {
   type ChangeSelection,
 } from './changed-runs.ts';
 import { requireServices } from './handler-tally.ts';
-import { listOmittedSeeds } from './omissions.ts';
+import { listOmittedSeeds, omitStalledRun } from './omissions.ts';
 import { limitToPlans, requirePlans, resolveStrategy } from './planned-runs.ts';
 import { estimateRemainingMs, type Milestone } from './remaining-time.ts';
 import { DEFAULT_PLAN, type RunPlan } from './seed-runner.ts';
@@ -129,6 +136,8 @@ export interface CampaignResult {
   readonly failedRuns?: readonly KeptRun[];
   /** The seeds, shards, files, tests and hooks that did not run. @internal */
   readonly omissions?: readonly Omission[];
+  /** The seeds that the workers had been given, and had not reported, at the time limit. @internal */
+  readonly cutOffSeeds?: readonly string[];
   /** For a shard, the seeds of all shards together. @internal */
   readonly shardedSeeds?: string;
   /** A range that does not start at 1, if its numbers are positions in the order of `auto`. @internal */
@@ -144,6 +153,8 @@ export interface CampaignResult {
 const TASK_MS = 250;
 const MAX_TASK_SEEDS = 256;
 const PROGRESS_MS = 250;
+/** A worker aborts a stalled event this long before the time limit, so that its report arrives. */
+const STALL_REPORT_MS = 500;
 
 /**
  * Runs every scenario with every seed. The result does not depend on the number of workers, or on
@@ -185,10 +196,13 @@ class TimeLimit {
   readonly startMs = performance.now();
   readonly #controller = new AbortController();
   readonly signal = this.#controller.signal;
+  /** In milliseconds since the epoch, which all processes share. */
+  readonly endMs: number = Infinity;
   readonly #timer: NodeJS.Timeout | undefined;
 
   constructor(timeMs: number | null) {
     if (timeMs === null) return;
+    this.endMs = performance.timeOrigin + this.startMs + timeMs;
     this.#timer = setTimeout(() => {
       this.#controller.abort();
     }, timeMs);
@@ -259,7 +273,9 @@ async function runOnPool(
     omissions: [
       ...(options.omissions ?? []),
       ...listOmittedSeeds(seeds.text, dispatcher.ended, seeds.count - stateStore.done.size),
+      ...dispatcher.stalls.map((stall) => omitStalledRun(stall, stateStore.tally.runs)),
     ],
+    cutOffSeeds: dispatcher.listCutOffSeeds(),
     ...(shard !== null && { shardedSeeds: describeSeeds(options.seeds) }),
     ...(plan.strategy === 'auto' &&
       options.seeds.at(0) !== '1' && { positions: options.seeds.text }),
@@ -426,6 +442,7 @@ class Dispatcher {
   stateError: string | null = null;
   failedRuns: readonly KeptRun[] = [];
   failsAtStartup = false;
+  readonly stalls: StalledRun[] = [];
   selectedRuns: SeedsTask['selectedRuns'];
   ownSeeds: SeedsTask['ownSeeds'];
   samplesSmallRuns = false;
@@ -463,6 +480,16 @@ class Dispatcher {
     return performance.now() - this.#newAtMs;
   }
 
+  listCutOffSeeds(): string[] {
+    const seeds: string[] = [];
+    if (this.ended !== 'time') return seeds;
+    for (let from = 0; ;) {
+      const gap = this.#state.done.findGap(from, Infinity, this.#next);
+      if (gap === null) return seeds;
+      for ([from] = gap; from < gap[1]; from += 1) seeds.push(this.#seeds.at(from));
+    }
+  }
+
   async run(): Promise<void> {
     const { signal } = this.#options;
     const stopped = new Promise<void>((resolve) => {
@@ -492,6 +519,7 @@ class Dispatcher {
       this.#bailIfFailed();
       const workerLoops = Array.from({ length: this.#pool.size }, () => this.#feedWorker());
       await Promise.race([Promise.all(workerLoops), stopped]);
+      if (this.ended === 'complete' && this.stalls.length > 0) this.ended = 'time';
       // A failure must not be lost because the earlier seeds had no time to finish.
       if (this.ended !== 'bail') for (const part of this.#waiting.values()) this.#add(part);
       this.#write(() => {
@@ -508,7 +536,8 @@ class Dispatcher {
   async #feedWorker(): Promise<void> {
     for (;;) {
       const isFailing = [...this.#waiting.values()].some(({ tally }) => hasFailure(tally));
-      const range = this.ended === 'complete' && !isFailing ? this.#takeRange() : null;
+      const continues = this.ended === 'complete' && !isFailing && this.stalls.length === 0;
+      const range = continues ? this.#takeRange() : null;
       if (range === null) return;
       const [from, to] = range;
       const seeds = Array.from({ length: to - from }, (_, offset) => this.#seeds.at(from + offset));
@@ -523,6 +552,7 @@ class Dispatcher {
           isLaterShard: (this.#options.shard?.index ?? 1) > 1,
           samplesSmallRuns: this.samplesSmallRuns,
           bail: this.#options.bail,
+          deadlineMs: this.#limit.endMs - STALL_REPORT_MS,
         },
         (part) => {
           this.#onPart(part as SeedsPart);
@@ -560,6 +590,10 @@ class Dispatcher {
 
   #onPart(part: SeedsPart): void {
     if (this.ended !== 'complete') return;
+    if (part.stall !== undefined) {
+      this.stalls.push(part.stall);
+      return;
+    }
     if (part.failsAtStartup === true && this.#options.stopsAtStartupFailure === true) {
       this.failsAtStartup = true;
       this.ended = 'bail';

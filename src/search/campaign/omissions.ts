@@ -8,6 +8,7 @@ import {
 import { displayName } from '../../util/index.ts';
 import type { Subject } from '../documents/document.ts';
 import type { Omission } from '../documents/omission.ts';
+import type { StalledRun } from '../pool/tasks.ts';
 import type { CampaignResult } from './campaign.ts';
 import { listExperimentCoverage } from './experiment-tally.ts';
 import { listPlanCoverage } from './plan-tally.ts';
@@ -57,6 +58,24 @@ export function listOmittedSeeds(
       isIntended: ended === 'time' || ended === 'bail',
     },
   ];
+}
+
+/** A program may need a few seconds to load. An event that has used more probably never ends. */
+const MAX_HARMLESS_STALL_CPU_MS = 3_000;
+
+/** @param runs The number of runs that have finished. */
+export function omitStalledRun(
+  { scenario, seed, message, cpuMs }: StalledRun,
+  runs: number,
+): Omission {
+  return {
+    kind: 'seed',
+    name: seed,
+    scenario,
+    reason: `${scenario} seed ${seed} was cut off by the time limit: ${message}`,
+    count: 1,
+    isIntended: runs > 0 && cpuMs <= MAX_HARMLESS_STALL_CPU_MS,
+  };
 }
 
 function omitScenario(

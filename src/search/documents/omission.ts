@@ -6,7 +6,7 @@ export interface Omission {
   readonly reason: string;
   /** The number of seeds, if it is known. */
   readonly count?: number | undefined;
-  /** The scenario that a check or a plan belongs to. */
+  /** The scenario that a check, a plan or a single seed belongs to. */
   readonly scenario?: string;
   /** True if the user chose to leave it out. Any other omission keeps the result from passing. */
   readonly isIntended?: boolean | undefined;

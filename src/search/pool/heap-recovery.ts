@@ -61,6 +61,7 @@ async function performSeed(
     const task: SeedsTask = { ...batch, from, seeds: [seed], subject };
     const part = await performAlone<SeedsPart>(worker, task);
     if (part !== null) {
+      if (part.stall !== undefined) return part;
       mergeTally(tally, part.tally);
       inputs.push(...part.inputs);
       continue;

@@ -8,9 +8,12 @@ import {
 import {
   PLAN_SEED,
   SetupError,
+  withDeadline,
+  type Deadline,
   type ExperimentResult,
   type NextStep,
   type RunResult,
+  type Stall,
 } from '../../scenario/index.ts';
 import type { Subject } from '../documents/document.ts';
 import { recordImportedFiles } from './imported-files.ts';
@@ -54,6 +57,8 @@ export interface SeedsTask {
   readonly samplesSmallRuns?: boolean;
   /** If true, a seed that fails is the last one of its part. */
   readonly bail?: boolean | undefined;
+  /** The time since the epoch at which to give up on an event that has stalled. */
+  readonly deadlineMs?: number | undefined;
 }
 
 /** Computes the plan of every scenario, which the worker then keeps. */
@@ -97,6 +102,13 @@ export interface SeedsPart {
   readonly failedRuns?: readonly KeptRun[];
   /** True once a service has thrown as soon as it started. */
   readonly failsAtStartup?: boolean;
+  /** Set in a last part without results, if the deadline has aborted a run. */
+  readonly stall?: StalledRun;
+}
+
+export interface StalledRun extends Stall {
+  readonly scenario: string;
+  readonly seed: string;
 }
 
 /** Serializable data about a run. The caller of the campaign decides what else it holds. */
@@ -113,8 +125,8 @@ interface ExperimentRun
 }
 
 /** Returns what is left of a task after one of its parts. */
-export function skipSeeds(task: SeedsTask, { to }: SeedsPart): SeedsTask {
-  return { ...task, from: to, seeds: task.seeds.slice(to - task.from) };
+export function skipSeeds(task: SeedsTask, { to, stall }: SeedsPart): SeedsTask {
+  return { ...task, from: to, seeds: stall === undefined ? task.seeds.slice(to - task.from) : [] };
 }
 
 /** The data that a worker receives before its first task. */
@@ -133,6 +145,8 @@ export class TaskPerformer {
   readonly #codeFiles: readonly string[];
   readonly #failedRuns: KeptRun[] = [];
   #failsAtStartup = false;
+  #deadline: Deadline | null = null;
+  #stalled: StalledRun | undefined;
   #reportedInputs = 0;
 
   constructor(context: TaskContext) {
@@ -181,13 +195,24 @@ export class TaskPerformer {
   *#runSeeds(task: SeedsTask): Generator<unknown, void> {
     const { from, seeds } = task;
     const end = from + seeds.length;
+    const { deadlineMs = Infinity } = task;
+    this.#deadline = { atMs: deadlineMs - performance.timeOrigin };
     for (let first = from; first < end;) {
       const tally = emptyTally();
       const untilMs = performance.now() + BATCH_MS;
       let to = first;
       do {
-        for (const step of this.#runPosition(to, tally, task))
-          yield step === BLOCKING_STEP ? BLOCKING_STEP : undefined;
+        const steps = this.#runPosition(to, tally, task);
+        for (;;) {
+          const step = withDeadline(this.#deadline, () => steps.next());
+          if (step.done === true) break;
+          yield step.value === BLOCKING_STEP ? BLOCKING_STEP : undefined;
+        }
+        if (this.#stalled !== undefined) {
+          const empty = { from: first, to: first, tally: emptyTally(), inputs: [] };
+          yield { ...empty, stall: this.#stalled } satisfies SeedsPart;
+          return;
+        }
         to += 1;
         if (task.bail === true && hasFailure(tally)) break;
       } while (!this.heap.isHigh() && to < end && performance.now() < untilMs);
@@ -263,8 +288,11 @@ export class TaskPerformer {
         this.#add(tally, name, report, runner);
       } catch (error) {
         // The other seeds would only repeat this message.
-        if (error instanceof SetupError) throw error;
+        if (error instanceof SetupError && this.#deadline?.stall === undefined) throw error;
         addThrown(tally, name, runName ?? seed, error as Error);
+      } finally {
+        const stall = this.#deadline?.stall;
+        if (stall) this.#stalled ??= { ...stall, scenario: name, seed: runName ?? seed };
       }
     }
   }

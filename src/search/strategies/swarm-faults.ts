@@ -79,6 +79,9 @@ export function drawNemesis(
     ? stream.pick([...DATA_LOSS, 'disk-loss'] as const)
     : null;
   const base = settings.weights ?? listAllowed(document, settings, protocol, loss);
+  // The compiler decides on a profile that the user has named.
+  if (Object.keys(base).length === 0)
+    return (settings.profile ?? 'default') === 'default' ? { nemesis: undefined } : {};
   const canAim = protocol !== undefined && toRunSubject(protocol).kind !== 'services';
   const isAimed = canAim && stream.chance(AIMED_PPM);
   const theme = focus?.kinds ?? (canAim && stream.chance(THEME_PPM) ? stream.pick(THEMES) : null);

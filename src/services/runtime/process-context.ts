@@ -40,6 +40,8 @@ export class ProcessContext {
   callSites!: CallSiteTracker | null;
   /** Called with a host name or address that does not exist in the simulation. */
   onUnknownHost: (host: string) => void = () => undefined;
+  /** Called when the process opens or reads its standard input as a file. */
+  onStdinRead: () => void = () => undefined;
   readonly #resetCallbacks: (() => void)[] = [];
 
   constructor(machines: RunResources, env: NodeEnv) {

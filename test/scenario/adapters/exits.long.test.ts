@@ -162,3 +162,28 @@ describe('an exception of an operation', () => {
     expect(listFailed(await run({ ON_READ: 'fetch' }))).toEqual([]);
   });
 });
+
+test.each([
+  [{}, []],
+  [{ env: { EXIT: '1' } }, []],
+  [{ restart: 'always' }, []],
+  [{ env: { TYPO: '1' } }, ['no-exceptions']],
+  [{ restart: 'no' }, ['no-exceptions']],
+] as const)(
+  'a service with %j that ends at a failed fsync violates %j',
+  async (options, failed) => {
+    const result = await runAdapter({
+      services: { store: { entry: locate('syncing-service.mjs'), ...options } },
+      adapter: { contract: 'store', entry: locate('reading-client.mjs'), timeout: '100ms' },
+      workload: { operations: 1, mix: { read: 1 } },
+      liveness: 'none',
+      faults: [
+        { at: '500ms', for: '300ms', kind: 'failed-sync', target: 'store' },
+        { at: '500ms', for: '100ms', kind: 'kill', target: 'store' },
+      ],
+    });
+    expect(listFailed(result)).toEqual(failed);
+    // The first start, the one that fails, and at least one more.
+    expect(result.world.simulation.hosts[0]!.boots > 2).toBe(failed.length === 0);
+  },
+);

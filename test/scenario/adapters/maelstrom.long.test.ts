@@ -11,6 +11,7 @@ import {
 } from '../../../src/scenario/define/define-simulation.ts';
 import type { AdapterOptions, MaelstromOptions } from '../../../src/scenario/index.ts';
 import { applySwarm } from '../../../src/search/strategies/swarm.ts';
+import { listFailures } from '../../../src/search/campaign/signature.ts';
 import { skipUnless } from '../../support/skip.ts';
 import { listFailed, runAdapter } from './run-adapter.ts';
 
@@ -37,14 +38,36 @@ const run = (
 describe('lin-kv', () => {
   test.each([
     [{}, []],
-    [{ MODE: 'local' }, ['linearizable']],
+    [{ MODE: 'local' }, ['error-codes']],
     [{ MODE: 'all-lead' }, ['election-safety']],
     // The write takes effect, which only an indefinite error allows.
     [{ CODE: '0' }, []],
     [{ CODE: '1000' }, []],
+    [{ CODE: '13' }, []],
     [{ CODE: '11' }, ['linearizable']],
+    [{ MISMATCH: '20' }, ['error-codes']],
   ])('%j violates %j', async (env, failed) => {
     expect(listFailed(await run('lin-kv', env))).toEqual(failed);
+  });
+
+  test.each([
+    [{}, []],
+    [{ MISSING: '22' }, ['error-codes']],
+  ])('cas of a missing key with %j violates %j', async (env, failed) => {
+    const result = await run('lin-kv', env, { workload: { keys: 20 } });
+    expect(listFailed(result)).toEqual(failed);
+  });
+
+  test.each(['1', '10', '12', '14', '21', '22', '30'])(
+    'error %s rules out an effect',
+    async (CODE) => {
+      expect(listFailed(await run('lin-kv', { CODE }))).toEqual(['linearizable']);
+    },
+  );
+
+  test('the first value is 0', async () => {
+    const rest = { clients: 1, workload: { operations: 1, mix: { write: 1 } } };
+    expect(listFailed(await run('lin-kv', { MODE: 'drops-zero' }, rest))).toContain('linearizable');
   });
 
   test('a copy of a request is not delivered', async () => {
@@ -57,6 +80,7 @@ describe('lin-kv', () => {
     const rest: Partial<SimulationDefinition> = {
       faults: [{ at: '990ms', kind: 'power-loss', target: 'n0', for: '10ms' }],
       disk: { unsynced: 'none' },
+      workload: { mix: { read: 1, write: 1 } },
     };
     expect(listFailed(await run('lin-kv', {}, rest))).toEqual([]);
     expect(listFailed(await run('lin-kv', { MODE: 'no-fsync' }, rest))).toEqual(['linearizable']);
@@ -68,6 +92,58 @@ test.each(['g-set', 'g-counter'] as const)('%s is read at every node', async (wo
   expect(listFailed(await run(workload, { MODE: 'forgets-last' }))).toEqual([
     'quiescent-convergence',
   ]);
+});
+
+test.each(['broadcast', 'g-set'] as const)('%s has the element 0', async (workload) => {
+  expect(listFailed(await run(workload, { MODE: 'drops-zero' }))).toEqual([
+    'quiescent-convergence',
+  ]);
+});
+
+test.each(['broadcast', 'g-set', 'g-counter'] as const)(
+  '%s believes only definite errors',
+  async (workload) => {
+    const rest = {
+      workload: { mix: { read: 1, [workload === 'broadcast' ? workload : 'add']: 20 } },
+    };
+    expect(listFailed(await run(workload, { CODE: '13' }, rest))).toEqual([]);
+    expect(listFailed(await run(workload, { CODE: '11' }, rest))).toEqual([
+      'quiescent-convergence',
+    ]);
+  },
+);
+
+test.each([
+  [{ LATER: 'ready' }, 'InvalidMessage'],
+  [{ LATER: '{"src":"n1","dest":"n0"}' }, 'InvalidMessage'],
+  [{ LATER: '{"src":"n1","dest":"","body":{}}' }, 'UnknownDestination'],
+  [{ LATER: '{"src":"","dest":"n0","body":{}}' }, 'UnknownSource'],
+  [{ REPLY: '{"type":"done"}' }, 'InvalidReply'],
+  [{ REPLY: '{"type":"error","code":"busy"}' }, 'InvalidReply'],
+  [{ REPLY: '{"in_reply_to":null}' }, 'InvalidReply'],
+  [{ REPLY: '{"in_reply_to":999}' }, 'InvalidReply'],
+  [{ MODE: 'wrong-field' }, 'InvalidReply'],
+])('the mistake %j after init fails the run with %s', async (env, kind) => {
+  const failures = listFailures(await run('lin-kv', env)).filter(({ violated }) => violated);
+  expect(failures[0]).toMatchObject({ property: 'no-exceptions', kind, place: { service: 'n' } });
+});
+
+describe('a single node', () => {
+  const adapter = { ...createAdapter({ workload: 'broadcast' }), servers: 1 };
+
+  test('gets no fault that it has not declared', async () => {
+    const { scenario: document, protocol } = simulation({ name: 'test', adapter });
+    const subject = { document, file: 'test', protocols: { test: protocol } };
+    for (let seed = 0; seed < 60; seed += 1) {
+      const { nemesis, faults } = applySwarm(subject, `${seed}`, true);
+      expect([nemesis, faults]).toEqual([undefined, undefined]);
+    }
+    expect(listFailed(await runAdapter({ adapter, faults: [] }))).toEqual([]);
+  });
+
+  test('cannot ask for a profile that its options rule out', () => {
+    expect(() => simulation({ name: 'test', adapter, faults: 'crashes' })).toThrow(/rule out/);
+  });
 });
 
 test('a stale read is no failure in a run without final reads', async () => {
@@ -123,7 +199,9 @@ describe('an error names its cause', () => {
     [{ PRINT: '{"src":"n0","dest":"seq-kv","body":{}}' }, /service seq-kv/],
     [{ PRINT: '{"src":"n0","dest":"n9","body":{}}' }, /"n9".*adapter\.servers/],
     [{ MODE: 'silent' }, /init_ok/],
-    [{ MODE: 'wrong-field' }, /`value`/],
+    [{ LATER: '{"src":"n0","dest":"seq-kv","body":{}}' }, /service seq-kv/],
+    [{ STDIN: '0' }, /reads of stdin/],
+    [{ STDIN: '"/dev/stdin"' }, /reads of stdin/],
   ])('for a node with %j', async (env, message) => {
     await expect(run('lin-kv', env)).rejects.toThrow(message);
   });

@@ -2,6 +2,7 @@
 // numbers and files from JavaScript, so they are simulated too.
 
 import { IncarnationEnv } from '../../../sim/index.ts';
+import { STALL_ADVICE } from '../../runner/watchdog.ts';
 import type { AdapterNode } from '../adapter-node.ts';
 import { GO_BUILD, type GoBuild, type WebAssemblyApi } from './program-file.ts';
 
@@ -26,6 +27,9 @@ type Transfer = [
   done: (error: Error | null, count: number) => void,
 ];
 
+const NO_PREEMPTION =
+  'Go has no preemption in WebAssembly, so a goroutine that polls, as with `select` and `default`, stops all others. Make it block or sleep.';
+
 /** Returns a function that writes to the program's stdin. */
 export function startGoProgram(
   node: AdapterNode,
@@ -33,7 +37,9 @@ export function startGoProgram(
   open: (file: string) => unknown,
 ): (text: string) => void {
   const { process, print } = node.program;
-  const globals = IncarnationEnv.hostOf(node.env).ownGlobals as GoGlobals;
+  const { ownGlobals, simulation } = IncarnationEnv.hostOf(node.env);
+  const globals = ownGlobals as GoGlobals;
+  simulation.context.set(STALL_ADVICE, NO_PREEMPTION);
   const fs = process.getBuiltinModule('fs');
   let input = Buffer.alloc(0);
   let reader: Transfer | null = null;

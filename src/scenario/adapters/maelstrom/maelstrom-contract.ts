@@ -1,13 +1,15 @@
 // The contract `store` for a program that speaks Maelstrom's protocol, which needs no adapter file.
 
 import { NEMESIS_KINDS, selectFaults, type NemesisKind } from '../../../sim/index.ts';
+import { omit } from '../../../util/index.ts';
 import type { AdapterNode } from '../adapter-node.ts';
 import { listExcludedFaults } from '../assumptions.ts';
 import type { Contract } from '../contract.ts';
-import { startReplica, type LeaderMonitor, type ReplicaContext } from '../leaders.ts';
+import { startReplica, type ReplicaContext } from '../leaders.ts';
 import type { AdapterSettings, MaelstromOptions } from '../options.ts';
 import { createRetryingClient } from '../retries.ts';
 import { ATTEMPT_TIMEOUTS, createStoreContract } from '../store/store-contract.ts';
+import { ERROR_CODES, MaelstromMonitor } from './error-codes.ts';
 import { startGoProgram } from './go-program.ts';
 import { connectClient } from './maelstrom-client.ts';
 import { MaelstromServer, SETUP_TIMEOUT_MS } from './maelstrom-server.ts';
@@ -21,7 +23,7 @@ const UNTESTED_FAULTS =
   "As in Maelstrom, messages are lost only in partitions, and there are no duplicates, pauses or clock faults. To add them, set `maelstrom.faults` to 'all'.";
 
 /** @throws TypeError if the program cannot run. */
-export function createMaelstromContract(settings: AdapterSettings): Contract<LeaderMonitor> {
+export function createMaelstromContract(settings: AdapterSettings): Contract<MaelstromMonitor> {
   const { entry, quorum } = settings;
   const options = settings.maelstrom!;
   const { model, mix } = WORKLOADS[options.workload];
@@ -32,9 +34,6 @@ export function createMaelstromContract(settings: AdapterSettings): Contract<Lea
     ...settings,
     model,
     operations: settings.operations ?? Object.keys(mix),
-    ...(options.workload === 'g-counter' && {
-      generateValue: (f, _key, _keys, random) => (f === 'read' ? null : random.below(5)),
-    }),
   });
   const staysWithNode = isEventual && quorum !== 'majority';
   const keys = settings.workload.keys ?? (isEventual ? 1 : 2);
@@ -42,6 +41,9 @@ export function createMaelstromContract(settings: AdapterSettings): Contract<Lea
     ...store,
     mix,
     serverNames,
+    // Zero is false in JavaScript, and in Go the value of a missing field or key.
+    valueRules: { first: 0, expectedIfUnseen: 0, addsElements: true },
+    monitor: { create: (context) => new MaelstromMonitor(context) },
     // Only the last read at each node shows that it has caught up.
     ...(isEventual && { fixedClients: serverNames.length, report: {} }),
     ...(options.faults !== 'all' && { fixedNetwork: { loss: '0%', duplicate: '0%' } }),
@@ -55,12 +57,18 @@ export function createMaelstromContract(settings: AdapterSettings): Contract<Lea
     checks: {
       ...store.checks,
       model,
-      listSkipped: (_config, monitor) =>
-        monitor.listSkipped().map((skipped) => ({ ...skipped, reason: NO_LEADER_HINT })),
+      invariants: [...store.checks!.invariants!, ERROR_CODES],
+      listSkipped: (_config, monitor) => [
+        ...monitor.listSkipped().map((skipped) => ({ ...skipped, reason: NO_LEADER_HINT })),
+        ...monitor.listSkippedCodes(),
+      ],
       ...(isEventual && { invariants: [], listSkipped: () => [] }),
     },
     workload: {
-      ...store.workload,
+      ...omit(store.workload, 'generateValue'),
+      ...(options.workload === 'g-counter' && {
+        generateValue: (f, _key, _keys, random) => (f === 'read' ? null : random.below(5)),
+      }),
       createFinalWrite: (context) => {
         const write = store.workload.createFinalWrite!(context);
         return write !== null && expectsMissingKey(write) ? context.generate(['write']) : write;
@@ -115,11 +123,17 @@ function listUnexpectedFaults({ keepsState, faults }: MaelstromOptions): Nemesis
 }
 
 function startScript(
-  { program }: AdapterNode,
+  node: AdapterNode,
   entry: string,
   open: (file: string) => unknown,
 ): (text: string) => void {
-  const stdin = program.openStdin();
+  const { program } = node;
+  const stdin = program.openStdin(() =>
+    node.reject(
+      'it reads stdin with node:fs, as in readSync(0). Blocking and direct reads of stdin are not supported',
+      'Read `process.stdin` instead, for example with node:readline',
+    ),
+  );
   program.process.argv[1] = program.paths.toSimulated(entry);
   // A module that reads stdin with a top-level await never finishes loading.
   void open(entry);

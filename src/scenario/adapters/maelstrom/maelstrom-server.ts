@@ -3,6 +3,7 @@ import { describeValue, fact, isMapping } from '../../../util/index.ts';
 import { TIMED_OUT, type AdapterNode } from '../adapter-node.ts';
 import type { ReplicaContext } from '../leaders.ts';
 import type { MaelstromOptions } from '../options.ts';
+import { ANSWERED, reportMistake, type Mistake } from './mistakes.ts';
 import { createGrid, nameNodes, SERVICES, type Body } from './protocol.ts';
 
 /** Holds the whole line in a message whose body alone would not restore it. */
@@ -17,7 +18,12 @@ export const SETUP_TIMEOUT_MS = 10_000;
 const STDOUT = 1;
 
 const DELIVERED: ContextKey<Set<string>> = Symbol('requests delivered to Maelstrom nodes');
-const ANSWERED: ContextKey<Set<unknown>> = Symbol('types of set-up requests with a reply');
+
+interface Message {
+  readonly src: string;
+  readonly dest: string;
+  readonly body: unknown;
+}
 
 /** Connects the stdin and stdout of one node to the simulated network. */
 export class MaelstromServer {
@@ -97,15 +103,14 @@ export class MaelstromServer {
     const replied = new Promise<Body>((resolve) => this.#waiting.set(body.msg_id, resolve));
     this.#write(`${JSON.stringify({ src: SETUP_CLIENT, dest: node.env.name, body })}\n`);
     const isLate = (await node.within(SETUP_TIMEOUT_MS, replied)) === TIMED_OUT;
-    const answered = this.#getShared(ANSWERED);
+    const hasWorked = (): boolean => this.#getShared(ANSWERED).has(`${type}_ok`);
     // A fault can hold up or break one start. If no start has succeeded, the program is wrong.
     const fix = `Write a line to stdout whose body has "type": "${type}_ok" and "in_reply_to": ${body.msg_id}`;
-    if (isLate && !answered.has(type)) node.reject(`it did not reply to \`${type}\` in 10 s`, fix);
+    if (isLate && !hasWorked()) node.reject(`it did not reply to \`${type}\` in 10 s`, fix);
     const reply = await replied;
-    if (reply['type'] === `${type}_ok`) answered.add(type);
-    else {
+    if (reply['type'] !== `${type}_ok`) {
       const problem = `it replied to \`${type}\` with ${JSON.stringify(reply)}`;
-      if (!answered.has(type)) node.reject(problem, fix);
+      if (!hasWorked()) node.reject(problem, fix);
       node.env.tell?.(() => fact`gets no requests, because ${problem}`);
       await new Promise(() => undefined);
     }
@@ -118,10 +123,18 @@ export class MaelstromServer {
 
   #route(line: string): void {
     const { name, servers, send } = this.#context;
-    const { src, dest, body } = this.#parse(line);
+    const message = this.#parse(line);
+    if ('problem' in message) {
+      reportMistake(this.#node, name, message);
+      return;
+    }
+    const { src, dest, body } = message;
     const fields = isMapping(body) ? body : {};
     if (dest === SETUP_CLIENT) {
-      this.#waiting.get(fields['in_reply_to'])?.(fields);
+      const resolve = this.#waiting.get(fields['in_reply_to']);
+      // At once, because the next line may follow in the same event.
+      if (resolve !== undefined) this.#getShared(ANSWERED).add(fields['type']);
+      resolve?.(fields);
       return;
     }
     // A node forwards a request by keeping its `src`.
@@ -130,34 +143,46 @@ export class MaelstromServer {
     if (this.#hears === 'none' && servers.includes(dest)) this.#listen('peers');
   }
 
-  #parse(line: string): { src: string; dest: string; body: unknown } {
+  #parse(line: string): Message | Mistake {
     const node: AdapterNode = this.#node;
     let message: unknown;
     try {
       message = JSON.parse(line);
     } catch {
-      node.reject(
-        `it wrote a line to stdout that is not JSON: ${describeValue(line)}`,
-        'Write one message on each line of stdout, and logs to stderr',
-      );
+      return {
+        kind: 'InvalidMessage',
+        problem: `wrote a line to stdout that is not JSON: ${describeValue(line)}`,
+        fix: 'Write one message on each line of stdout, and logs to stderr',
+      };
     }
     const { src, dest, body } = isMapping(message) ? message : ({} as Body);
     if (typeof src !== 'string' || typeof dest !== 'string' || body === undefined)
-      node.reject(
-        `it wrote ${describeValue(line)} to stdout`,
-        'Give each message the strings `src` and `dest`, and a `body`',
-      );
+      return {
+        kind: 'InvalidMessage',
+        problem: `wrote an incomplete message to stdout: ${describeValue(line)}`,
+        fix: 'Give each message the strings `src` and `dest`, and a `body`',
+      };
+    // The node may be correct, so this is no failure of a run.
     if (SERVICES.includes(dest))
       node.reject(
         `it sent a message to Maelstrom's service ${dest}, which splitbrain does not provide`,
         'Keep the data in the nodes, or test this node with Maelstrom',
       );
     const { hosts } = IncarnationEnv.hostOf(node.env).simulation;
-    if (dest !== SETUP_CLIENT && !hosts.some((host) => host.name === dest))
-      node.reject(
-        `it sent a message to ${describeValue(dest)}, which does not exist`,
-        'Use the `node_ids` of `init`, or raise `adapter.servers`',
-      );
+    const exists = (name: string): boolean =>
+      name === SETUP_CLIENT || hosts.some((host) => host.name === name);
+    if (!exists(dest))
+      return {
+        kind: 'UnknownDestination',
+        problem: `sent ${JSON.stringify(body)} to ${describeValue(dest)}, which does not exist`,
+        fix: `Send to the \`src\` of a request, or to one of the \`node_ids\` of \`init\`${/^n\d+$/.test(dest) ? ', or raise `adapter.servers`' : ''}`,
+      };
+    if (!exists(src))
+      return {
+        kind: 'UnknownSource',
+        problem: `sent ${JSON.stringify(body)} in the name of ${describeValue(src)}, which does not exist`,
+        fix: 'Set `src` to the `node_id` of `init`',
+      };
     return { src, dest, body };
   }
 }

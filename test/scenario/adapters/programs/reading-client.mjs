@@ -1,0 +1,3 @@
+export const client = ({ http }) => ({
+  read: async () => void (await http.get('store', '/')),
+});
