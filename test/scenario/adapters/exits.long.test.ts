@@ -183,7 +183,7 @@ test.each([
       ],
     });
     expect(listFailed(result)).toEqual(failed);
-    // The first start, the one that fails, and at least one more.
-    expect(result.world.simulation.hosts[0]!.boots > 2).toBe(failed.length === 0);
+    // The first start, and one every 100 ms until fsync works.
+    expect(result.world.simulation.hosts[0]!.boots > 3).toBe(failed.length === 0);
   },
 );
