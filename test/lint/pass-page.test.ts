@@ -32,7 +32,8 @@ it.each(readdirSync(new URL('scenarios/core', ROOT)))('%s checks what its row cl
 
 it.each([...Object.keys(CONTRACTS), 'maelstrom'])('%s checks what its row claims', (name) => {
   const contract = name === 'maelstrom' ? 'store' : name;
-  const settings = { contract, timeout: '1s', serviceNodes: ['db'], workload: {} };
+  const node = name === 'maelstrom' && { entry: 'node.js', maelstrom: { workload: 'lin-kv' } };
+  const settings = { contract, timeout: '1s', serviceNodes: ['db'], workload: {}, ...node };
   const { consistency = () => ['linearizable'], invariants } =
     CONTRACTS[contract].create(settings).checks;
   const amongPeers = name === 'lock' ? ELECTION_INVARIANTS : [];

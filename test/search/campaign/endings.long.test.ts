@@ -212,7 +212,7 @@ describe('a campaign', () => {
       'tcc',
       'zookeeper',
     ]);
-    expect(read('junit.xml').match(/name="runs" value="2"/g)).toHaveLength(7);
+    expect(read('junit.xml').match(/name="runs" value="2"/g)).toHaveLength(8);
     expect(read('junit.xml')).not.toContain('durable-before-talk');
     expect((await cli(`${line} --resume -v`)).stdout).toContain('terms-settle');
   });
