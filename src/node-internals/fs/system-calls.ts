@@ -5,6 +5,7 @@ import {
   FileError,
   getAbsolutePath,
   PAGE_BYTES,
+  type DiskChange,
   type FileErrorCode,
   type Inode,
   type LastLink,
@@ -41,6 +42,19 @@ export interface FileContext {
 
 /** A path as Node.js passes it to its bindings. */
 export type FilePath = string | Uint8Array;
+
+/** The change that a trigger sees for each operation on a path. */
+const CHANGE_KINDS = {
+  create: 'create',
+  copy: 'create',
+  link: 'create',
+  symlink: 'create',
+  mkdir: 'create',
+  empty: 'truncate',
+  rename: 'rename',
+  unlink: 'remove',
+  rmdir: 'remove',
+} as const satisfies Record<string, DiskChange>;
 
 const FIRST_DESCRIPTOR = 3;
 const STANDARD_STREAMS = 3;
@@ -88,12 +102,20 @@ export class SystemCalls {
   }
 
   /** Reports a change before it is made. A fault may kill the process here. */
-  beforeChange(change: string, ...paths: readonly string[]): void {
+  beforeChange(change: keyof typeof CHANGE_KINDS, ...paths: readonly string[]): void {
     const short = paths.map((path) => shortenPath(path, this.#toDisk(this.user.cwd())));
-    this.files.beforeChange(this.env, [change, short.join(' -> ')].join(' ').trimEnd());
+    this.files.beforeChange(this.env, {
+      kind: CHANGE_KINDS[change],
+      file: paths.at(-1)!.split('/').at(-1)!,
+      change: [change, short.join(' -> ')].join(' ').trimEnd(),
+    });
   }
 
-  #beforeFileChange(change: string, { inode, location: { folder, name, mount } }: OpenFile): void {
+  #beforeFileChange(
+    kind: DiskChange,
+    { inode, location: { folder, name, mount } }: OpenFile,
+    change: string = kind,
+  ): void {
     const parent = getAbsolutePath(folder, mount) ?? '';
     const path = shortenPath(
       `${parent === '/' ? '' : parent}/${name}`,
@@ -103,11 +125,12 @@ export class SystemCalls {
       folder.entries.get(name) === inode
         ? []
         : ([...folder.entries].find(([, one]) => one === inode) ?? []);
-    this.files.beforeChange(
-      this.env,
-      `${change} ${path}`.trimEnd(),
-      `${change} ${inode.kind === 'folder' ? 'directory' : current}`,
-    );
+    this.files.beforeChange(this.env, {
+      kind,
+      file: current,
+      change: `${change} ${path}`.trimEnd(),
+      brief: `${change} ${inode.kind === 'folder' ? 'directory' : current}`,
+    });
   }
 
   /**
@@ -217,7 +240,7 @@ export class SystemCalls {
     this.call('ftruncate', [], () => {
       const file = this.getOpenFile(descriptor);
       if (!file.flags.writes) throw new FileError('EINVAL');
-      this.#beforeFileChange(`cut to ${size} bytes`, file);
+      this.#beforeFileChange('truncate', file, `cut to ${size} bytes`);
       this.files.system.resize(file.inode, size, file.location);
     });
   }

@@ -152,7 +152,7 @@ function describeTrigger(trigger: Trigger): string {
       return `${trigger.type}${from}${to} is ${trigger.on}${formatOccurrence(trigger.nth)}`;
     }
     case 'disk':
-      return `${trigger.node ?? 'a node'} calls disk.${trigger.change}(${trigger.file ?? ''})${formatOccurrence(trigger.nth)}`;
+      return `${trigger.node ?? 'a node'} calls ${trigger.change}(${trigger.file ?? ''}) on its disk${formatOccurrence(trigger.nth)}`;
     case 'request': {
       const to = trigger.to === null ? '' : ` to ${trigger.to}`;
       const from = trigger.from === null ? '' : ` from ${trigger.from}`;

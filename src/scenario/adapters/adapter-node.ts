@@ -33,6 +33,7 @@ import type { AdapterConfig, Contract, Perform } from './contract.ts';
 import { findProgrammingError, isBrokenInput } from './errors.ts';
 import { AdapterExits, type WatchedNode } from './exits.ts';
 import type { AdapterContext, AdapterSettings } from './options.ts';
+import { staggerStart } from './start-time.ts';
 import { Transport } from './transport.ts';
 
 type NodeContext<Monitor> =
@@ -143,6 +144,7 @@ export class AdapterNode<Monitor = unknown> implements ClientProgram {
   }
 
   async #main(open: (file: string) => unknown): Promise<void> {
+    if (!('complete' in this.#node)) staggerStart(this.env, this.#node.servers.length);
     this.#exported = Promise.resolve(
       this.#contract.createExports?.(this, open) ?? this.#load(open),
     );

@@ -11,6 +11,7 @@ export type Assumption =
   | 'keeps no state on disk'
   | 'does not call fsync'
   | 'fsync never fails'
+  | 'writes whole sectors'
   | 'clocks are accurate'
   | 'processes do not pause'
   | 'clients do not crash'
@@ -26,6 +27,7 @@ const ASSUMPTIONS: Readonly<Record<Assumption, AssumptionEntry>> = {
     kinds: selectFaults(['loses-unsynced-data'], ['blocks-fsync']),
   },
   'fsync never fails': { untested: 'errors of fsync', kinds: selectFaults(['fails-fsync']) },
+  'writes whole sectors': { untested: 'appends that are torn within a sector', kinds: [] },
   'clocks are accurate': {
     untested: 'clocks that jump, drift or stop',
     kinds: selectFaults(['changes-clock']),

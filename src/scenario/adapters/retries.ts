@@ -28,12 +28,16 @@ interface RetryOptions {
 const ROUNDS = 2;
 /** A client that always stayed with one server would rarely meet a deposed leader. */
 const SWITCH_PPM = 50_000;
+/** A patient client begins this many more operations at a server that fails, such as one in a minority. */
+const PATIENCE = [0, 0, 4];
 
 /** Creates a client that keeps to a server while it responds, and otherwise tries the others in turn. */
 export function createRetryingClient(node: AdapterNode, options: RetryOptions): Perform {
   const random = node.env.random('servers');
   const { sessions = 'roaming', servers = node.context.servers } = options;
   let home = random.below(servers.length);
+  const patience = random.pick(PATIENCE);
+  let failuresAtHome = 0;
   return async ({ final, choices, ...operation }) => {
     const request = { id: node.createId(), ...operation };
     if (random.chance(SWITCH_PPM)) home = random.below(servers.length);
@@ -51,6 +55,7 @@ export function createRetryingClient(node: AdapterNode, options: RetryOptions): 
       const origin = { server, ...(sessions !== 'roaming' && { session: refusedBy ?? server }) };
       const result = await node.within(options.attemptMs, options.attempt(server, request));
       const reply: Reply = result === TIMED_OUT ? { type: 'info', error: 'timeout' } : result;
+      if (turn === home) failuresAtHome = reply.type === 'ok' ? 0 : failuresAtHome + 1;
       if (reply.type === 'ok') return { ...reply, ...origin };
       if (reply.type === 'refused' && reply.isByAdapter === true && sessions === 'redirected')
         refusedBy ??= server;
@@ -63,7 +68,7 @@ export function createRetryingClient(node: AdapterNode, options: RetryOptions): 
       outcome = { type: isUnknown ? 'info' : 'fail', ...origin, error };
       turn = (turn + 1) % servers.length;
       // Only a client that returns to its server can see what that server has lost.
-      if (sessions === 'roaming') home = turn;
+      if (sessions === 'roaming' && failuresAtHome > patience) home = turn;
       await node.sleep(node.timeoutMs / 20);
       if (isUnknown && !options.isRepeatable(request)) break;
       if (options.checksRefusals === true && operation.f !== 'read' && final === undefined) break;

@@ -90,6 +90,13 @@ export class FaultCompiler {
           'add this key',
           'kind',
         );
+    if (entry.onRequest === true && entry.duplicate === undefined)
+      this.#problems.add(
+        path,
+        '`onRequest` applies only to copies',
+        'add `duplicate`',
+        'onRequest',
+      );
     const { linked } = this.#names;
     // The nemesis may generate a fault that the topology is too small for. Its schedule is stored
     // with `mayMiss`, and must compile.

@@ -18,9 +18,20 @@ export function omitUntolerated(
   untolerated: readonly string[],
 ): NemesisProfile['weights'] {
   const rest = Object.entries(weights).filter(
-    ([kind]) => ![kind, toShortKind(kind)].some((name) => untolerated.includes(name)),
+    ([kind]) => !listMilderKinds(kind).some((name) => untolerated.includes(name)),
   );
   return Object.fromEntries(rest);
+}
+
+/** A list that was written before the harsher form existed rules it out as well. */
+const MILDER: Readonly<Record<string, string>> = {
+  'power-loss-all': 'power-loss-majority',
+  'late-reply': 'late-copy',
+};
+
+function listMilderKinds(kind: string): string[] {
+  const milder = MILDER[kind] ?? kind;
+  return [kind, milder, toShortKind(milder)];
 }
 
 /** A protocol that does not tolerate `duplicate` or `kill-leader` does not tolerate the long form. */

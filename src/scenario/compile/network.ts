@@ -55,8 +55,8 @@ export const DEFAULT_DISK = {
 
 /** Compiles the `disk` section. The settings that it omits come from `base`. */
 export function compileDisk(
-  { sync, unsynced, torn }: NonNullable<ScenarioFile['disk']>,
-  base: Required<DiskOptions>,
+  { sync, unsynced, torn, tornAt }: NonNullable<ScenarioFile['disk']>,
+  base: Required<Omit<DiskOptions, 'tornAt'>>,
   problems: Problems,
 ): DiskOptions {
   return {
@@ -64,6 +64,7 @@ export function compileDisk(
       sync === undefined ? base.syncLatency : compileLatency(sync, ['disk', 'sync'], problems),
     unsynced: unsynced ?? base.unsynced,
     tornPpm: torn === undefined ? base.tornPpm : parsePercentPpm(torn),
+    ...(tornAt !== undefined && { tornAt }),
   };
 }
 

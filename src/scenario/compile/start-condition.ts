@@ -130,11 +130,11 @@ export class StartConditionCompiler {
       const { disk: change, file = null, nth = 1 } = entry;
       if (change === 'sync' && file !== null)
         this.#problems.add([...path, 'file'], 'a sync covers the whole disk', 'remove `file`');
-      if (names.serviceNodes.includes(entry.node ?? ''))
+      if (names.serviceNodes.includes(entry.node ?? '') && ['append', 'put'].includes(change))
         this.#problems.add(
           [...path, 'node'],
           'can never fire: a service writes through `node:fs`, not `env.disk`',
-          'use kind: kill-at-write or power-loss-at-write',
+          'use `disk: write`, or kind: kill-at-write or power-loss-at-write',
         );
       return { kind: 'disk', change, file, node: node('node', entry.node), nth };
     }

@@ -135,11 +135,12 @@ export function toLinkEntry(link: LinkProfile): LinkEntry {
 
 /** Converts disk options to the notation of the `disk` section. */
 export function toDiskEntry(disk: DiskOptions): NonNullable<ScenarioFile['disk']> {
-  const { syncLatency, unsynced, tornPpm } = disk;
+  const { syncLatency, unsynced, tornPpm, tornAt } = disk;
   return omitUndefined({
     sync: toLatencyEntry(syncLatency),
     unsynced,
     torn: toPercentEntry(tornPpm),
+    tornAt,
   });
 }
 

@@ -143,6 +143,9 @@ function createDocument(
     ...(spec.faults === undefined && { nemesis: 'default' }),
     ...omit(own, 'workload'),
     ...(isOrdered && { network: { fifo: true, ...own.network } }),
+    ...(settings.assumes?.includes('writes whole sectors') === true && {
+      disk: { tornAt: 'sector', ...own.disk },
+    }),
     workload: {
       ...contract.fixedWorkload,
       keys: workload.keyNames?.length ?? contract.fixedWorkload?.keys ?? 2,

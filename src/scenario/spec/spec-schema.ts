@@ -94,8 +94,10 @@ const trigger = z
         nth,
       }),
       z.strictObject({
-        disk: z.enum(DISK_CHANGES).describe('a call of this method of `env.disk`'),
-        file: z.string().describe('the file that is written').optional(),
+        disk: z
+          .enum(DISK_CHANGES)
+          .describe('a call of this method of `env.disk`, or such a change through `node:fs`'),
+        file: z.string().describe('the file that is written, without its directory').optional(),
         node: markFilter.node,
         nth,
       }),
@@ -301,6 +303,12 @@ export const specShape = {
         .optional(),
       torn: percent
         .describe('probability that the last surviving unsynced write is torn; default 0%')
+        .optional(),
+      tornAt: z
+        .enum(['byte', 'sector'])
+        .describe(
+          'where an append can be torn: at any byte (default), or only between sectors of 512 bytes, which leaves a record of `env.disk` whole',
+        )
         .optional(),
     })
     .describe('disk latency and crash behaviour')

@@ -20,7 +20,6 @@ import type { ScenarioDocument } from '../documents/document.ts';
 import { isSuite } from '../documents/suite.ts';
 
 type Weights = Partial<Record<NemesisKind, number>>;
-type Nemesis = Exclude<ScenarioDocument['nemesis'], string | undefined>;
 
 /** The nodes of a protocol have no sockets, and handle no signals. */
 export const PROTOCOL_KINDS: readonly NemesisKind[] = selectFaults([
@@ -78,10 +77,14 @@ export function drawNemesis(
   const loss = stream.chance(DATA_LOSS_PPM)
     ? stream.pick([...DATA_LOSS, 'disk-loss'] as const)
     : null;
+<<<<<<< HEAD
   const base = settings.weights ?? listAllowed(document, settings, protocol, loss);
   // The compiler decides on a profile that the user has named.
   if (Object.keys(base).length === 0)
     return (settings.profile ?? 'default') === 'default' ? { nemesis: undefined } : {};
+=======
+  const base = settings.weights ?? listAllowed(document, protocol, loss);
+>>>>>>> c603bed41 (Give adapters the fault patterns of the built-in protocols, torn appends, blackouts and late replies)
   const canAim = protocol !== undefined && toRunSubject(protocol).kind !== 'services';
   const isAimed = canAim && stream.chance(AIMED_PPM);
   const theme = focus?.kinds ?? (canAim && stream.chance(THEME_PPM) ? stream.pick(THEMES) : null);
@@ -125,12 +128,13 @@ export function losesData({ nemesis }: ScenarioDocument): boolean {
  * Returns the kinds of the profile that can act and that the configuration is designed to tolerate.
  * In a suite, the profile `default` stands for every kind.
  */
-function listAllowed(
+export function listAllowed(
   document: ScenarioDocument,
-  { profile = 'default' }: Nemesis,
   protocol: ProtocolDefinition | undefined,
   loss: NemesisKind | null,
 ): Weights {
+  const { nemesis } = document;
+  const profile = (typeof nemesis === 'string' ? nemesis : nemesis?.profile) ?? 'default';
   const { weights } = NEMESIS_PROFILES[profile]!;
   if (protocol === undefined) return weights;
   const names = expandNames(document.topology.servers, 'n');

@@ -3,7 +3,7 @@ import { expandNames, parseDurationUs, writeDuration } from '../../scenario/inde
 import type { ScenarioDocument } from '../documents/document.ts';
 
 /** The timeout for which the times of a swarm run are written. */
-const USUAL_TIMEOUT_US = 300_000;
+export const USUAL_TIMEOUT_US = 300_000;
 /** Under a lighter load, more runs fit into a campaign, and a server that is cut off stays a rival. */
 const THINK_FACTOR = 4;
 

@@ -190,7 +190,8 @@ export class StepRecorder {
     for (const [key, step] of this.#drafts) {
       if (!step.hasInput) continue;
       const { node } = step;
-      const own = changes.get(key) ?? [];
+      // The trace has counted the changes of files.
+      const own = (changes.get(key) ?? []).filter((one) => !step.usesFiles || one === 'syncing');
       for (const change of own.filter((one) => one !== 'syncing')) {
         step.diskChanges += 1;
         if (change === 'write') unsynced.add(node);

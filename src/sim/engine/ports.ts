@@ -127,7 +127,18 @@ export interface Watchdog {
 }
 
 /** The methods of {@link Disk} that change it. */
-export const DISK_CHANGES = ['append', 'truncate', 'put', 'remove', 'sync'] as const;
+export type RecordChange = 'append' | 'truncate' | 'put' | 'remove' | 'sync';
+/** Those methods, and then the changes that only files have. */
+export const DISK_CHANGES = [
+  'append',
+  'truncate',
+  'put',
+  'remove',
+  'sync',
+  'create',
+  'write',
+  'rename',
+] as const;
 export type DiskChange = (typeof DISK_CHANGES)[number];
 
 /** Hooks for observing a run. Each is optional and has no cost when omitted. */

@@ -34,8 +34,10 @@ interface Layer {
 export interface PowerLossOptions {
   /** The random stream that picks the survivors. If null, nothing unsynced survives. */
   readonly stream: RandomStream | null;
-  /** The probability, in parts per million, that a lost page is torn: partly new and partly old. */
+  /** The probability, in parts per million, that a part of a lost page or append survives. */
   readonly tornPpm: number;
+  /** Where an append can be torn. @defaultValue `byte` */
+  readonly tornAt?: 'byte' | 'sector' | undefined;
 }
 
 /**
@@ -143,7 +145,8 @@ export class FileBytes {
   }
 
   /** Applies a power loss, and returns the number of pages and appended pieces that were lost. */
-  losePower({ stream, tornPpm }: PowerLossOptions): number {
+  losePower(options: PowerLossOptions): number {
+    const { stream, tornPpm } = options;
     const uncommittedCut = this.#layers.findIndex(({ cut }) => cut?.entry.isCommitted === false);
     let lost = 0;
     // Writes after an uncommitted truncation went to blocks that the file only owns if that
@@ -154,7 +157,7 @@ export class FileBytes {
     const before = this.#layers[lastCut]?.cut?.size ?? layers[0]?.size ?? this.#size;
     if (layers.length > 0) {
       this.#ensureLoaded();
-      lost += this.#loseGrowth(layers, before, stream);
+      lost += this.#loseGrowth(layers, before, options);
       lost += this.#losePages(layers, Math.min(before, this.#size), stream, tornPpm);
     }
     for (const [page, image] of this.#failed)
@@ -241,9 +244,10 @@ export class FileBytes {
 
   /**
    * Appends reach the disk in order, so keep a random prefix of them, in units of one page of one
-   * write.
+   * write. The first lost one can be torn anywhere, because in a longer file a page would end there.
    */
-  #loseGrowth(layers: readonly Layer[], before: number, stream: RandomStream | null): number {
+  #loseGrowth(layers: readonly Layer[], before: number, options: PowerLossOptions): number {
+    const { stream, tornPpm, tornAt } = options;
     const growth = layers.flatMap((layer) => layer.growth);
     const countPages = ({ from, to }: { from: number; to: number }): number =>
       Math.ceil(to / PAGE_BYTES) - Math.floor(from / PAGE_BYTES);
@@ -257,6 +261,11 @@ export class FileBytes {
       const pages = Math.min(left, countPages(piece));
       left -= pages;
       this.#size = Math.min(piece.to, (Math.floor(piece.from / PAGE_BYTES) + pages) * PAGE_BYTES);
+    }
+    const torn = growth.find(({ to }) => to > this.#size);
+    if (torn !== undefined && tornPpm > 0 && stream?.chance(tornPpm) === true) {
+      const end = this.#size + stream.below(torn.to - this.#size);
+      this.#size = tornAt === 'sector' ? Math.max(this.#size, end - (end % SECTOR_BYTES)) : end;
     }
     this.#bytes.fill(0, this.#size);
     return pieces - surviving;

@@ -2,7 +2,7 @@ import type { NodeEnv } from '../engine/env.ts';
 import { FILE_CHANGE } from '../engine/event-kind.ts';
 import type { NodeHost } from '../engine/node-host.ts';
 import type { KernelNotification, KernelNotifier } from '../engine/kernel-notification.ts';
-import { ProcessExit } from '../engine/ports.ts';
+import { ProcessExit, type DiskChange } from '../engine/ports.ts';
 import type { RandomStream } from '../engine/random.ts';
 import type { Simulation } from '../engine/simulation.ts';
 import type { DiskArray } from '../storage/disk-array.ts';
@@ -26,6 +26,15 @@ export interface FileDependencies {
   readonly simulation: Simulation;
   readonly disks: DiskArray;
   readonly notifier: KernelNotifier;
+}
+
+interface PlannedChange {
+  /** What the trigger `disk` matches. The file has no directory. */
+  readonly kind: DiskChange;
+  readonly file: string;
+  /** The text for reports, and a shorter one. */
+  readonly change: string;
+  readonly brief?: string;
 }
 
 /**
@@ -73,7 +82,12 @@ export class MachineFiles {
    * Records a change such as `rename a -> b`. Call this before making it, because a fault may kill
    * the process here.
    */
-  beforeChange(by: NodeEnv, change: string, brief?: string): void {
+  beforeChange(by: NodeEnv, { kind, file, change, brief }: PlannedChange): void {
+    this.#world.simulation.observer?.onDiskChange?.(
+      this.host.id,
+      kind,
+      kind === 'sync' ? '' : file,
+    );
     this.#world.disks.changes(this.host.id, change);
     this.assertRunning(by);
     this.#recordChange(change, brief);

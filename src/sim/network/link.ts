@@ -1,6 +1,7 @@
 import type { Message, NodeId } from '../engine/env.ts';
 import type { RandomStream } from '../engine/random.ts';
 import { createLatencySampler, type LatencyModel, type LatencySampler } from './latency.ts';
+import type { WaitingCopies } from './waiting-copies.ts';
 
 /**
  * The behavior of a network link when no fault affects it. Probabilities are in parts per million,
@@ -87,6 +88,8 @@ export interface LateRule {
   readonly delay: LatencySampler;
   /** No message is delayed beyond this time. */
   readonly lastArrivalUs: number;
+  /** Set if only replies are copied, and wait for their request. It belongs to one link. */
+  readonly waiting?: WaitingCopies;
   readonly stream: RandomStream;
   readonly effect: EffectCounter;
 }

@@ -8,6 +8,7 @@ import { DISK_LOST, DISK_RESTORED, POWER_LOSS, SYNCED } from '../engine/event-ki
 import { ProcessExit, type DiskProvider } from '../engine/ports.ts';
 import type { RandomStream } from '../engine/random.ts';
 import type { Simulation } from '../engine/simulation.ts';
+import type { PowerLossOptions } from '../files/file-bytes.ts';
 import {
   createLatencySampler,
   type LatencyModel,
@@ -26,6 +27,8 @@ export interface DiskOptions {
    * Defaults to 0.
    */
   readonly tornPpm?: number;
+  /** With `sector`, a file is torn only between sectors, and a record never. Defaults to `byte`. */
+  readonly tornAt?: 'byte' | 'sector' | undefined;
 }
 
 /** The effect of a disk fault on a node's disk while the fault is active. */
@@ -49,7 +52,7 @@ export interface Volume {
    * Applies a power loss and returns the number of lost writes. If `stream` is null, nothing
    * unsynced survives.
    */
-  losePower(survival: { readonly stream: RandomStream | null; readonly tornPpm: number }): number;
+  losePower(survival: PowerLossOptions): number;
   wipe(): void;
   copy(): unknown;
   equals(copy: unknown): boolean;
@@ -186,12 +189,12 @@ export class DiskArray implements DiskProvider {
    */
   powerLoss(node: NodeId, reason?: string): number {
     const unit = this.#unit(node);
-    const { unsynced = 'prefix', tornPpm = 0 } = this.#options;
+    const { unsynced = 'prefix', tornPpm = 0, tornAt } = this.#options;
     this.#simulation.hosts[node]!.crash('power-loss', reason);
     unit.abandonSyncs();
-    const lost = unit.disk.losePower(unsynced, tornPpm, unit.faultStream);
+    const lost = unit.disk.losePower(unsynced, tornAt === 'sector' ? 0 : tornPpm, unit.faultStream);
     const stream = unsynced === 'none' ? null : unit.faultStream;
-    const lostOfVolume = unit.volume?.losePower({ stream, tornPpm }) ?? 0;
+    const lostOfVolume = unit.volume?.losePower({ stream, tornPpm, tornAt }) ?? 0;
     this.#simulation.record(POWER_LOSS, node, -1, lost + lostOfVolume, 0, undefined);
     return lost + lostOfVolume;
   }

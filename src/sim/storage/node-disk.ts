@@ -2,7 +2,7 @@ import { findNameMistake } from '../engine/call-mistakes.ts';
 import { DAMAGED_RECORD, TORN_RECORD, type Disk } from '../engine/env.ts';
 import { INNER_STATE, type WithInnerState } from '../engine/inner-state.ts';
 import { CHECK_INVARIANTS, invariant } from '../engine/invariant.ts';
-import type { DiskChange } from '../engine/ports.ts';
+import type { RecordChange } from '../engine/ports.ts';
 import type { RandomStream } from '../engine/random.ts';
 
 /** Determines which unsynced writes survive a power loss. */
@@ -264,14 +264,14 @@ export class IncarnationDisk implements Disk {
   readonly #disk: NodeDisk;
   readonly #isCurrent: () => boolean;
   readonly #sync: (token: number) => unknown;
-  readonly #beforeChange: (change: DiskChange, file: string, argument: unknown) => void;
+  readonly #beforeChange: (change: RecordChange, file: string, argument: unknown) => void;
 
   /** `beforeChange` is called before each change, and may kill the process. */
   constructor(
     disk: NodeDisk,
     isCurrent: () => boolean,
     sync: (token: number) => unknown,
-    beforeChange: (change: DiskChange, file: string, argument: unknown) => void,
+    beforeChange: (change: RecordChange, file: string, argument: unknown) => void,
   ) {
     this.#disk = disk;
     this.#isCurrent = isCurrent;
@@ -279,7 +279,7 @@ export class IncarnationDisk implements Disk {
     this.#beforeChange = beforeChange;
   }
 
-  #mayChange(change: DiskChange, file: string, argument?: unknown): boolean {
+  #mayChange(change: RecordChange, file: string, argument?: unknown): boolean {
     const mistake = findNameMistake(file);
     if (mistake !== null) throw new TypeError(`env.disk.${change}(): ${mistake}`);
     if (!this.#isCurrent()) return false;

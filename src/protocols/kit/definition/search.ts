@@ -163,14 +163,14 @@ export interface CampaignHints {
     servers: readonly string[],
     roundTripUs: number,
   ) => readonly UnevenTimer[];
-  /** Lets a swarm campaign devote some runs to failovers and early elections. */
+  /** Lets a swarm campaign devote some runs to patterns of faults, such as repeated failovers. */
   readonly elections?: {
     /** The mark that a new leader emits. */
     readonly mark: string;
     /** The timer that makes a follower start an election. */
-    readonly timer: string;
+    readonly timer?: string;
     /** A `config:` fragment under which that timer may safely fire early, so without leases. */
-    readonly config: Readonly<Record<string, unknown>>;
+    readonly config?: Readonly<Record<string, unknown>>;
   };
   /**
    * The longest time that one lost message may block other nodes. A campaign with random links

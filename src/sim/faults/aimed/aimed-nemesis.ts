@@ -73,7 +73,7 @@ export class AimedNemesis implements TriggerListener {
   readonly #sends = new Map<string, Source>();
   readonly #deliveries = new Map<string, Source>();
   readonly #diskChanges = new Map<DiskChange, Map<string, Source>>();
-  /** The steps that the segments of a log share, by the change and the file name without a number. */
+  /** The steps that the segments of a log share, by the change and the file name without numbers. */
   readonly #diskSteps = new Map<string, Source['steps']>();
   /** For each node, its steps that wrote since its last fsync. */
   readonly #unsynced: Step[][] = [];
@@ -126,7 +126,7 @@ export class AimedNemesis implements TriggerListener {
   }
 
   #addDiskSource(change: DiskChange, file: string): Source {
-    const kind = `${change} ${file.replace(/\d+/, '')}`;
+    const kind = `${change} ${file.replace(/[\da-f-]{8,}|\d+/g, '')}`;
     return addSource(
       getOrCreate(this.#diskChanges, change, () => new Map<string, Source>()),
       file,

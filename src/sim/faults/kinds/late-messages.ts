@@ -1,7 +1,8 @@
 import { fact, factText, joinFacts, type Fact, type FactOrText } from '../../../util/index.ts';
 import type { RandomStream } from '../../engine/random.ts';
 import { createLatencySampler } from '../../network/latency.ts';
-import type { LateRule } from '../../network/link.ts';
+import type { LateRule, Link } from '../../network/link.ts';
+import { WaitingCopies } from '../../network/waiting-copies.ts';
 import {
   CLIENTS,
   defineFault,
@@ -9,7 +10,7 @@ import {
   SERVERS,
   type NemesisEntry,
 } from '../fault-definition.ts';
-import { optionalKey, requiredKey, type FieldsOf } from '../fault-keys.ts';
+import { omittableKey, optionalKey, requiredKey, type FieldsOf } from '../fault-keys.ts';
 import { resolveTarget } from '../fault-world.ts';
 import { createLinkUndo, forEachLink, listLinksBetween, listSenders } from '../link-faults.ts';
 
@@ -31,9 +32,23 @@ const KEYS = {
     0,
   ),
   delay: requiredKey('latency', 'delay', 'how late each of them arrives'),
+  onRequest: omittableKey(
+    'flag',
+    'isOnRequest',
+    'true: only replies are copied, and a copy arrives when its receiver asks again, if that is within `delay`',
+  ),
 } as const;
 
 type LateFields = FieldsOf<typeof KEYS>;
+
+const BETWEEN_SERVERS = {
+  from: SERVERS,
+  to: SERVERS,
+  types: null,
+  except: null,
+  reorderPpm: 0,
+  duplicatePpm: 0,
+};
 
 export const LATE_MESSAGES = {
   late: defineFault({
@@ -59,20 +74,23 @@ export const LATE_MESSAGES = {
         stream,
         effect,
       };
+      const rules = new Map<Link, LateRule>();
       forEachLink(links, (from, to) => {
-        world.network.addLateRule(from, to, rule);
+        const own = action.isOnRequest === true ? { ...rule, waiting: new WaitingCopies() } : rule;
+        rules.set(world.network.link(from, to), own);
+        world.network.addLateRule(from, to, own);
       });
       return {
         targets: listSenders(links),
         links,
         ...createLinkUndo(links, (from, to) => {
-          world.network.removeLateRule(from, to, rule);
+          world.network.removeLateRule(from, to, rules.get(world.network.link(from, to))!);
         }),
       };
     },
     format: (text, action) => fact`deliver ${describeMessages(text, action)}`,
     describePast: (text, action) => `delivered ${factText(describeMessages(text, action))}`,
-    effectUnit: () => ['message', 'delivered late'],
+    effectUnit: (action) => ['message', action?.isOnRequest === true ? 'copied' : 'delivered late'],
     nemesisEntries: {
       late: defineEntry('1% to 10% of the messages between servers arrive late', (stream) => ({
         reorderPpm: drawPercent(stream, 1, 10),
@@ -81,6 +99,17 @@ export const LATE_MESSAGES = {
         'copies of 10% to 100% of the messages between servers arrive late',
         (stream) => ({ duplicatePpm: drawPercent(stream, 10, 100) }),
       ),
+      'late-reply': {
+        description:
+          'copies of the replies between servers arrive just when their receiver asks again',
+        isLong: true,
+        draw: (_stream, longUs) => ({
+          ...BETWEEN_SERVERS,
+          duplicatePpm: 1_000_000,
+          isOnRequest: true,
+          delay: { kind: 'constant', us: longUs },
+        }),
+      },
       'late-clients': defineEntry(
         '2% to 20% of either the requests or the responses arrive late',
         (stream) => ({
@@ -111,12 +140,7 @@ function defineEntry(
     description: `${description}, by up to a timeout and more`,
     isLong: true,
     draw: (stream, longUs) => ({
-      from: SERVERS,
-      to: SERVERS,
-      types: null,
-      except: null,
-      reorderPpm: 0,
-      duplicatePpm: 0,
+      ...BETWEEN_SERVERS,
       delay: { kind: 'uniform', minUs: 0, maxUs: longUs },
       ...draw(stream),
     }),
@@ -126,7 +150,7 @@ function defineEntry(
 /** For example, `copies of 40% of messages from clients to servers up to 2 s late`. */
 function describeMessages(
   text: Readonly<Record<keyof typeof KEYS, FactOrText>>,
-  { reorderPpm, duplicatePpm, types, except, delay }: LateFields,
+  { reorderPpm, duplicatePpm, types, except, delay, isOnRequest }: LateFields,
 ): Fact {
   const shares = [
     ...(reorderPpm > 0 ? [text.reorder] : []),
@@ -136,5 +160,8 @@ function describeMessages(
   const exceptions = except === null ? '' : fact` (except ${text.except})`;
   const length =
     delay?.kind === 'constant' ? fact`${text.delay} late` : fact`late by ${text.delay}`;
-  return fact`${joinFacts(shares)} of ${messages}${exceptions} from ${text.from} to ${text.to} ${length}`;
+  const selected = fact`${joinFacts(shares)} of ${messages}${exceptions} from ${text.from} to ${text.to}`;
+  return isOnRequest === true
+    ? fact`${selected} when their receiver asks again`
+    : fact`${selected} ${length}`;
 }
