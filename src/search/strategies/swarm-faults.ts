@@ -77,14 +77,10 @@ export function drawNemesis(
   const loss = stream.chance(DATA_LOSS_PPM)
     ? stream.pick([...DATA_LOSS, 'disk-loss'] as const)
     : null;
-<<<<<<< HEAD
-  const base = settings.weights ?? listAllowed(document, settings, protocol, loss);
+  const base = settings.weights ?? listAllowed(document, protocol, loss);
   // The compiler decides on a profile that the user has named.
   if (Object.keys(base).length === 0)
     return (settings.profile ?? 'default') === 'default' ? { nemesis: undefined } : {};
-=======
-  const base = settings.weights ?? listAllowed(document, protocol, loss);
->>>>>>> c603bed41 (Give adapters the fault patterns of the built-in protocols, torn appends, blackouts and late replies)
   const canAim = protocol !== undefined && toRunSubject(protocol).kind !== 'services';
   const isAimed = canAim && stream.chance(AIMED_PPM);
   const theme = focus?.kinds ?? (canAim && stream.chance(THEME_PPM) ? stream.pick(THEMES) : null);
