@@ -46,8 +46,7 @@ const ms = (value: number): string => `${Math.round(value)}ms`;
 const drawMs = (stream: RandomStream, minMs: number, maxMs: number): number =>
   stream.between(Math.ceil(minMs), Math.ceil(Math.max(minMs, maxMs)));
 const hasPeers = ({ servers }: Cast): boolean => servers.length >= 3;
-const followsLeaders = (cast: Cast): boolean =>
-  hasPeers(cast) && cast.mark !== undefined && cast.allows('isolate-leader');
+const mayDepose = (cast: Cast): boolean => hasPeers(cast) && cast.allows('isolate-leader');
 const mayCrashAll = (cast: Cast): boolean =>
   cast.allows('power-loss-all') || cast.allows('kill-minority');
 
@@ -58,13 +57,13 @@ function listTimesMs({ durationMs }: Cast, drawGapMs: () => number): number[] {
   return times;
 }
 
-/** Draws one fault for each election that fits into the run. */
-function atElections(cast: Cast, draw: (nth: number) => Omit<Draft, 'when'>): Draft[] {
-  const length = Math.min(MAX_ELECTIONS, Math.ceil(cast.durationMs / cast.timeoutMs));
-  return Array.from({ length }, (_, index) => ({
-    when: { mark: cast.mark!, nth: index + 1 },
-    ...draw(index + 1),
-  }));
+/** Returns a start for each election that fits into the run: its mark, or else a likely time. */
+function listElections(cast: Cast, stream: RandomStream): Pick<Draft, 'at' | 'when'>[] {
+  const { mark, timeoutMs } = cast;
+  const times = listTimesMs(cast, () => drawMs(stream, timeoutMs * 0.75, timeoutMs * 1.5));
+  return times.map((at, index) =>
+    mark === undefined ? { at: ms(at) } : { when: { mark, nth: index + 1 } },
+  );
 }
 
 function crashAll(cast: Cast, stream: RandomStream): Draft {
@@ -88,7 +87,7 @@ function favour({ servers, timer, timeoutMs }: Cast, server: string, atMs: numbe
 const DOUBLE_FAILOVER: Pattern = {
   name: 'failover',
   sizes: [3],
-  fits: followsLeaders,
+  fits: (cast) => mayDepose(cast) && cast.mark !== undefined,
   draw(cast, stream) {
     const { mark, timeoutMs } = cast;
     const strike = (nth: number, kind: Draft['kind'], minMs: number, maxMs: number): Draft => ({
@@ -204,16 +203,18 @@ const OLD_REPLIES: Pattern = {
 const LEADER_RELAY: Pattern = {
   name: 'relay',
   sizes: [3],
-  fits: followsLeaders,
+  fits: mayDepose,
   draw(cast, stream) {
     const { mark, timeoutMs } = cast;
     const drawLeadMs = (): number =>
       stream.chance(500_000) ? 0 : drawMs(stream, timeoutMs / 30, timeoutMs / 2);
     return {
       thinkMs: timeoutMs * stream.pick([1, 2, 4]),
-      faults: atElections(cast, () => ({
-        after: ms(drawLeadMs()),
-        until: { when: { mark: mark! } },
+      faults: listElections(cast, stream).map((start) => ({
+        ...start,
+        ...(mark === undefined
+          ? { for: ms(timeoutMs) }
+          : { after: ms(drawLeadMs()), until: { when: { mark } } }),
         kind: 'isolate',
         target: 'leader',
       })),
@@ -228,13 +229,13 @@ const LEADER_RELAY: Pattern = {
 const ELECTION_BLACKOUTS: Pattern = {
   name: 'vote',
   sizes: [3],
-  fits: (cast) => followsLeaders(cast) && mayCrashAll(cast),
+  fits: (cast) => mayDepose(cast) && mayCrashAll(cast),
   draw: (cast, stream) => ({
     thinkMs: cast.timeoutMs,
     disk: { unsynced: 'none' },
     faults: [
       ...(cast.allows('bridge') ? [{ at: '0s', kind: 'bridge' } as const] : []),
-      ...atElections(cast, () => crashAll(cast, stream)),
+      ...listElections(cast, stream).map((start) => ({ ...start, ...crashAll(cast, stream) })),
     ],
   }),
 };
