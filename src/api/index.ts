@@ -212,6 +212,7 @@ export type {
   AdapterContext,
   AdapterOptions,
   AdapterTransport,
+  AdminOperations,
   Assumption,
   ContractName,
   LockClient,

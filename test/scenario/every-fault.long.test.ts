@@ -12,6 +12,7 @@ import { createScenarioJsonSchema } from '../../src/scenario/spec/json-schema.ts
 import { toFaultEntry } from '../../src/scenario/compile/write-fault.ts';
 import type { FaultKeys, KeyValues } from '../../src/sim/faults/fault-keys.ts';
 import { FAULT_DEFINITIONS } from '../../src/sim/faults/fault-kinds.ts';
+import { ADMIN_KINDS } from '../../src/sim/faults/operator.ts';
 import { hasTrait } from '../../src/sim/faults/traits.ts';
 import { NodeHost } from '../../src/sim/engine/node-host.ts';
 import { skipUnless } from '../support/skip.ts';
@@ -87,6 +88,8 @@ const NEED_SERVICES = [
   'error-responses',
   'start-date',
   'extend-duration',
+  // test/scenario/adapters/admin.long.test.ts covers these.
+  ...ADMIN_KINDS,
 ];
 
 describe.each(FAULT_DEFINITIONS.filter(([kind]) => !NEED_SERVICES.includes(kind)))(

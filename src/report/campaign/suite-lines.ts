@@ -1,6 +1,7 @@
 import { getProtocolFile } from '../../scenario/index.ts';
 import { listGoals, type ScenarioResult, type Tally } from '../../search/index.ts';
 import { formatTable } from '../../util/index.ts';
+import { summarizeAdmin } from '../text/evidence-lines.ts';
 import { formatCount, formatNumber, visible, wrapMessage } from '../text/format.ts';
 
 /** Formats one line for each suite, with its runs and what they exercised. */
@@ -28,5 +29,8 @@ export function formatSuiteLines(
       counts.join(', '),
     ].map((cell) => visible(cell));
   });
-  return formatTable(rows, { indent: 2 }).flatMap((line) => wrapMessage(line, width, '  '));
+  return formatTable(rows, { indent: 2 }).flatMap((line, index) => {
+    const admin = summarizeAdmin(Object.entries(tally.admin?.[suites[index]!.name] ?? {}));
+    return [...wrapMessage(line, width, '  '), ...(admin === '' ? [] : wrapMessage(`    ${admin}`, width, '    '))];
+  });
 }

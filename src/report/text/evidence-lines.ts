@@ -5,7 +5,7 @@ import {
   loadServices,
   type RunResult,
 } from '../../scenario/index.ts';
-import type { FaultReport } from '../../sim/index.ts';
+import type { AdminCount, FaultReport } from '../../sim/index.ts';
 import { describeAction } from './describe-fault.ts';
 import {
   formatCount,
@@ -35,6 +35,7 @@ function collectEvidence(result: RunResult, found: readonly string[]): string[] 
     summarizeOperations(result),
     summarizeResponses(result),
     summarizeFaults(result),
+    summarizeAdmin([...(result.world.operator?.counts ?? [])]),
     required,
   ].filter((text) => text !== '');
 }
@@ -112,6 +113,15 @@ function summarizeFaults({ faults, schedule }: RunResult): string {
       : [...kinds].map(([kind, count]) => `${count} ${displayName(kind)}`);
   const of = effective.length === faults.length ? '' : `${effective.length} of `;
   return `${of}${formatCount(faults.length, 'fault')} had an effect: ${names.join(', ')}`;
+}
+
+/** Returns, for example, `took effect during faults: 2 of 3 remove-member, 0 of 0 add-member`. */
+export function summarizeAdmin(counts: readonly (readonly [string, AdminCount])[]): string {
+  const parts = counts.map(
+    ([kind, { requested, succeeded }]) =>
+      `${formatNumber(succeeded)} of ${formatNumber(requested)} ${kind}`,
+  );
+  return parts.length === 0 ? '' : `took effect during faults: ${parts.join(', ')}`;
 }
 
 /** Returns the kind of a fault and the nodes that it hit. That would not identify a partition or a message fault. */

@@ -9,6 +9,7 @@ interface AssumptionEntry {
 /** Something that the code under test relies on. A suite injects no fault that breaks it. */
 export type Assumption =
   | 'keeps no state on disk'
+  | 'servers do not crash'
   | 'does not call fsync'
   | 'fsync never fails'
   | 'writes whole sectors'
@@ -21,6 +22,10 @@ const ASSUMPTIONS: Readonly<Record<Assumption, AssumptionEntry>> = {
   'keeps no state on disk': {
     untested: 'restarts of servers and disk faults',
     kinds: selectFaults(['restarts', 'hits-servers'], ['needs-disk']),
+  },
+  'servers do not crash': {
+    untested: 'crashes of servers and disk faults',
+    kinds: selectFaults(['restarts', 'hits-servers', '!needs-offer'], ['needs-disk']),
   },
   'does not call fsync': {
     untested: 'power losses',

@@ -213,7 +213,8 @@ export class AdapterExits implements ExitRules {
     const { restart, assumes = [], maelstrom } = this.#settings;
     if (restart !== undefined) return restart !== 'no';
     if (maelstrom !== undefined && maelstrom.keepsState !== true) return false;
-    return this.#options.clients.includes(name) || !assumes.includes('keeps no state on disk');
+    if (this.#options.clients.includes(name)) return true;
+    return !assumes.includes('keeps no state on disk') && !assumes.includes('servers do not crash');
   }
 
   /** Returns the advice for a crash that fails the run, or null if the restart policy allows it. */

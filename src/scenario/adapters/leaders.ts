@@ -9,9 +9,10 @@ import type {
   ServerView,
   SkippedCheck,
 } from '../../protocols/index.ts';
-import { PLAIN_KILL, selectFaults, type NodeId, type NodeProgram } from '../../sim/index.ts';
+import { IncarnationEnv, Operator, PLAIN_KILL, selectFaults, type NodeId, type NodeProgram } from '../../sim/index.ts';
 import { describeValue } from '../../util/index.ts';
 import { AdapterNode } from './adapter-node.ts';
+import { connectOperator, type AdminOperations } from './admin.ts';
 import type { AdapterContext, AdapterTransport } from './options.ts';
 
 /** The argument of the `server` function of a replicated system. */
@@ -103,7 +104,7 @@ export class LeaderMonitor {
   }
 }
 
-/** Calls the export `server`, and connects it to the transport and the monitor. */
+/** Calls the export `server`, and connects it to the transport, the monitor and the operator. */
 export async function startReplica<Server extends MessageReceiver>(
   node: AdapterNode<LeaderMonitor>,
   replica: Replica,
@@ -126,8 +127,11 @@ export async function startReplica<Server extends MessageReceiver>(
     }
     env.mark('leader', { term });
     node.monitor?.onLeader(env.id, term);
+    Operator.find(IncarnationEnv.hostOf(env).simulation)?.onLeader(env.id);
   };
-  return startPeer<Server>(node, 'server', { lead, ...members }, required);
+  const server = await startPeer<Server>(node, 'server', { lead, ...members }, required);
+  connectOperator(node, server as AdminOperations | undefined, required);
+  return server;
 }
 
 /** Calls an export with `send`, and passes the messages that arrive to its `receive`. */

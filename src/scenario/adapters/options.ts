@@ -2,6 +2,7 @@ import type { Model, ModelName } from '../../checker/index.ts';
 import type { RestartPolicy } from '../../project/index.ts';
 import type { ProtocolWorkload } from '../../protocols/index.ts';
 import type { HttpClient } from '../../services/runtime/index.ts';
+import type { AdminKind } from '../../sim/index.ts';
 import type { Assumption } from './assumptions.ts';
 
 /** The kind of system that an adapter presents. */
@@ -50,6 +51,11 @@ export interface AdapterOptions {
    * @defaultValue `majority` for `log` and an election among peers, and otherwise `all`.
    */
   readonly quorum?: 'majority' | 'all';
+  /**
+   * For `log` and `store`: the operations that the servers offer. The suite injects them as faults,
+   * and requires each to work after the heal.
+   */
+  readonly admin?: readonly AdminKind[];
   /**
    * The number of `setInterval` timers that an idle process may have added since its start.
    * @defaultValue 4, and 2 for each server, and 1 for each key.

@@ -31,6 +31,7 @@ import {
   FAULTS_TOOK_EFFECT,
   LINEARIZABLE,
   LIVENESS,
+  nameAdminProperty,
   NO_EXCEPTIONS,
   QUORUM_COMMITS,
   STATE_BOUNDED,
@@ -275,7 +276,7 @@ function checkRequirements(world: World, history: History, truncated: boolean): 
 
 /** Returns the reason why an invariant was skipped in this run, or null if it was checked. */
 function findSkipReason(
-  { monitor, scenario, core }: Pick<World, 'monitor' | 'scenario' | 'core'>,
+  { monitor, scenario, core, operator }: Pick<World, 'monitor' | 'scenario' | 'core' | 'operator'>,
   invariant: string,
 ): string | null {
   const { subject, livenessUs, idleUs, config } = scenario;
@@ -286,6 +287,9 @@ function findSkipReason(
     if (core !== null) return NOT_HEALED;
     if (from === 'idle' && idleUs === 0) return 'it needs an idle period (set idle: 5s)';
   }
+  for (const kind of operator?.counts.keys() ?? [])
+    if (nameAdminProperty(kind) === invariant && !operator!.checked.has(kind))
+      return 'the run ended before the operation was tried';
   const all = subject.unasked?.(config, monitor) ?? [];
   const skipped = all.find(({ property }) => property === invariant);
   if (skipped?.holdsIfDeclared === true && scenario.declared[invariant] !== undefined) return null;

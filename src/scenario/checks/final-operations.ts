@@ -6,7 +6,7 @@ import { listUsedKeys, type OperationSource } from '../run/workload.ts';
 import type { World } from '../run/world.ts';
 
 /** A sequence of waits. Each one calls `resume` when it is over, which may be never. */
-export type Steps = Generator<(resume: () => void) => void, void, void>;
+export type Steps<Result = void> = Generator<(resume: () => void) => void, Result, void>;
 
 /** The deadline of the liveness phase. */
 interface Deadline {

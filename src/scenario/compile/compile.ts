@@ -14,6 +14,7 @@ import { FaultCompiler } from './faults.ts';
 import { compileChecks, listCheckNames } from './checks.ts';
 import { compileIdle, compileLiveness, compileProgress, compileQuorumCommits } from './liveness.ts';
 import { StartConditionCompiler } from './start-condition.ts';
+import { checkAdminWeights } from './admin-faults.ts';
 import { checkAutoProfile, compileNemesis } from './nemesis.ts';
 import { compileDisk, compileNetwork, DEFAULT_DISK, DEFAULT_LINK } from './network.ts';
 import type { NumericSpec } from './older-spellings.ts';
@@ -207,6 +208,7 @@ class Compilation {
       setupNodes: servers.filter((name) => !targets.includes(name)),
       serviceNodes: subject.serviceNodes,
       httpMocks: subject.httpMocks,
+      adapter: subject.adapter,
       clusters: subject.clusters,
       linked: subject.listLinkedNodes({ servers: targets, clients }),
       faultIds: entries.map((fault) => fault.id),
@@ -230,6 +232,7 @@ class Compilation {
         .filter(({ kind }) => kind === 'extend-duration')
         .reduce((us, { extendBy = '0us' }) => us + parseDurationUs(extendBy), maxDurationUs),
     };
+    checkAdminWeights(file.nemesis, subject.adapter, this.#problems);
     const moments = new StartConditionCompiler(known, this.#problems);
     const compiler = new FaultCompiler(known, this.#problems, moments);
     const faults = entries.map((entry, index) => compiler.fault(entry, ['faults', index]));

@@ -1,6 +1,7 @@
 import type { Fault, FaultAction } from '../../sim/index.ts';
 import type { Problems } from '../spec/problems.ts';
 import type { Path } from '../../util/index.ts';
+import { checkAdminFault } from './admin-faults.ts';
 import { checkFailover, checkSlotMove } from './cluster-targets.ts';
 import type { Names } from './target.ts';
 
@@ -12,10 +13,12 @@ export function checkFaultRequirements(
     serviceNodes,
     clusters,
     httpMocks,
-  }: Pick<Names, 'servers' | 'serviceNodes' | 'clusters' | 'httpMocks'>,
+    adapter,
+  }: Pick<Names, 'adapter' | 'servers' | 'serviceNodes' | 'clusters' | 'httpMocks'>,
   problems: Problems,
   path: Path,
 ): void {
+  checkAdminFault(action, { adapter, servers }, problems, path);
   checkFailover(action, clusters, problems, path);
   checkSlotMove(action, clusters, problems, path);
   checkErrorResponses(action, httpMocks, problems, path);

@@ -138,7 +138,9 @@ function compileHeal(
       );
   const ids = servers.map((_, index) => index);
   const core = ids.filter((id) => heal.includes(servers[id]!));
-  if (config !== null && !protocol.core.suffices(config, ids, core))
+  // If servers can be removed, only the run shows which of them vote.
+  const isFixed = protocol.adapter?.admin?.offers.includes('remove-member') !== true;
+  if (config !== null && isFixed && !protocol.core.suffices(config, ids, core))
     problems.add(
       ['liveness', 'heal'],
       `${heal.join(', ')} cannot serve requests without the other servers`,

@@ -4,6 +4,7 @@ import {
   createLatencySampler,
   fillBag,
   findMissingTopology,
+  generateAdminRequests,
   generateLongFaults,
   generateSchedule,
   NEMESIS_GENERATORS,
@@ -80,9 +81,10 @@ export function createFaultSchedule(scenario: Scenario, simulation: Simulation):
   );
   const long = generateLongFaults(profile, fromUs, untilUs, times, createStream('long'), omitted);
   if (outage !== null) long.push(outage);
+  const requests = generateAdminRequests(profile, fromUs, untilUs, createStream('admin'));
   const combine = (timed: readonly Fault[]): Fault[] => [
     ...scheduled,
-    ...[...timed, ...long.map((fault) => aimAtHolder(fault, roles))].map(adapt),
+    ...[...timed, ...requests, ...long.map((fault) => aimAtHolder(fault, roles))].map(adapt),
   ];
   let extensions = 0;
   const drawMore = (startUs: number, endUs: number): Fault[] => {

@@ -6,6 +6,7 @@ import {
   type TargetSelector,
 } from '../../sim/index.ts';
 import { suggest, type Path } from '../../util/index.ts';
+import type { RunSubject } from '../model/subject.ts';
 import type { Problems } from '../spec/problems.ts';
 import type { TargetEntry } from '../spec/schema.ts';
 import { checkClusterTarget, parseClusterTarget } from './cluster-targets.ts';
@@ -20,6 +21,7 @@ export interface Names {
   /** The nodes that run the user's own Node.js services. */
   readonly serviceNodes: readonly string[];
   readonly httpMocks: readonly string[];
+  readonly adapter?: RunSubject['adapter'];
   readonly clusters: readonly ClusterLayout[];
   /** The nodes that a partition splits: the servers, and clients that are ordinary nodes. */
   readonly linked: readonly string[];

@@ -1,6 +1,7 @@
 import { existsSync } from 'node:fs';
 import { z } from 'zod';
 
+import { ADMIN_KINDS, MIN_VOTERS } from '../../sim/index.ts';
 import { ASSUMPTION_NAMES } from '../adapters/assumptions.ts';
 import { CONTRACTS } from '../adapters/catalogue.ts';
 import { GO_BUILD } from '../adapters/maelstrom/program-file.ts';
@@ -35,6 +36,7 @@ const schema = z.object({
     assumes: z.array(z.enum(ASSUMPTION_NAMES)).optional(),
     servers: count.max(64).optional(),
     quorum: z.enum(['majority', 'all']).optional(),
+    admin: z.array(z.enum(ADMIN_KINDS)).optional(),
     restart: lifecycleShape.restart,
     maxIntervals: z.int().min(0).optional(),
     exclusive: z.boolean().optional(),
@@ -110,6 +112,7 @@ function checkContractOptions(options: WorkloadOptions, problems: Problems): voi
     if (adapter[key] !== undefined && adapter.contract !== contract)
       problems.add(['adapter', key], `it applies only to the contract "${contract}"`, 'remove it');
   if (adapter.maelstrom !== undefined) checkMaelstromOptions(options, problems);
+  if (adapter.admin !== undefined) checkAdminOptions(adapter, problems);
   if (adapter.contract !== 'transactions') return;
   if (adapter.isolation === undefined)
     problems.add(
@@ -124,6 +127,33 @@ function checkContractOptions(options: WorkloadOptions, problems: Problems): voi
         'the contract "transactions" has its own model',
         'use `adapter.isolation`',
       );
+}
+
+function checkAdminOptions(adapter: AdapterOptions, problems: Problems): void {
+  const { admin = [], contract, servers = Infinity, assumes = [], maelstrom } = adapter;
+  const add = (problem: string, fix: string): void => {
+    problems.add(['adapter', 'admin'], problem, fix);
+  };
+  if (contract !== 'log' && contract !== 'store')
+    add('it applies only to the contracts "log" and "store"', 'remove it');
+  if (admin.length === 0 || new Set(admin).size < admin.length)
+    add('it must name each offered operation once', `choose from ${ADMIN_KINDS.join(', ')}`);
+  if (admin.includes('add-member') !== admin.includes('remove-member'))
+    add('only a removed server can be added, and each one must return', "offer both 'add-member' and 'remove-member'");
+  if (admin.includes('remove-member') && servers <= MIN_VOTERS)
+    add(`a removal must leave ${MIN_VOTERS} voters`, 'raise `adapter.servers`');
+  if (admin.includes('transfer-leadership') && servers === 1)
+    add('a transfer needs a second server', 'raise `adapter.servers`');
+  if (admin.includes('graceful-shutdown') && assumes.includes('keeps no state on disk'))
+    add(
+      "a server restarts after 'graceful-shutdown', which the assumption 'keeps no state on disk' rules out",
+      "if it saves its state when it shuts down, assume 'servers do not crash' instead",
+    );
+  if (maelstrom === undefined) return;
+  if (admin.includes('graceful-shutdown') && maelstrom.keepsState !== true)
+    add("a node restarts after 'graceful-shutdown', so it must keep its state", 'set `maelstrom.keepsState`');
+  if (maelstrom.workload !== 'lin-kv' && admin.some((kind) => kind !== 'graceful-shutdown'))
+    add(`Maelstrom's ${maelstrom.workload} has no leader or voters`, "offer only 'graceful-shutdown'");
 }
 
 function checkMaelstromOptions(options: WorkloadOptions, problems: Problems): void {

@@ -12,6 +12,7 @@ import {
 } from '../../protocols/index.ts';
 import { addPublicNames, omit, omitUndefined } from '../../util/index.ts';
 import { AdapterNode, throwAdapterMistake } from '../adapters/adapter-node.ts';
+import { withAdminChecks } from '../adapters/admin.ts';
 import { describeUntested, listExcludedFaults } from '../adapters/assumptions.ts';
 import { CONTRACTS } from '../adapters/catalogue.ts';
 import type { AdapterConfig, AdapterOperation, Contract } from '../adapters/contract.ts';
@@ -19,6 +20,7 @@ import { AdapterExits } from '../adapters/exits.ts';
 import { createIdleState } from '../adapters/idle-state.ts';
 import type { AdapterSettings } from '../adapters/options.ts';
 import { createMajorityRule, UNTESTED_QUORUM, withConvergence } from '../adapters/replication.ts';
+import { listFinalWrites } from '../adapters/store/store-workload.ts';
 import { compileSpec } from '../compile/compile.ts';
 import { checkNodeNames, expandNames } from '../compile/node-names.ts';
 import { findAgreement } from '../model/consistency-levels.ts';
@@ -82,7 +84,7 @@ export function createAdapterSimulation(
     workload: definition.workload ?? {},
     operations: mix && Object.keys(mix),
   };
-  const contract = CONTRACTS[adapter.contract].create(settings);
+  const contract = withAdminChecks(CONTRACTS[adapter.contract].create(settings), settings);
   const parts = { definition, settings, contract, services };
   const subject = createSubject(parts);
   const scenario = createDocument(
@@ -166,6 +168,14 @@ function createSubject(parts: Parts): RunSubject {
       choices: parts.contract.choices ?? CONTRACTS[settings.contract].choices,
       agreement: findAgreement(definition.promises ?? ['linearizable']),
       valueRules: parts.contract.valueRules,
+      ...(settings.admin !== undefined && {
+        admin: {
+          offers: settings.admin,
+          writes: listFinalWrites(settings),
+          services: listNodeNames(services.nodes),
+          getTimeoutUs: (config) => (config as AdapterConfig).timeoutUs,
+        },
+      }),
       throwMistake: throwAdapterMistake,
       createExitRules: (simulation, options) => new AdapterExits(simulation, settings, options),
     },

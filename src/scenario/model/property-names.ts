@@ -47,6 +47,11 @@ export const BUILT_IN_DESCRIPTIONS: Readonly<Record<string, string>> = {
     "The operation outcomes, events, states and metrics match the scenario's `require` section.",
 };
 
+/** Names the invariant that requires an operation of `adapter.admin` to work after the heal. */
+export function nameAdminProperty(operation: string): string {
+  return `${operation}-succeeds`;
+}
+
 /** Returns the meaning of one of the {@link DECLARABLE_PROPERTIES}. */
 export function describeProperty(name: string): string {
   return isConsistency(name) ? LEVEL_TABLE[name].description : BUILT_IN_DESCRIPTIONS[name]!;

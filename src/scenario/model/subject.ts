@@ -5,7 +5,7 @@
 // imports nothing from Node.js.
 
 import type { ProtocolDefinition } from '../../protocols/index.ts';
-import type { ClusterLayout, DiskArray, NodeHost, Simulation } from '../../sim/index.ts';
+import type { AdminKind, ClusterLayout, DiskArray, NodeHost, Simulation } from '../../sim/index.ts';
 import type { ExitRules, ExitRulesOptions, Supervision, SupervisorOptions } from './supervision.ts';
 import { isBuiltIn } from './registry.ts';
 import { readRolesFromView, RoleTracker, type NodeRoles } from './roles.ts';
@@ -21,6 +21,16 @@ export type Protocols = Readonly<Record<string, ProtocolDefinition>>;
  * only the value of a later write.
  */
 export type Agreement = 'latest value' | 'any value' | 'next write';
+
+/** @internal */
+export interface AdminOffer {
+  readonly offers: readonly AdminKind[];
+  /** The operations of the workload that are known to be writes. */
+  readonly writes: readonly string[];
+  /** The nodes of the services, which take no operations. */
+  readonly services: readonly string[];
+  getTimeoutUs(config: unknown): number;
+}
 
 /** The names of a scenario's nodes. */
 interface Topology {
@@ -48,6 +58,8 @@ interface SubjectInterface<Monitor> extends Omit<
     readonly agreement: Agreement;
     /** @internal */
     readonly valueRules?: ValueRules | undefined;
+    /** Set if the adapter offers operations. @internal */
+    readonly admin?: AdminOffer;
     /** @throws SetupError if the run was stopped because the adapter broke its contract. */
     throwMistake(simulation: Simulation): void;
     /** @internal */

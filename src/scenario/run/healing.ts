@@ -5,6 +5,7 @@ import {
   type FaultEngine,
   type NodeId,
   type Simulation,
+  type VoterStatus,
 } from '../../sim/index.ts';
 import { LEFT_STATES, type LeftState, type Scenario } from '../model/scenario.ts';
 
@@ -26,21 +27,29 @@ export interface QuorumCore {
  * "Simulation testing for liveness", 2023). It uses a separate random stream, so a scenario that
  * lists the same core has the same trace hash. Returns null if all servers are healed.
  * @param leader A server to leave out if the others suffice, so that they must replace it.
+ * @param getStatus A server that may have been removed counts for the size of a majority, but is
+ * never a part of it. If the certain voters do not suffice, all servers are healed.
  */
 export function selectQuorumCore(
   scenario: Scenario,
   seed: string,
   leader?: NodeId,
+  getStatus: (node: NodeId) => VoterStatus = () => 'voter',
 ): QuorumCore | null {
   const { heal, servers, subject, config } = scenario;
   if (heal.kind === 'all') return null;
+  const ids = servers.map((_, index) => index);
+  const members = ids.filter((id) => getStatus(id) !== 'removed');
+  const isVoter = (id: NodeId): boolean => getStatus(id) === 'voter';
+  const suffices = (healed: readonly NodeId[]): boolean =>
+    subject.core!.suffices(config, members, healed.filter(isVoter));
+  const healable = ids.filter((id) => heal.kind !== 'core' || heal.core.includes(servers[id]!));
+  if (subject.adapter?.admin !== undefined && !suffices(healable)) return null;
   if (heal.kind === 'core') return { core: heal.core, left: heal.left };
   const stream = new RandomStream(seed, 'scenario/liveness/core');
-  const ids = servers.map((_, index) => index);
-  const order = stream.shuffle(ids).sort((a, b) => Number(a === leader) - Number(b === leader));
+  const order = stream.shuffle(ids.filter(isVoter)).sort((a, b) => Number(a === leader) - Number(b === leader));
   let size = 1;
-  while (size < order.length && !subject.core!.suffices(config, ids, order.slice(0, size)))
-    size += 1;
+  while (size < order.length && !suffices(order.slice(0, size))) size += 1;
   // Sometimes heal more servers than needed, but never all if fewer suffice.
   if (size < order.length - 1) size = stream.between(size, order.length - 1);
   const core = new Set(order.slice(0, size));

@@ -14,6 +14,7 @@ import {
   type RunResult,
 } from '../../scenario/index.ts';
 import { compareText } from '../../util/index.ts';
+import { measureAdmin, mergeAdmin, type AdminTally } from './admin-tally.ts';
 import { measureGoals, mergeGoals, type GoalTally } from './goal-tally.ts';
 import { measureSkips, mergeSkips, type SkipTally } from './skip-tally.ts';
 
@@ -39,7 +40,7 @@ interface RouteTally {
 }
 
 /** The coverage of runs: the goals of a protocol, or the aspects of services and nodes. */
-export interface CoverageTally extends GoalTally, SkipTally {
+export interface CoverageTally extends AdminTally, GoalTally, SkipTally {
   /** Counts keyed by `scenario/property` and `scenario/property/aspect`. */
   aspects?: Record<string, AspectCount>;
   requests?: RequestCounts;
@@ -65,7 +66,7 @@ export function measureCoverage(
   properties: readonly PropertyResult[] = result.properties,
 ): CoverageTally {
   if (result.scenario.subject.kind === 'protocol')
-    return { ...measureGoals(scenario, result), ...measureSkips(scenario, result) };
+    return { ...measureGoals(scenario, result), ...measureSkips(scenario, result), ...measureAdmin(scenario, result) };
   const services = loadServices();
   const aspects: Record<string, AspectCount> = {};
   const count = (name: string, reasons: readonly string[] | null): void => {
@@ -146,6 +147,7 @@ export function mergeCoverage(total: CoverageTally, other: CoverageTally): void 
   const { aspects, requests, routes } = other;
   mergeGoals(total, other);
   mergeSkips(total, other);
+  mergeAdmin(total, other);
   for (const [scenario, part] of Object.entries(routes ?? {})) {
     const { runs, counts } = (total.routes ??= {})[scenario] ?? { runs: 0, counts: [] };
     total.routes[scenario] = {

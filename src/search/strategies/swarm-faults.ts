@@ -18,13 +18,15 @@ import {
 } from '../../sim/index.ts';
 import type { ScenarioDocument } from '../documents/document.ts';
 import { isSuite } from '../documents/suite.ts';
+import { drawAdminWeights } from './swarm-admin.ts';
 
 type Weights = Partial<Record<NemesisKind, number>>;
 
-/** The nodes of a protocol have no sockets, and handle no signals. */
+/** The nodes of a protocol have no sockets, handle no signals, and offer no operations. */
 export const PROTOCOL_KINDS: readonly NemesisKind[] = selectFaults([
   '!needs-sockets',
   '!sends-sigterm',
+  '!needs-offer',
 ]);
 /** The kinds that destroy synced data. They need `expendableDisks`. */
 const DATA_LOSS: readonly NemesisKind[] = selectFaults(['loses-synced-data']);
@@ -92,6 +94,8 @@ export function drawNemesis(
   const outages = protocol?.campaign?.holderOutages?.filter((kind) => base[kind]) ?? [];
   const gapMs = stream.pick(isAimed ? [40, 80, 150] : [60, 150, 400]);
   const forMs = stream.pick(isAimed ? [100, 150, 200] : [60, 200, 600]);
+  const isOpen = settings.weights === undefined && (settings.profile ?? 'default') === 'default';
+  const admin = isOpen && protocol ? toRunSubject(protocol).adapter?.admin : undefined;
   return {
     // A crash loop adds little on a disk that writes in order.
     ...(CRASH_LOOPS.some((kind) => kind in short) && {
@@ -105,6 +109,7 @@ export function drawNemesis(
         ...Object.fromEntries(outages.map((kind) => [kind, 1])),
         ...short,
         ...long,
+        ...drawAdminWeights(admin?.offers, short, stream),
       },
       ...(Object.keys(short).length > 0 && {
         gap: [`${gapMs}ms`, `${gapMs * 4}ms`],

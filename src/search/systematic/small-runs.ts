@@ -27,6 +27,7 @@ import {
 } from '../documents/document.ts';
 import { isSuite, selectHints, withoutSuiteTag } from '../documents/suite.ts';
 import { isPinned, restorePins } from '../strategies/pins.ts';
+import { listOfferedFaults } from '../strategies/swarm-admin.ts';
 import { PROTOCOL_KINDS } from '../strategies/swarm-faults.ts';
 import { adjustLivenessBound, drawLiveness } from '../strategies/swarm-liveness.ts';
 import { findAcceptedSize } from '../strategies/swarm.ts';
@@ -290,7 +291,7 @@ export class SmallRuns {
       // No lease survives this, and only a protocol with a suite says whether it has any.
       ...(subject.campaign === undefined ? [['freezes-clock'] as const] : []),
     );
-    const kinds = [...PROTOCOL_KINDS, ...selectFaults(['resets-connections'])].filter(
+    const kinds = [...PROTOCOL_KINDS, ...selectFaults(['resets-connections']), ...listOfferedFaults(subject.adapter?.admin?.offers)].filter(
       (kind) => !excluded.includes(kind),
     );
     return {

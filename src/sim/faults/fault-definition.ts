@@ -94,6 +94,8 @@ export type DeclaredTrait =
   | 'loses-synced-data'
   | 'empties-disk'
   | 'sends-sigterm'
+  /** An operation that only an adapter can offer, under `adapter.admin`. */
+  | 'needs-offer'
   | 'interrupts-write'
   | 'interrupts-recovery'
   | 'pauses'

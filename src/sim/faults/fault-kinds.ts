@@ -7,6 +7,7 @@ import { DISKS } from './kinds/disks.ts';
 import { LATE_MESSAGES } from './kinds/late-messages.ts';
 import { MESSAGES } from './kinds/messages.ts';
 import { MOCKS } from './kinds/mocks.ts';
+import { OPERATIONS } from './kinds/operations.ts';
 import { PARTITIONS } from './kinds/partitions.ts';
 import { PROCESSES } from './kinds/processes.ts';
 import { SOCKETS } from './kinds/sockets.ts';
@@ -26,6 +27,7 @@ export const FAULT_KINDS = {
   ...CONNECTIONS,
   ...CLUSTERS,
   ...MOCKS,
+  ...OPERATIONS,
 };
 
 type Kinds = typeof FAULT_KINDS;

@@ -3,6 +3,7 @@ import type { Fault } from './fault.ts';
 import {
   fillBag,
   NEMESIS_GENERATORS,
+  selectFaults,
   SHORT_KINDS,
   type NemesisKind,
   type NemesisProfile,
@@ -33,4 +34,23 @@ export function generateSchedule(
     atUs += stream.between(profile.gapMinUs, profile.gapMaxUs);
   }
   return faults;
+}
+
+const REQUESTS = selectFaults(['needs-offer', '!restarts']);
+
+/**
+ * Generates further membership changes and transfers, with the ids `admin1`, `admin2` and so on.
+ * They are harmless alone, so they must overlap the other faults instead of replacing them.
+ */
+export function generateAdminRequests(
+  profile: NemesisProfile,
+  fromUs: number,
+  untilUs: number,
+  stream: RandomStream,
+): Fault[] {
+  const weights = Object.fromEntries(REQUESTS.map((kind) => [kind, profile.weights[kind] ?? 0]));
+  return generateSchedule({ ...profile, weights }, fromUs, untilUs, stream).map((fault, index) => ({
+    ...fault,
+    id: `admin${index + 1}`,
+  }));
 }

@@ -22,7 +22,14 @@ export function applyToTargets(
   context: FaultContext,
   begin: (hit: TargetNode) => () => void,
 ): ActiveFault {
-  const targets = resolveTarget(context.world, target, context.stream);
+  return applyToNodes(resolveTarget(context.world, target, context.stream), context, begin);
+}
+
+export function applyToNodes(
+  targets: readonly NodeId[],
+  context: FaultContext,
+  begin: (hit: TargetNode) => () => void,
+): ActiveFault {
   const { hosts } = context.world.simulation;
   const undo = new Map(
     targets.map((node) => [node, begin({ node, host: hosts[node]!, ...context })] as const),

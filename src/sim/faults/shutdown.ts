@@ -3,7 +3,7 @@ import type { NodeId } from '../engine/env.ts';
 import type { NodeHost } from '../engine/node-host.ts';
 import type { Shutdown, ActiveFault, FaultContext } from './fault-definition.ts';
 import { findTcp } from './connection-faults.ts';
-import { keepDown, NO_OP, type TargetNode } from './node-faults.ts';
+import { applyToNodes, keepDown, NO_OP, type TargetNode } from './node-faults.ts';
 
 const READY_POLL_US = 50_000;
 /** A process that has never listened on a port counts as ready after this time. */
@@ -146,6 +146,18 @@ export function stopTogether(
     endAmong,
     ...(graceUs === undefined || stops.length === 0 ? {} : { delayEnd }),
   };
+}
+
+/** Like {@link stopTogether}, but a process that outlasts the fault is left to finish. */
+export function stopWithoutKill(targets: readonly NodeId[], context: FaultContext): ActiveFault {
+  return applyToNodes(targets, context, (hit) => {
+    const stop = new GracefulStop(hit, undefined);
+    return () => {
+      stop.whenGone(() => {
+        stop.restart();
+      });
+    };
+  });
 }
 
 /** Restarts the targets one at a time, each when the one before it is ready again. */

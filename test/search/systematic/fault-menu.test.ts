@@ -23,6 +23,11 @@ it('only these faults have no place in the search', () => {
     'crash-loop',
     'disk-damage',
     'failing-names',
+    'add-member',
+    'remove-member',
+    'transfer-leadership',
+    'graceful-shutdown',
+    'graceful-shutdown-all',
   ]);
 });
 

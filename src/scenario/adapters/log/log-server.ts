@@ -1,5 +1,6 @@
 import { fact, describeValue } from '../../../util/index.ts';
 import type { AdapterNode } from '../adapter-node.ts';
+import type { AdminOperations } from '../admin.ts';
 import { startReplica, type MessageReceiver, type ReplicaContext } from '../leaders.ts';
 import type { Reply, Request } from '../transport.ts';
 import type { LogMonitor } from './log-monitor.ts';
@@ -18,7 +19,7 @@ export interface LogContext extends ReplicaContext {
 }
 
 /** The result of `server` in the contract `log`. */
-export interface LogServer extends MessageReceiver {
+export interface LogServer extends MessageReceiver, AdminOperations {
   /** Tries to append a command. A server that cannot, such as a follower, throws or returns false. */
   propose(command: string): unknown;
   /**

@@ -1,5 +1,6 @@
 import { describeValue } from '../../../util/index.ts';
 import type { AdapterNode } from '../adapter-node.ts';
+import { listAdminFunctions } from '../admin.ts';
 import type { Contract, Perform } from '../contract.ts';
 import {
   ELECTION_SAFETY,
@@ -59,7 +60,7 @@ export function createStoreContract(settings: AdapterSettings): Contract<LeaderM
       isEmbedded ? operations : [],
     );
     if (!isEmbedded) return;
-    noteUnused(node, store, operations, UNUSED_FIX);
+    noteUnused(node, store, [...operations, ...listAdminFunctions()], UNUSED_FIX);
     node.transport.onRequest = (request) => attempt(node, settings, store, node.env.name, request);
   };
   const startClient = async (node: AdapterNode): Promise<Perform> => {

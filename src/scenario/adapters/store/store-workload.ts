@@ -60,8 +60,7 @@ export function createStoreWorkload(settings: AdapterSettings): ProtocolWorkload
     throw new TypeError(
       `adapter.finalWrite: \`${finalWrite}\` is not a write of \`workload.mix\` (${mixed.join(', ')}). Name one, or add it there.`,
     );
-  const writes =
-    finalWrite !== undefined ? [finalWrite] : typeof model === 'string' ? FINAL_WRITES : [];
+  const writes = listFinalWrites(settings);
   const needsFinalRead = known?.functions.includes('read') === true && !mixed.includes('read');
   const isCollection = typeof model === 'string' && COLLECTIONS.includes(known?.name ?? model);
   const generateValue =
@@ -71,6 +70,10 @@ export function createStoreWorkload(settings: AdapterSettings): ProtocolWorkload
     createFinalWrite: ({ generate }) => generate(writes),
     ...(generateValue && { generateValue: (...args) => generateValue(...args) ?? null }),
   };
+}
+
+export function listFinalWrites({ finalWrite, model = 'kv' }: AdapterSettings): readonly string[] {
+  return finalWrite !== undefined ? [finalWrite] : typeof model === 'string' ? FINAL_WRITES : [];
 }
 
 function createElementGenerator(
