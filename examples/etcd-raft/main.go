@@ -19,6 +19,7 @@ type body struct {
 	MsgID     int      `json:"msg_id,omitempty"`
 	InReplyTo int      `json:"in_reply_to,omitempty"`
 	NodeIDs   []string `json:"node_ids,omitempty"`
+	NodeID    string   `json:"node_id,omitempty"`
 	Code      int      `json:"code,omitempty"`
 	Key       int      `json:"key,omitempty"`
 	Value     *int     `json:"value,omitempty"`

@@ -3,6 +3,7 @@ package main
 import (
 	"encoding/json"
 	"log"
+	"slices"
 	"time"
 
 	"go.etcd.io/raft/v3"
@@ -19,29 +20,30 @@ type replica struct {
 	storage *storage
 	values  map[int]int
 	applied uint64
+	voters  pb.ConfState
 	// reads wait until their index has been applied.
 	reads []raft.ReadState
+	// shutdown is the request to stop, which waits for a handover until the deadline.
+	shutdown *message
+	deadline time.Time
 }
 
 func openReplica(name string, members []string) *replica {
 	var voters pb.ConfState
-	var id uint64
-	for index, member := range members {
+	for index := range members {
 		voters.Voters = append(voters.Voters, uint64(index+1))
-		if member == name {
-			id = uint64(index + 1)
-		}
 	}
 	r := &replica{name: name, members: members, storage: openStorage(voters)}
 	r.restore(must(r.storage.Snapshot()))
 	r.node = must(raft.NewRawNode(&raft.Config{
-		ID:                        id,
+		ID:                        r.findID(name),
 		Storage:                   r.storage,
 		Logger:                    &raft.DefaultLogger{Logger: log.Default()},
 		ElectionTick:              5,
 		HeartbeatTick:             2,
 		PreVote:                   true,
 		CheckQuorum:               true,
+		StepDownOnRemoval:         true,
 		MaxSizePerMsg:             512,
 		MaxInflightMsgs:           4,
 		MaxUncommittedEntriesSize: 1024,
@@ -51,8 +53,12 @@ func openReplica(name string, members []string) *replica {
 	return r
 }
 
+func (r *replica) findID(name string) uint64 {
+	return uint64(slices.Index(r.members, name) + 1)
+}
+
 func (r *replica) run(inbox <-chan message) {
-	for ticks := time.Tick(30 * time.Millisecond); ; {
+	for ticks := time.Tick(30 * time.Millisecond); !r.mayStop(); {
 		select {
 		case <-ticks:
 			r.node.Tick()
@@ -67,6 +73,7 @@ func (r *replica) run(inbox <-chan message) {
 			r.handleReady(r.node.Ready())
 		}
 	}
+	r.stop()
 }
 
 func (r *replica) receive(m message) {
@@ -74,7 +81,19 @@ func (r *replica) receive(m message) {
 	case m.Body.Raft != nil:
 		var decoded pb.Message
 		check(decoded.Unmarshal(m.Body.Raft))
-		check(r.node.Step(decoded))
+		// A removed member may still respond.
+		if err := r.node.Step(decoded); err != raft.ErrStepPeerNotFound {
+			check(err)
+		}
+	case m.Body.Type == "add_member":
+		r.proposeChange(m, pb.ConfChangeAddNode)
+	case m.Body.Type == "remove_member":
+		r.proposeChange(m, pb.ConfChangeRemoveNode)
+	case m.Body.Type == "transfer_leadership":
+		r.node.TransferLeader(r.findID(m.Body.NodeID))
+		reply(m, body{Type: "transfer_leadership_ok"})
+	case m.Body.Type == "shutdown":
+		r.beginShutdown(m)
 	case m.Body.Type == "read" && r.node.BasicStatus().Lead != raft.None:
 		r.node.ReadIndex(must(json.Marshal(m)))
 	case r.node.Propose(must(json.Marshal(m))) != nil:
@@ -103,8 +122,10 @@ func (r *replica) handleReady(ready raft.Ready) {
 			r.node.ReportSnapshot(m.To, raft.SnapshotFinish)
 		}
 	}
-	if r.applied >= must(r.storage.FirstIndex())+snapshotEvery {
-		r.storage.compact(r.applied, must(json.Marshal(r.values)))
+	// A new member refuses a snapshot that does not list it.
+	last := must(r.storage.Snapshot()).Metadata
+	if r.applied > last.Index+snapshotEvery || !slices.Equal(last.ConfState.Voters, r.voters.Voters) {
+		r.storage.compact(r.applied, r.voters, must(json.Marshal(r.values)))
 	}
 }
 
@@ -114,7 +135,9 @@ func (r *replica) apply(ready raft.Ready) {
 	}
 	for _, entry := range ready.CommittedEntries {
 		r.applied = entry.Index
-		if len(entry.Data) > 0 {
+		if entry.Type == pb.EntryConfChange {
+			r.applyChange(entry.Data)
+		} else if len(entry.Data) > 0 {
 			r.execute(entry.Data)
 		}
 	}
@@ -130,7 +153,7 @@ func (r *replica) apply(ready raft.Ready) {
 }
 
 func (r *replica) restore(snapshot pb.Snapshot) {
-	r.values, r.applied = nil, snapshot.Metadata.Index
+	r.values, r.applied, r.voters = nil, snapshot.Metadata.Index, snapshot.Metadata.ConfState
 	check(json.Unmarshal(snapshot.Data, &r.values))
 }
 

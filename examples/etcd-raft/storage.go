@@ -61,8 +61,8 @@ func (s *storage) save(ready raft.Ready) {
 }
 
 // compact replaces the log up to index with a snapshot.
-func (s *storage) compact(index uint64, data []byte) {
-	must(s.CreateSnapshot(index, nil, data))
+func (s *storage) compact(index uint64, members pb.ConfState, data []byte) {
+	must(s.CreateSnapshot(index, &members, data))
 	check(s.Compact(index))
 	s.rewrite()
 }

@@ -31,6 +31,9 @@ export function formatSuiteLines(
   });
   return formatTable(rows, { indent: 2 }).flatMap((line, index) => {
     const admin = summarizeAdmin(Object.entries(tally.admin?.[suites[index]!.name] ?? {}));
-    return [...wrapMessage(line, width, '  '), ...(admin === '' ? [] : wrapMessage(`    ${admin}`, width, '    '))];
+    return [
+      ...wrapMessage(line, width, '  '),
+      ...(admin === '' ? [] : wrapMessage(`    ${admin}`, width, '    ')),
+    ];
   });
 }

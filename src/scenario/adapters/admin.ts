@@ -40,7 +40,8 @@ const STATEMENTS: Readonly<Record<AdminKind, string>> = {
   'add-member': 'After the faults end, a removed server can be added again.',
   'remove-member': 'After the faults end, a server can be removed, and the others accept writes.',
   'transfer-leadership': 'After the faults end, leadership can be transferred to another server.',
-  'graceful-shutdown': 'After the faults end, every shutdown finishes, and the restarted servers respond.',
+  'graceful-shutdown':
+    'After the faults end, every shutdown finishes, and the restarted servers respond.',
 };
 
 const MARK_TEXTS: MarkTexts = {

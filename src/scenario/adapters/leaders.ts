@@ -9,7 +9,14 @@ import type {
   ServerView,
   SkippedCheck,
 } from '../../protocols/index.ts';
-import { IncarnationEnv, Operator, PLAIN_KILL, selectFaults, type NodeId, type NodeProgram } from '../../sim/index.ts';
+import {
+  IncarnationEnv,
+  Operator,
+  PLAIN_KILL,
+  selectFaults,
+  type NodeId,
+  type NodeProgram,
+} from '../../sim/index.ts';
 import { describeValue } from '../../util/index.ts';
 import { AdapterNode } from './adapter-node.ts';
 import { connectOperator, type AdminOperations } from './admin.ts';

@@ -21,7 +21,7 @@ interface Phase {
 }
 
 const NO_LEADER =
-  "adapter.admin: 'transfer-leadership' needs to know the leader, but no server reported one. Call lead(term) in the adapter, or write \"splitbrain: leader TERM\" to the stderr of a Maelstrom node.";
+  'adapter.admin: \'transfer-leadership\' needs to know the leader, but no server reported one. Call lead(term) in the adapter, or write "splitbrain: leader TERM" to the stderr of a Maelstrom node.';
 
 export class AdminChecks {
   readonly #world: World;
@@ -53,15 +53,23 @@ export class AdminChecks {
     if (list().length === 0) return;
     const describe = (): InvariantViolation => {
       const names = list().map((node) => simulation.nameOf(node));
-      return this.#createViolation('graceful-shutdown', list(), fact`${names} did not finish shutting down`);
+      return this.#createViolation(
+        'graceful-shutdown',
+        list(),
+        fact`${names} did not finish shutting down`,
+      );
     };
-    yield* this.#require(describe, this.#pollUntil(() => list().length === 0));
+    yield* this.#require(
+      describe,
+      this.#pollUntil(() => list().length === 0),
+    );
   }
 
   /** Makes every server a voter. A removal that was not confirmed is undone too. */
   *addAll(): Steps {
     const { voters } = this.#operator;
-    while (this.hasRemovals) yield* this.#request('add-member', voters.list('removed', 'unknown')[0]!);
+    while (this.hasRemovals)
+      yield* this.#request('add-member', voters.list('removed', 'unknown')[0]!);
   }
 
   /** Performs each offered operation on a healed cluster in which every server votes. */
@@ -87,7 +95,7 @@ export class AdminChecks {
     const operator = this.#operator;
     if (!operator.hasLeaders) throw new SetupError(NO_LEADER);
     // An election may make the target the leader before any server is asked.
-    for (let request; request?.hasSucceeded !== true; ) {
+    for (let request; request?.hasSucceeded !== true;) {
       const others = operator.servers.filter((node) => node !== operator.findLeader());
       request = yield* this.#request('transfer-leadership', this.#pick(others));
     }
@@ -110,11 +118,18 @@ export class AdminChecks {
     const operator = this.#operator;
     const { servers } = operator;
     const awaitStarts = (): Steps =>
-      this.#require(() => {
-        const late = servers.filter((node) => !operator.isReady(node));
-        const names = late.map((node) => simulation.nameOf(node));
-        return this.#createViolation('graceful-shutdown', late, fact`${names} did not finish starting`);
-      }, this.#pollUntil(() => servers.every((node) => operator.isReady(node))));
+      this.#require(
+        () => {
+          const late = servers.filter((node) => !operator.isReady(node));
+          const names = late.map((node) => simulation.nameOf(node));
+          return this.#createViolation(
+            'graceful-shutdown',
+            late,
+            fact`${names} did not finish starting`,
+          );
+        },
+        this.#pollUntil(() => servers.every((node) => operator.isReady(node))),
+      );
     yield* awaitStarts();
     for (const node of servers) {
       operator.stopping.add(node);

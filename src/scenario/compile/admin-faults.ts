@@ -45,12 +45,21 @@ export function checkAdminFault(
   checkOffer(kind, adapter, problems, path, 'kind');
   if (adapter?.admin?.offers.includes(kind) !== true || target === undefined) return;
   const names = target.kind === 'nodes' ? target.names : [];
-  const isSingle = names.length === 1 || ('count' in target ? target.count === 1 : target.kind === 'role');
+  const isSingle =
+    names.length === 1 || ('count' in target ? target.count === 1 : target.kind === 'role');
   const own = servers.filter((name) => !adapter.admin!.services.includes(name));
   if (target.kind.endsWith('clients') || names.some((name) => !own.includes(name)))
-    problems.add([...path, 'target'], `${kind} applies only to the adapter's servers`, `choose from ${own.join(', ')}`);
+    problems.add(
+      [...path, 'target'],
+      `${kind} applies only to the adapter's servers`,
+      `choose from ${own.join(', ')}`,
+    );
   else if (kind !== 'graceful-shutdown' && !isSingle)
-    problems.add([...path, 'target'], `${kind} applies to one server`, 'write one fault for each server');
+    problems.add(
+      [...path, 'target'],
+      `${kind} applies to one server`,
+      'write one fault for each server',
+    );
 }
 
 export function checkAdminWeights(

@@ -139,7 +139,10 @@ function checkAdminOptions(adapter: AdapterOptions, problems: Problems): void {
   if (admin.length === 0 || new Set(admin).size < admin.length)
     add('it must name each offered operation once', `choose from ${ADMIN_KINDS.join(', ')}`);
   if (admin.includes('add-member') !== admin.includes('remove-member'))
-    add('only a removed server can be added, and each one must return', "offer both 'add-member' and 'remove-member'");
+    add(
+      'only a removed server can be added, and each one must return',
+      "offer both 'add-member' and 'remove-member'",
+    );
   if (admin.includes('remove-member') && servers <= MIN_VOTERS)
     add(`a removal must leave ${MIN_VOTERS} voters`, 'raise `adapter.servers`');
   if (admin.includes('transfer-leadership') && servers === 1)
@@ -151,9 +154,15 @@ function checkAdminOptions(adapter: AdapterOptions, problems: Problems): void {
     );
   if (maelstrom === undefined) return;
   if (admin.includes('graceful-shutdown') && maelstrom.keepsState !== true)
-    add("a node restarts after 'graceful-shutdown', so it must keep its state", 'set `maelstrom.keepsState`');
+    add(
+      "a node restarts after 'graceful-shutdown', so it must keep its state",
+      'set `maelstrom.keepsState`',
+    );
   if (maelstrom.workload !== 'lin-kv' && admin.some((kind) => kind !== 'graceful-shutdown'))
-    add(`Maelstrom's ${maelstrom.workload} has no leader or voters`, "offer only 'graceful-shutdown'");
+    add(
+      `Maelstrom's ${maelstrom.workload} has no leader or voters`,
+      "offer only 'graceful-shutdown'",
+    );
 }
 
 function checkMaelstromOptions(options: WorkloadOptions, problems: Problems): void {

@@ -47,7 +47,9 @@ export function selectQuorumCore(
   if (subject.adapter?.admin !== undefined && !suffices(healable)) return null;
   if (heal.kind === 'core') return { core: heal.core, left: heal.left };
   const stream = new RandomStream(seed, 'scenario/liveness/core');
-  const order = stream.shuffle(ids.filter(isVoter)).sort((a, b) => Number(a === leader) - Number(b === leader));
+  const order = stream
+    .shuffle(ids.filter(isVoter))
+    .sort((a, b) => Number(a === leader) - Number(b === leader));
   let size = 1;
   while (size < order.length && !suffices(order.slice(0, size))) size += 1;
   // Sometimes heal more servers than needed, but never all if fewer suffice.

@@ -14,7 +14,10 @@ export function measureAdmin(name: string, { world: { operator } }: RunResult): 
 export function mergeAdmin(total: AdminTally, { admin = {} }: AdminTally): void {
   for (const [scenario, counts] of Object.entries(admin))
     for (const [kind, { requested, succeeded }] of Object.entries(counts)) {
-      const sum = (((total.admin ??= {})[scenario] ??= {})[kind] ??= { requested: 0, succeeded: 0 });
+      const sum = (((total.admin ??= {})[scenario] ??= {})[kind] ??= {
+        requested: 0,
+        succeeded: 0,
+      });
       sum.requested += requested;
       sum.succeeded += succeeded;
     }

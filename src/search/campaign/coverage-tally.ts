@@ -66,7 +66,11 @@ export function measureCoverage(
   properties: readonly PropertyResult[] = result.properties,
 ): CoverageTally {
   if (result.scenario.subject.kind === 'protocol')
-    return { ...measureGoals(scenario, result), ...measureSkips(scenario, result), ...measureAdmin(scenario, result) };
+    return {
+      ...measureGoals(scenario, result),
+      ...measureSkips(scenario, result),
+      ...measureAdmin(scenario, result),
+    };
   const services = loadServices();
   const aspects: Record<string, AspectCount> = {};
   const count = (name: string, reasons: readonly string[] | null): void => {

@@ -1,6 +1,12 @@
 // Adds the operations that an adapter offers to the random faults of a swarm run.
 
-import { NEMESIS_GENERATORS, selectFaults, type AdminKind, type NemesisKind, type RandomStream } from '../../sim/index.ts';
+import {
+  NEMESIS_GENERATORS,
+  selectFaults,
+  type AdminKind,
+  type NemesisKind,
+  type RandomStream,
+} from '../../sim/index.ts';
 
 type Weights = Partial<Record<NemesisKind, number>>;
 

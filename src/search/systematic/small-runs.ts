@@ -291,9 +291,11 @@ export class SmallRuns {
       // No lease survives this, and only a protocol with a suite says whether it has any.
       ...(subject.campaign === undefined ? [['freezes-clock'] as const] : []),
     );
-    const kinds = [...PROTOCOL_KINDS, ...selectFaults(['resets-connections']), ...listOfferedFaults(subject.adapter?.admin?.offers)].filter(
-      (kind) => !excluded.includes(kind),
-    );
+    const kinds = [
+      ...PROTOCOL_KINDS,
+      ...selectFaults(['resets-connections']),
+      ...listOfferedFaults(subject.adapter?.admin?.offers),
+    ].filter((kind) => !excluded.includes(kind));
     return {
       weights: this.#allowsAnyFault()
         ? Object.fromEntries(kinds.map((kind) => [kind, 1]))

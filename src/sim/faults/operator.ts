@@ -9,7 +9,11 @@ import type { FaultWorld } from './fault-world.ts';
 import { Voters } from './voters.ts';
 
 /** An operation that an adapter may offer. Each is also a kind of fault. */
-export type AdminKind = 'add-member' | 'remove-member' | 'transfer-leadership' | 'graceful-shutdown';
+export type AdminKind =
+  | 'add-member'
+  | 'remove-member'
+  | 'transfer-leadership'
+  | 'graceful-shutdown';
 
 export const ADMIN_KINDS: readonly AdminKind[] = [
   'add-member',

@@ -66,7 +66,11 @@ describe('operations as faults', () => {
     expect(checked.map(({ name }) => name)).toEqual(
       expect.arrayContaining(ADMIN_KINDS.map((kind) => `${kind}-succeeds`)),
     );
-    expect(listEvidence(result).at(-1)?.match(/1 of 1/g)).toHaveLength(4);
+    expect(
+      listEvidence(result)
+        .at(-1)
+        ?.match(/1 of 1/g),
+    ).toHaveLength(4);
     const texts = result.faults.map((one, at) => describeOutcome(result.schedule[at]!.action, one));
     // The seed chooses the next leader.
     expect(texts.map((text) => text.replace(/to n\d/, 'to a voter'))).toMatchSnapshot();
@@ -100,7 +104,11 @@ describe('operations as faults', () => {
   });
 
   test('a removal that would leave one voter is not made, and the run says so', async () => {
-    const faults = [REMOVE_N4, { ...REMOVE_N4, target: 'n3' }, { ...REMOVE_N4, at: '1s', target: 'n2' }];
+    const faults = [
+      REMOVE_N4,
+      { ...REMOVE_N4, target: 'n3' },
+      { ...REMOVE_N4, at: '1s', target: 'n2' },
+    ];
     expect(listFailed(await runRaft('none', { faults }))).toEqual([FAULTS_TOOK_EFFECT]);
   });
 
@@ -114,7 +122,9 @@ describe('operations as faults', () => {
   test('are drawn and aimed by the suite, and replay from a scenario', async () => {
     const { scenario, protocol } = simulation({ name: 'test', adapter: raft('none') });
     const subject = { document: scenario, file: 'test', protocols: { test: protocol } };
-    const documents = Array.from({ length: 40 }, (_, seed) => applySwarm(subject, `${seed}`, false));
+    const documents = Array.from({ length: 40 }, (_, seed) =>
+      applySwarm(subject, `${seed}`, false),
+    );
     const seed = documents.findIndex(
       ({ nemesis }) =>
         typeof nemesis === 'object' &&
@@ -122,7 +132,11 @@ describe('operations as faults', () => {
         ADMIN_KINDS.every((kind) => nemesis.weights?.[kind]),
     );
     const run = async (document = documents[seed]!) =>
-      (await runScenarioAsync(compileDocument({ ...subject, document }), { seed: `${seed}` }, () => true))!;
+      (await runScenarioAsync(
+        compileDocument({ ...subject, document }),
+        { seed: `${seed}` },
+        () => true,
+      ))!;
     await waitForServices();
     const drawn = await run();
     expect(listFailed(drawn)).toEqual([]);
@@ -155,7 +169,10 @@ describe('a quorum', () => {
   });
 
   test('that the suite chooses has no removed server', async () => {
-    const { core } = await runRaft('none', { faults: [REMOVE_N4], liveness: { heal: 'quorum-core' } });
+    const { core } = await runRaft('none', {
+      faults: [REMOVE_N4],
+      liveness: { heal: 'quorum-core' },
+    });
     expect(core?.core).toHaveLength(2);
     expect(core?.core).not.toContain('n4');
   });
@@ -183,11 +200,43 @@ describe('a store that saves only when it shuts down', () => {
     const { scenario, protocol } = simulation({ name: 'test', adapter: store('none') });
     const subject = { document: scenario, file: 'test', protocols: { test: protocol } };
     const kinds = Array.from({ length: 30 }, (_, seed) => {
-      const { nemesis } = compileDocument({ ...subject, document: applySwarm(subject, `${seed}`, false) });
+      const { nemesis } = compileDocument({
+        ...subject,
+        document: applySwarm(subject, `${seed}`, false),
+      });
       return Object.keys(nemesis?.profile.weights ?? {});
     }).flat();
     expect(kinds).toContain('graceful-shutdown');
-    expect(kinds.filter((kind) => /kill(?!-client)|power|crash|member|transfer/.test(kind))).toEqual([]);
+    expect(
+      kinds.filter((kind) => /kill(?!-client)|power|crash|member|transfer/.test(kind)),
+    ).toEqual([]);
+  });
+});
+
+describe("a Maelstrom node's reply to a shutdown", () => {
+  const run = (reply: object) =>
+    runServices({
+      ...SHORT,
+      adapter: {
+        contract: 'store',
+        entry: new URL('programs/maelstrom-node.cjs', import.meta.url),
+        timeout: '100ms',
+        maelstrom: { workload: 'lin-kv', keepsState: true },
+        admin: ['graceful-shutdown'],
+        env: { WORKLOAD: 'lin-kv', SHUTDOWN: JSON.stringify(reply) },
+      },
+    });
+
+  test.each([
+    [{}, []],
+    [{ in_reply_to: 0 }, ['graceful-shutdown-succeeds']],
+    [{ type: 'error', code: 11 }, ['no-exceptions']],
+  ])('with %j violates %j', async (reply, failed) => {
+    expect(listFailed(await run(reply))).toEqual(failed);
+  });
+
+  test('is an error if the node does not support the request', async () => {
+    await expect(run({ type: 'error', code: 10 })).rejects.toThrow('`adapter.admin`');
   });
 });
 

@@ -12,6 +12,7 @@ import {
 import type { AdapterOptions, MaelstromOptions } from '../../../src/scenario/index.ts';
 import { applySwarm } from '../../../src/search/strategies/swarm.ts';
 import { listFailures } from '../../../src/search/campaign/signature.ts';
+import { ADMIN_KINDS } from '../../../src/sim/index.ts';
 import { skipUnless } from '../../support/skip.ts';
 import { listFailed, runAdapter } from './run-adapter.ts';
 
@@ -240,8 +241,9 @@ test(
     const build = (name: string, edit = (text: string) => text) => {
       for (const file of readdirSync('examples/etcd-raft').filter((one) => one.endsWith('.go'))) {
         const text = readFileSync(join('examples/etcd-raft', file), 'utf8');
-        // Debian has the library under its older path.
-        writeFileSync(join(source, file), edit(text.replaceAll('raft/v3', 'etcd/raft')));
+        // Debian has an older release, in which a removed leader cannot step down.
+        const older = text.replaceAll('raft/v3', 'etcd/raft').replace(/StepDownOnRemoval.*/, '');
+        writeFileSync(join(source, file), edit(older));
       }
       const env = { ...process.env, GOPATH, GO111MODULE: 'off', GOOS: 'js', GOARCH: 'wasm' };
       execFileSync('go', ['build', '-o', name], { cwd: source, env });
@@ -263,6 +265,22 @@ test(
     expect(listFailed(result)).toEqual([]);
     expect(Math.max(...result.world.simulation.hosts.map(({ boots }) => boots))).toBeGreaterThan(2);
     expect((await runAdapter(correct)).hash).toBe(result.hash);
+
+    const operated = await runAdapter({
+      adapter: { ...correct.adapter, admin: ADMIN_KINDS },
+      duration: '2s',
+      liveness: { check: 'reads' },
+      faults: [
+        { at: '600ms', kind: 'remove-member', target: 'follower' },
+        { at: '900ms', kind: 'add-member' },
+        { at: '1200ms', kind: 'transfer-leadership' },
+        { at: '1700ms', kind: 'graceful-shutdown', target: 'leader', for: '10ms' },
+      ],
+    });
+    expect(listFailed(operated)).toEqual([]);
+    expect([...operated.world.operator!.counts.values()]).toEqual(
+      ADMIN_KINDS.map(() => ({ requested: 1, succeeded: 1 })),
+    );
 
     const broken = build('broken.wasm', (text) => text.replace('m.To-1', 'm.To+2'));
     const [failure] = (await runAdapter(broken)).failures;

@@ -11,6 +11,7 @@ import { createRetryingClient } from '../retries.ts';
 import { ATTEMPT_TIMEOUTS, createStoreContract } from '../store/store-contract.ts';
 import { ERROR_CODES, MaelstromMonitor } from './error-codes.ts';
 import { startGoProgram } from './go-program.ts';
+import { createAdminOperations } from './maelstrom-admin.ts';
 import { connectClient } from './maelstrom-client.ts';
 import { MaelstromServer, SETUP_TIMEOUT_MS } from './maelstrom-server.ts';
 import { readProgramFile } from './program-file.ts';
@@ -83,10 +84,12 @@ export function createMaelstromContract(settings: AdapterSettings): Contract<Mae
     },
     search: { fatalFaults: () => listUnexpectedFaults(options) },
     createExports: (node, open) => ({
-      server: (context: ReplicaContext) =>
-        new MaelstromServer(node, context, options, () =>
+      server: (context: ReplicaContext) => {
+        const server = new MaelstromServer(node, context, options, () =>
           build === null ? startScript(node, entry, open) : startGoProgram(node, build, open),
-        ),
+        );
+        return Object.assign(server, createAdminOperations(node, server, settings.admin));
+      },
     }),
     startServer: async (node) => {
       if (options.keepsState !== true) node.note(UNTESTED_RESTARTS);

@@ -12,7 +12,7 @@ const LINE = '$line';
 const INEXACT = /[:,[]\s*-?\d{16}|"\$(?:bytes|line)"/;
 /** On stderr, so that the node still runs under Maelstrom. */
 const LEADER_HINT = /splitbrain: (?:leader (\d+)|follower)\s*$/;
-/** The sender of `init` and `topology`. The clients of the workload begin with c1. */
+/** The sender of `init`, `topology` and the operations. The clients of the workload begin with c1. */
 const SETUP_CLIENT = 'c0';
 export const SETUP_TIMEOUT_MS = 10_000;
 const STDOUT = 1;
@@ -97,11 +97,21 @@ export class MaelstromServer {
     this.#listen('all');
   }
 
+  get isSetUp(): boolean {
+    return this.#hears === 'all';
+  }
+
+  /** Writes a request to the node without the network, and resolves to the reply. */
+  request(body: Body): Promise<Body> {
+    const replied = new Promise<Body>((resolve) => this.#waiting.set(body['msg_id'], resolve));
+    this.#write(`${JSON.stringify({ src: SETUP_CLIENT, dest: this.#node.env.name, body })}\n`);
+    return replied;
+  }
+
   async #call(type: string, fields: Body): Promise<void> {
     const node: AdapterNode = this.#node;
     const body = { type, msg_id: this.#waiting.size + 1, ...fields };
-    const replied = new Promise<Body>((resolve) => this.#waiting.set(body.msg_id, resolve));
-    this.#write(`${JSON.stringify({ src: SETUP_CLIENT, dest: node.env.name, body })}\n`);
+    const replied = this.request(body);
     const isLate = (await node.within(SETUP_TIMEOUT_MS, replied)) === TIMED_OUT;
     const hasWorked = (): boolean => this.#getShared(ANSWERED).has(`${type}_ok`);
     // A fault can hold up or break one start. If no start has succeeded, the program is wrong.

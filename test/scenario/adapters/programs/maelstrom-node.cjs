@@ -3,6 +3,7 @@ const fs = require('node:fs');
 const { createInterface } = require('node:readline');
 
 const { MODE, WORKLOAD, CODE, PRINT, LATER, REPLY, MISSING = 20, MISMATCH = 22 } = process.env;
+const { SHUTDOWN } = process.env;
 const BIG = '18446744073709551615';
 const data = fs.existsSync('data') ? JSON.parse(fs.readFileSync('data', 'utf8') || '{}') : {};
 const send = (src, dest, body) => console.log(JSON.stringify({ src, dest, body }));
@@ -61,6 +62,7 @@ function receive(line) {
   else if (body.data) Object.assign(data, body.data);
   else if (body.type === 'init') reply(start(body));
   else if (body.type === 'topology') reply({});
+  else if (body.type === 'shutdown' && SHUTDOWN) reply(JSON.parse(SHUTDOWN));
   else if (REPLY && body.msg_id === 3) reply(JSON.parse(REPLY));
   else if (WORKLOAD !== 'lin-kv') reply(serveCollection(body, src));
   else if (dest === 'n0' || MODE === 'local') reply(serveKey(body));

@@ -39,7 +39,8 @@ class OperatedRaft extends Raft {
   }
 
   change(members) {
-    if (this.role !== 'leader' || this.isChanging || !this.mayCommit(this.commitIndex)) return false;
+    if (this.role !== 'leader' || this.isChanging || !this.mayCommit(this.commitIndex))
+      return false;
     return new Promise((resolve) => {
       this.waiting.set(this.store.log.length + 1, resolve);
       this.propose(members);
