@@ -8,13 +8,13 @@ import {
   getOutcome,
   runScenarioAsync,
   SetupError,
-  waitForServices,
   type AdapterOptions,
 } from '../../../src/scenario/index.ts';
 import { compileDocument } from '../../../src/search/documents/document.ts';
 import { applySwarm } from '../../../src/search/strategies/swarm.ts';
 import { ScenarioError } from '../../../src/util/index.ts';
 import { runServices } from '../run-services.ts';
+import { generate } from './run-adapter.ts';
 
 const primary = (mistake: string): AdapterOptions => ({
   contract: 'log',
@@ -31,12 +31,6 @@ const runPrimary = (mistake: string, rest: Partial<SimulationDefinition> = {}) =
     faults: [],
     ...rest,
   });
-
-function generate(definition: Omit<SimulationDefinition, 'name'>, seed: number) {
-  const { scenario, protocol } = simulation({ name: 'test', ...definition });
-  const subject = { document: scenario, file: 'test', protocols: { test: protocol } };
-  return compileDocument({ ...subject, document: applySwarm(subject, String(seed), false) });
-}
 
 describe('the contract log', () => {
   test('passes a correct log that sends snapshots', async () => {
@@ -115,26 +109,4 @@ describe('the option adapter', () => {
       2_000_000,
     );
   });
-});
-
-describe('the example Raft', () => {
-  const entry = new URL('../../../examples/own-raft/bugs.mjs', import.meta.url);
-  const run = async (bug: string, seed: number) => {
-    const scenario = generate(
-      { adapter: { contract: 'log', entry, timeout: '300ms', env: { BUG: bug } } },
-      seed,
-    );
-    await waitForServices();
-    return (await runScenarioAsync(scenario, { seed: String(seed) }, () => true))!;
-  };
-
-  test.each([['figure-8', 8]])(
-    'fails with the bug %s, and passes without it',
-    async (bug, seed) => {
-      const failed = await run(bug, seed);
-      expect(getOutcome(failed.properties)).toBe('failed');
-      expect((await run(bug, seed)).hash).toBe(failed.hash);
-      expect(getOutcome((await run('none', seed)).properties)).toBe('passed');
-    },
-  );
 });

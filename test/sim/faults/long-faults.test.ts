@@ -48,6 +48,48 @@ describe('a late fault', () => {
   });
 });
 
+describe('a late fault with onRequest', () => {
+  const run = (keys: string) => {
+    const replies = [];
+    const asker = defineProtocol({
+      name: 'asker',
+      nodes: {
+        createServer: ({ env }) => ({
+          onStart: () => env.id === 0 && env.setTimer('ask', 100_000),
+          onTimer() {
+            env.send(1, { type: 'Ask' });
+            env.setTimer('ask', 100_000);
+          },
+          onMessage(from, { type, sentUs }) {
+            if (type === 'Ask') env.send(from, { type: 'Reply', sentUs: env.monotonicUs() });
+            else replies.push({ atUs: env.monotonicUs(), ageUs: env.monotonicUs() - sentUs });
+          },
+        }),
+        createClient: () => ({ perform() {} }),
+      },
+      workload: { operations: ['noop'] },
+    });
+    const text = `{ name: a, protocol: asker, topology: { servers: 2, clients: 0 }, duration: 1s,
+      network: { latency: 1ms }, faults: [{ at: 0s, kind: late, onRequest: true, ${keys} }] }`;
+    runScenario(compileScenario(text, 'a.yaml', { asker }), { seed: '1' });
+    return replies.filter(({ ageUs }) => ageUs > 1_000);
+  };
+
+  it('delivers an old reply between a request and its own reply', () => {
+    const copies = run('duplicate: 100%, delay: 1s');
+    expect(copies.length).toBeGreaterThan(5);
+    expect(copies.filter(({ atUs }) => atUs % 100_000 >= 2_000)).toEqual([]);
+  });
+
+  it('drops a copy if nobody asks within the delay', () => {
+    expect(run('duplicate: 100%, delay: 50ms')).toEqual([]);
+  });
+
+  it('needs copies', () => {
+    expect(() => run('reorder: 100%, delay: 1s')).toThrow('`duplicate`');
+  });
+});
+
 function listLongFaults(text: string, protocols = PROTOCOLS) {
   const scenario = compileScenario(`name: p\n${text}`, 'p.yaml', protocols);
   return Array.from(

@@ -93,6 +93,16 @@ describe('after a power loss', () => {
     expect(listOutcomes(setup, readA)).toEqual(['1', '12', '123', '1234']);
   });
 
+  it('a short append can be torn at any byte', () => {
+    const setup = (disk: Disk): void => {
+      disk.write('/a', '1');
+      disk.sync('/a');
+      disk.write('/a', '234', { appends: true });
+    };
+    expect(listOutcomes(setup, readA)).toEqual(['1', '1234']);
+    expect(listOutcomes(setup, readA, {}, 1_000_000)).toEqual(['1', '12', '123', '1234']);
+  });
+
   it('a truncated and rewritten file is old, empty or new', () => {
     const setup = (disk: Disk): void => {
       disk.write('/a', 'old');

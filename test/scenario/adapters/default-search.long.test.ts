@@ -1,0 +1,108 @@
+import { describe, expect, test } from 'vitest';
+
+import type { SimulationDefinition } from '../../../src/scenario/define/define-simulation.ts';
+import {
+  runScenarioAsync,
+  waitForServices,
+  type AdapterOptions,
+} from '../../../src/scenario/index.ts';
+import { generate, listFailed, runAdapter } from './run-adapter.ts';
+
+type Definition = Omit<SimulationDefinition, 'name'>;
+
+const SEEDS = 40;
+
+const define = (
+  contract: AdapterOptions['contract'],
+  file: string,
+  adapter: Partial<AdapterOptions> = {},
+  rest: Definition = {},
+): Definition => ({
+  adapter: { contract, entry: new URL(file, import.meta.url), timeout: '300ms', ...adapter },
+  ...rest,
+});
+
+async function listViolated(definition: Definition, seed: number, env = {}): Promise<string[]> {
+  const scenario = generate({ ...definition, adapter: { ...definition.adapter!, env } }, seed);
+  await waitForServices();
+  const { properties } = (await runScenarioAsync(scenario, { seed: String(seed) }, () => true))!;
+  return properties.filter(({ verdict }) => verdict === 'violated').map(({ name }) => name);
+}
+
+/** Returns null if no seed fails. The correct code must pass the seed that does. */
+async function search(definition: Definition, env: object): Promise<string[] | null> {
+  for (let seed = 1; seed <= SEEDS; seed += 1) {
+    const violated = await listViolated(definition, seed, env);
+    if (violated.length === 0) continue;
+    expect(await listViolated(definition, seed)).toEqual([]);
+    return violated;
+  }
+  return null;
+}
+
+const RAFT = define('log', '../../../examples/own-raft/bugs.mjs');
+const defineLineStore = (...assumes: 'writes whole sectors'[]): Definition =>
+  define(
+    'store',
+    'programs/line-store.mjs',
+    { servers: 1, assumes: ['fsync never fails', ...assumes] },
+    { faults: { weights: { 'power-loss-at-write': 1 } }, duration: '600ms' },
+  );
+
+describe(`${SEEDS} seeds find`, () => {
+  test.each<[string, string, Definition]>([
+    [
+      'counts copies',
+      'linearizable',
+      define('store', 'programs/quorum-register.mjs', { assumes: ['keeps no state on disk'] }),
+    ],
+    [
+      'counts from 1',
+      'single-leader',
+      define('lock', 'programs/lease-election.mjs', { assumes: ['clocks are accurate'] }),
+    ],
+    ['does not sync the rename', 'election-safety', define('lock', 'programs/term-election.mjs')],
+    ['parses half a line', 'no-exceptions', defineLineStore()],
+  ])('a server that %s', async (MISTAKE, property, definition) => {
+    expect(await search(definition, { MISTAKE })).toContain(property);
+  });
+
+  test.each([
+    ['figure-8', 'state-machine-safety'],
+    ['unsynced-vote', 'election-safety'],
+  ])('the bug %s of the example Raft', async (BUG, property) => {
+    expect(await search(RAFT, { BUG })).toContain(property);
+  });
+});
+
+test('a store that writes whole sectors gets no append that is torn within one', async () => {
+  const definition = defineLineStore('writes whole sectors');
+  expect(await search(definition, { MISTAKE: 'parses half a line' })).toBeNull();
+});
+
+test.each([3, 5])('%i servers read different times at their start', async (servers) => {
+  const definition = define('lock', 'programs/clock-election.mjs', { servers }, { faults: [] });
+  expect(listFailed(await runAdapter({ ...definition, duration: '1s' }))).toEqual([]);
+});
+
+test('a trigger sees the changes of files', async () => {
+  const when = { disk: 'rename', file: 'state', node: 'n1', nth: 2 } as const;
+  const faults = [{ when, kind: 'kill', target: 'n1', for: '10ms' }] as const;
+  const { world } = await runAdapter(define('lock', 'programs/term-election.mjs', {}, { faults }));
+  expect(world.simulation.hosts.slice(0, 3).map(({ boots }) => boots)).toEqual([2, 1, 1]);
+});
+
+test.each<[AdapterOptions['assumes'], RegExp]>([
+  [['servers do not crash'], /^(kill|power-loss)/],
+  [['does not call fsync'], /^power-loss/],
+  [['messages arrive in order and once'], /^late/],
+])('the patterns respect the assumption %s', (assumes, kinds) => {
+  const listKinds = (adapter: Partial<AdapterOptions>): string[] =>
+    Array.from({ length: 100 }, (_, seed) =>
+      generate({ adapter: { ...RAFT.adapter!, ...adapter } }, seed),
+    )
+      .flatMap(({ faults }) => faults.map(({ action }) => action.kind))
+      .filter((kind) => kinds.test(kind));
+  expect(listKinds({})).not.toEqual([]);
+  expect(listKinds({ assumes })).toEqual([]);
+});
