@@ -18,8 +18,9 @@ import {
 import { FAULTS_TOOK_EFFECT } from '../../../src/scenario/model/property-names.ts';
 import { compileDocument } from '../../../src/search/documents/document.ts';
 import { withExplicitFaults } from '../../../src/search/documents/explicit.ts';
+import { shrink } from '../../../src/search/shrink/shrink.ts';
 import { applySwarm } from '../../../src/search/strategies/swarm.ts';
-import { ADMIN_KINDS, type AdminKind } from '../../../src/sim/index.ts';
+import { ADMIN_KINDS, onNextMacrotask, type AdminKind } from '../../../src/sim/index.ts';
 import { runServices } from '../run-services.ts';
 import { listFailed } from './run-adapter.ts';
 
@@ -143,6 +144,26 @@ describe('operations as faults', () => {
     expect(drawn.world.operator!.counts.get('remove-member')!.requested).toBeGreaterThan(0);
     expect((await run(withExplicitFaults(documents[seed]!, drawn.schedule))).hash).toBe(drawn.hash);
   });
+
+  test('shrink to the one that causes the failure', async () => {
+    const { scenario, protocol } = simulation({
+      name: 'test',
+      adapter: raft('shutdown throws'),
+      ...SHORT,
+      faults: [
+        REMOVE_N4,
+        { at: '700ms', kind: 'transfer-leadership' },
+        { at: '900ms', kind: 'graceful-shutdown', target: 'n2', for: '50ms' },
+      ],
+      liveness: { check: 'reads' },
+    });
+    const subject = { document: scenario, file: 'test', protocols: { test: protocol } };
+    await waitForServices();
+    const { document } = await onNextMacrotask(() =>
+      shrink({ subject, seed: '1', keepSystem: true, explain: false, limits: { maxRuns: 12 } }),
+    );
+    expect(document.faults?.map(({ kind }) => kind)).toEqual(['graceful-shutdown']);
+  });
 });
 
 describe('a quorum', () => {
@@ -197,16 +218,17 @@ describe('a store that saves only when it shuts down', () => {
   });
 
   test('gets shutdowns from the suite, but no crashes', () => {
-    const { scenario, protocol } = simulation({ name: 'test', adapter: store('none') });
+    const adapter = { ...store('none'), servers: 3 };
+    const { scenario, protocol } = simulation({ name: 'test', adapter });
     const subject = { document: scenario, file: 'test', protocols: { test: protocol } };
-    const kinds = Array.from({ length: 30 }, (_, seed) => {
-      const { nemesis } = compileDocument({
-        ...subject,
-        document: applySwarm(subject, `${seed}`, false),
-      });
-      return Object.keys(nemesis?.profile.weights ?? {});
+    const kinds = Array.from({ length: 100 }, (_, seed) => {
+      const document = applySwarm(subject, `${seed}`, false);
+      const { nemesis } = compileDocument({ ...subject, document });
+      const pattern = (document.faults ?? []).map(({ kind }) => kind);
+      return [...Object.keys(nemesis?.profile.weights ?? {}), ...pattern];
     }).flat();
-    expect(kinds).toContain('graceful-shutdown');
+    // Only a pattern has the kind `isolate`.
+    expect(kinds).toEqual(expect.arrayContaining(['graceful-shutdown', 'isolate']));
     expect(
       kinds.filter((kind) => /kill(?!-client)|power|crash|member|transfer/.test(kind)),
     ).toEqual([]);
