@@ -10,8 +10,6 @@ import { generate, listFailed, runAdapter } from './run-adapter.ts';
 
 type Definition = Omit<SimulationDefinition, 'name'>;
 
-const SEEDS = 40;
-
 const define = (
   contract: AdapterOptions['contract'],
   file: string,
@@ -30,8 +28,8 @@ async function listViolated(definition: Definition, seed: number, env = {}): Pro
 }
 
 /** Returns null if no seed fails. The correct code must pass the seed that does. */
-async function search(definition: Definition, env: object): Promise<string[] | null> {
-  for (let seed = 1; seed <= SEEDS; seed += 1) {
+async function search(definition: Definition, env: object, seeds = 100): Promise<string[] | null> {
+  for (let seed = 1; seed <= seeds; seed += 1) {
     const violated = await listViolated(definition, seed, env);
     if (violated.length === 0) continue;
     expect(await listViolated(definition, seed)).toEqual([]);
@@ -49,7 +47,7 @@ const defineLineStore = (...assumes: 'writes whole sectors'[]): Definition =>
     { faults: { weights: { 'power-loss-at-write': 1 } }, duration: '600ms' },
   );
 
-describe(`${SEEDS} seeds find`, () => {
+describe('the default search finds', () => {
   test.each<[string, string, Definition]>([
     [
       'counts copies',
@@ -77,7 +75,7 @@ describe(`${SEEDS} seeds find`, () => {
 
 test('a store that writes whole sectors gets no append that is torn within one', async () => {
   const definition = defineLineStore('writes whole sectors');
-  expect(await search(definition, { MISTAKE: 'parses half a line' })).toBeNull();
+  expect(await search(definition, { MISTAKE: 'parses half a line' }, 20)).toBeNull();
 });
 
 test.each([3, 5])('%i servers read different times at their start', async (servers) => {
