@@ -96,6 +96,12 @@ export class StoreClient implements ClientProgram {
     return this.context.config.reads === 'session';
   }
 
+  /** A fenced primary redirects its clients once it is cut off, but not if its clock has stopped. */
+  protected leavesSilentPrimary(): boolean {
+    const { writes, fenced } = this.context.config;
+    return writes === 'primary' && fenced;
+  }
+
   /** In a chain, only the tail serves reads, unless every server does (CRAQ). */
   protected mayChooseReplica(): boolean {
     const { writes, reads } = this.context.config;
@@ -139,6 +145,7 @@ export class StoreClient implements ClientProgram {
             ? { type: 'ok', value, ...getLogPosition(seen) }
             : { type: 'ok', ...getLogPosition(seen) };
         case 'closed':
+          if (this.leavesSilentPrimary()) this.#serves.write = null;
           return { type: 'info', error: 'the connection broke' };
         case 'unknown':
           return { type: 'info', error: 'too few copies have it' };

@@ -79,6 +79,28 @@ it.each([
   expect(findViolations(suite, bug, 100)).toEqual(['no-needless-wait']);
 });
 
+it.each([
+  ['', []],
+  ['bug: stays-with-silent-primary', ['liveness']],
+])('clients leave an isolated primary whose clock has stopped (%s)', (bug, expected) => {
+  const text = `name: silent
+protocol: replication
+topology: { servers: 3, clients: 2 }
+config: { reads: session, acknowledge: majority, primaryShows: acknowledged, copiesShow: acknowledged }
+duration: 1s
+workload: { mix: { write: 1 } }
+liveness: { heal: quorum-core }
+faults: [{ at: 900ms, kind: clock-freeze, target: leader }]
+${bug}`;
+  const scenario = compileDocument(readSubject(text, 'silent.yaml'));
+  const violated = [1, 2, 3, 4, 5, 6].flatMap((seed) =>
+    runScenario(scenario, { seed: String(seed), judgeBug: false })
+      .properties.filter(({ verdict }) => verdict === 'violated')
+      .map(({ name }) => name),
+  );
+  expect([...new Set(violated)]).toEqual(expected);
+});
+
 it('lagging links show missing dependencies within a short campaign', () => {
   expect(findViolations('causal', 'omits-dependencies', 30)).toContain('weak-causal');
 });

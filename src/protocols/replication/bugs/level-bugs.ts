@@ -29,6 +29,12 @@ class WaitsForOwnReplica extends StoreClient {
   }
 }
 
+class StaysWithSilentPrimary extends StoreClient {
+  protected override leavesSilentPrimary(): boolean {
+    return false;
+  }
+}
+
 class OmitsDependencies extends RegionNode {
   protected override listDependencies(): null {
     return null;
@@ -98,6 +104,16 @@ export const levelBugs: readonly PlantedBug<StoreClasses>[] = [
     rarity: 'hard',
     setup: { config: SEQUENTIAL, byScript: true },
     classes: { client: WaitsForOwnReplica },
+  },
+  {
+    id: 'stays-with-silent-primary',
+    mutation: 'A client keeps writing to a primary that never responds.',
+    source: 'a bug that this implementation had',
+    caughtBy: ['liveness'],
+    needs: ['an isolated primary whose clock has stopped'],
+    rarity: 'hard',
+    setup: { config: SEQUENTIAL, byScript: true },
+    classes: { client: StaysWithSilentPrimary },
   },
   {
     id: 'omits-dependencies',
