@@ -273,6 +273,7 @@ describe('an offer', () => {
     [offer('remove-member'), 'add-member'],
     [{ adapter: raft('none', { servers: 2 }) }, 'adapter.servers'],
     [{ adapter: raft('none', { contract: 'lock' }) }, 'adapter.admin'],
+    // Not product wording: the names of assumptions
     [{ adapter: raft('none', { assumes: ['keeps no state on disk'] }) }, 'servers do not crash'],
     [{ ...offer('graceful-shutdown'), faults: [REMOVE_N4] }, 'adapter.admin'],
     [{ ...offer('graceful-shutdown'), nemesis: { weights: { 'add-member': 1 } } }, 'adapter.admin'],
