@@ -62,7 +62,7 @@ export class RealmPatches {
     this.#restoreConstructors();
   }
 
-  /** Restores the baseline, whoever changed it. Returns true if anything had changed. */
+  /** Undoes the changes of all processes and of the host. Returns true if there were any. */
   discardChanges(isThorough: boolean): boolean {
     this.needsThoroughCheck = isThorough;
     this.#remove();
