@@ -64,7 +64,8 @@ export function createGlobalObject(
     handler[trap] = (...args: unknown[]): unknown => {
       for (const each of TRAPS) Reflect.deleteProperty(handler, each);
       populate(names, overrides);
-      return Reflect.apply((permanent[trap] ?? Reflect[trap]) as () => unknown, undefined, args);
+      const owner = (trap in permanent ? permanent : Reflect) as Values;
+      return (owner[trap] as (...all: unknown[]) => unknown)(...args);
     };
   return new Proxy(names, handler);
 }
