@@ -1,13 +1,27 @@
 // Compiles a copy of the lab's Raft with the kit, and writes the simulation that runs it.
 
 import { spawnSync } from 'node:child_process';
-import { cpSync, existsSync, mkdirSync, readFileSync, realpathSync, rmSync, writeFileSync } from 'node:fs';
+import {
+  cpSync,
+  existsSync,
+  mkdirSync,
+  readFileSync,
+  realpathSync,
+  rmSync,
+  writeFileSync,
+} from 'node:fs';
 import { basename, dirname, join, resolve, sep } from 'node:path';
 
 import { LabError, listFeatures, readGoMod, readLab } from './layout.mjs';
 
 const MIN_GO_MINOR = 21;
-const GO_ENV = { GOOS: 'js', GOARCH: 'wasm', GO111MODULE: 'on', GOWORK: 'off', GOFLAGS: '-mod=mod' };
+const GO_ENV = {
+  GOOS: 'js',
+  GOARCH: 'wasm',
+  GO111MODULE: 'on',
+  GOWORK: 'off',
+  GOFLAGS: '-mod=mod',
+};
 /** What a Raft may use from the tester's files in its package, which the build leaves out. */
 const TESTER_DECLARATIONS = {
   Persister: 'type Persister = tester.Persister',
@@ -88,7 +102,10 @@ function declareMissing({ packages, importPath }) {
     .map((source) => source.code)
     .join('\n');
   const declarations = Object.entries(TESTER_DECLARATIONS)
-    .filter(([name]) => !new RegExp(`^(?:func|type|const|var) ${name}\\b|^\\s+${name}( int)?\\s*=`, 'm').test(code))
+    .filter(
+      ([name]) =>
+        !new RegExp(`^(?:func|type|const|var) ${name}\\b|^\\s+${name}( int)?\\s*=`, 'm').test(code),
+    )
     .map(([, declaration]) => declaration);
   return [
     /^package \w+/m.exec(code)[0],
@@ -110,7 +127,9 @@ function compile({ folder, dependencies }, source) {
       stderr.trimEnd(),
       'If `go build` fails in that folder too, fix that first. Otherwise, the Raft uses something that it added to',
       "labrpc, labgob, the Persister or the tester, all of which the kit replaces. Move that code into a file of the Raft's own.",
-      ...dependencies.map((name) => `Go must also be able to download ${name}, and build it for WebAssembly.`),
+      ...dependencies.map(
+        (name) => `Go must also be able to download ${name}, and build it for WebAssembly.`,
+      ),
     ].join('\n'),
   );
 }

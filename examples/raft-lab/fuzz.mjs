@@ -13,11 +13,18 @@ const EXIT_INVALID_INPUT = 64;
 const [path, ...options] = process.argv.slice(2);
 try {
   if (path === undefined || path.startsWith('-'))
-    throw new LabError('Usage: node fuzz.mjs LAB [options of `splitbrain fuzz`]\nLAB is the folder that contains raft.go, or a folder above it.');
+    throw new LabError(
+      'Usage: node fuzz.mjs LAB [options of `splitbrain fuzz`]\nLAB is the folder that contains raft.go, or a folder above it.',
+    );
   const { folder, notExercised } = buildLab(path, OUTPUT);
   console.error(`Built ${folder} into ${OUTPUT}.`);
   const root = dirname(createRequire(import.meta.url).resolve('splitbrain/package.json'));
-  const args = [join(root, 'bin/splitbrain.js'), 'fuzz', join(OUTPUT, 'simulation.mjs'), ...options];
+  const args = [
+    join(root, 'bin/splitbrain.js'),
+    'fuzz',
+    join(OUTPUT, 'simulation.mjs'),
+    ...options,
+  ];
   process.exitCode = spawnSync(process.execPath, args, { stdio: 'inherit' }).status ?? 1;
   for (const part of notExercised) console.error(`Not exercised: ${part}.`);
 } catch (error) {
