@@ -64,15 +64,21 @@ const LAB_2017: Files = {
   'src/debugging/text.go': 'package debugging\nconst Text = "text"\n',
 };
 
-/** One short run in which all servers lose power after the first snapshot. */
-const SHORT = [
-  'duration=2s',
-  'clients=2',
-  'network.latency=2ms',
-  'workload.think=40ms',
-  'faults=[{at: 1500ms, kind: power-loss, target: servers, for: 10ms}, {at: 100ms, kind: isolate, target: n2, for: 600ms}]',
-].flatMap((setting) => ['--set', setting]);
-const QUICK = ['--seeds', '1', '-j', '0', '--verify-determinism', '0', ...SHORT];
+/** Describes a short run in which n2 falls behind, and all servers later lose power. */
+const createSettings = (powerLossMs: number): string[] =>
+  [
+    `duration=${powerLossMs + 500}ms`,
+    `faults=[{at: ${powerLossMs}ms, kind: power-loss, target: servers, for: 10ms}, {at: 100ms, kind: isolate, target: n2, for: 100ms}]`,
+    'clients=2',
+    'disk.sync=1ms',
+    'network.latency=2ms',
+    'workload.think=40ms',
+  ].flatMap((setting) => ['--set', setting]);
+const ONE_SEED = ['--seeds', '1', '-j', '0', '--verify-determinism', '0'];
+/** The power fails after the first snapshot. */
+const QUICK = [...ONE_SEED, '--no-shrink', ...createSettings(1_500)];
+/** A node that panics would otherwise restart until the liveness bound. */
+const UNTIL_HEAL = ['--set', 'liveness=none'];
 
 function createWorkshop(files: Files) {
   const [workshop, lab] = [new Workshop(), new Workshop()];
@@ -108,36 +114,39 @@ describe('the kit for the Raft lab', { ...skipUnless(hasGo, 'needs Go'), timeout
     ['2021', LAB_2021, []],
     ['2017', LAB_2017, ['snapshots']],
   ])('passes a correct node in the layout of %s', (_, files, notExercised) => {
-    const { code, output } = createWorkshop(files).fuzz([...QUICK, '--no-shrink']);
+    const { code, output } = createWorkshop(files).fuzz(QUICK);
     expect(code, output).toBe(0);
     expect(output.match(/(?<=^Not exercised: )\w+/gm) ?? []).toEqual(notExercised);
   });
 
-  test('finds, shrinks and replays a snapshot that was not saved', () => {
-    const code = PAXOS.replace('state.Bytes(), p.latest.Snapshot', 'state.Bytes(), nil');
+  test('finds, shrinks and replays a log that was not saved', () => {
+    const code = PAXOS.replace('Encode(p.register)', 'Encode(Register{})');
     const { workshop, fuzz } = createWorkshop(createLab2025(code));
-    const found = fuzz([...QUICK, '--shrink-runs', '6']);
+    const settings = [...createSettings(500), '--set', 'workload.operations=8'];
+    const found = fuzz([...ONE_SEED, ...settings, '--shrink-runs', '8']);
     expect(found.code, found.output).toBe(1);
-    expect(found.output).toContain('applyCh delivered index');
-    expect(found.output).toContain('faults 2 -> 1');
+    expect(found.output, found.output).toMatch(/Shrunk run.*faults 2 -> 1/);
     const [, hash] = /--expect (\w+)/.exec(found.output)!;
     const replay = workshop.spawned([
       'replay',
       SIMULATION,
       '--seed',
       '1',
-      ...SHORT,
+      ...settings,
       '--expect',
       hash!,
     ]);
-    expect(replay.stdout, replay.stderr).toContain('applyCh delivered index');
-    expect(replay.code).not.toBe(3);
+    expect(replay.code, replay.stdout + replay.stderr).toBe(1);
+    expect(replay.stdout).toContain(hash);
   });
 
-  test('finds servers that apply different commands', () => {
-    const code = PAXOS.replace('log[applied]}', 'log[applied] + "  "[:p.me]}');
-    const { output } = createWorkshop(createLab2025(code)).fuzz([...QUICK, '--no-shrink']);
-    expect(output).toContain('applied different commands');
+  test.each([
+    ['applyCh delivered index', 'state.Bytes(), p.latest.Snapshot', 'state.Bytes(), nil', 1_500],
+    ['applied different commands', 'log[applied]}', 'log[applied] + "  "[:p.me]}', 300],
+  ])('reports "%s"', (message, correct, mistake, powerLossMs) => {
+    const { fuzz } = createWorkshop(createLab2025(PAXOS.replace(correct, mistake)));
+    const settings = [...createSettings(powerLossMs), ...UNTIL_HEAL];
+    expect(fuzz([...ONE_SEED, '--no-shrink', ...settings]).output).toContain(message);
   });
 
   test('names the parts of the lab that are not written yet', () => {

@@ -6,7 +6,7 @@ import (
 	"bytes"
 	"fmt"
 	"math/rand"
-	"slices"
+	"strings"
 	"sync"
 	"time"
 
@@ -127,7 +127,7 @@ func (p *Paxos) choose(commands []string) []string {
 			commands = append(commands, <-p.commands)
 		}
 		for _, command := range commands {
-			if !slices.Contains(log, command) {
+			if !strings.Contains(strings.Join(log, "\n"), command) {
 				log = append(log, command)
 			}
 		}
