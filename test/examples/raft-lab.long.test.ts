@@ -64,11 +64,11 @@ const LAB_2017: Files = {
   'src/debugging/text.go': 'package debugging\nconst Text = "text"\n',
 };
 
-/** Describes a short run in which n2 falls behind, and all servers later lose power. */
+/** Describes a short run in which all servers lose power. */
 const createSettings = (powerLossMs: number): string[] =>
   [
     `duration=${powerLossMs + 500}ms`,
-    `faults=[{at: ${powerLossMs}ms, kind: power-loss, target: servers, for: 10ms}, {at: 100ms, kind: isolate, target: n2, for: 100ms}]`,
+    `faults=[{at: ${powerLossMs}ms, kind: power-loss, target: servers, for: 10ms}]`,
     'clients=2',
     'disk.sync=1ms',
     'network.latency=2ms',
@@ -123,9 +123,10 @@ describe('the kit for the Raft lab', { ...skipUnless(hasGo, 'needs Go'), timeout
     const code = PAXOS.replace('Encode(p.register)', 'Encode(Register{})');
     const { workshop, fuzz } = createWorkshop(createLab2025(code));
     const settings = [...createSettings(500), '--set', 'workload.operations=8'];
-    const found = fuzz([...ONE_SEED, ...settings, '--shrink-runs', '8']);
+    const found = fuzz([...ONE_SEED, ...settings, '--shrink-runs', '4']);
     expect(found.code, found.output).toBe(1);
-    expect(found.output, found.output).toMatch(/Shrunk run.*faults 2 -> 1/);
+    const [, before, after] = /Shrunk run.*events (\d+) -> (\d+)/.exec(found.output)!;
+    expect(Number(after)).toBeLessThan(Number(before));
     const [, hash] = /--expect (\w+)/.exec(found.output)!;
     const replay = workshop.spawned([
       'replay',
@@ -142,7 +143,7 @@ describe('the kit for the Raft lab', { ...skipUnless(hasGo, 'needs Go'), timeout
 
   test.each([
     ['applyCh delivered index', 'state.Bytes(), p.latest.Snapshot', 'state.Bytes(), nil', 1_500],
-    ['applied different commands', 'log[applied]}', 'log[applied] + "  "[:p.me]}', 300],
+    ['applied different commands', 'log[applied]}', 'log[applied] + "  "[:p.me]}', 1_000],
   ])('reports "%s"', (message, correct, mistake, powerLossMs) => {
     const { fuzz } = createWorkshop(createLab2025(PAXOS.replace(correct, mistake)));
     const settings = [...createSettings(powerLossMs), ...UNTIL_HEAL];

@@ -33,6 +33,7 @@ type Paxos struct {
 	mu        sync.Mutex
 	peers     []*labrpc.ClientEnd
 	me, won   int
+	starts    int
 	persister *tester.Persister
 	register  Register
 	// The latest snapshot of any server.
@@ -55,6 +56,10 @@ func Make(peers []*labrpc.ClientEnd, me int,
 func (p *Paxos) GetState() (int, bool) { return p.won, p.won == p.register.Promised }
 
 func (p *Paxos) Start(command interface{}) (int, int, bool) {
+	// A refusal sends the client to another server, which has to catch up.
+	if p.starts++; p.starts%6 == 0 {
+		return 0, 0, false
+	}
 	p.commands <- command.(string)
 	return 0, 0, true
 }
