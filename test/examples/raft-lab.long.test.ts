@@ -1,29 +1,18 @@
-import { spawnSync } from 'node:child_process';
-import { mkdirSync, readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
-import { dirname, join } from 'node:path';
-import { describe, expect, onTestFinished, test } from 'vitest';
+import { describe, expect, test } from 'vitest';
 
-import { environment, Workshop } from '../e2e/cli.ts';
-import { skipUnless } from '../support/skip.ts';
+import {
+  createLab2025,
+  createSettings,
+  createWorkshop,
+  ONE_SEED,
+  PAXOS,
+  TESTER,
+  WITH_GO,
+  type Files,
+} from './raft-lab/labs.ts';
 
-const FUZZ = join(import.meta.dirname, '../../examples/raft-lab/fuzz.mjs');
 const SIMULATION = 'raft-lab-build/simulation.mjs';
-const PAXOS = readFileSync(join(import.meta.dirname, 'raft-lab/paxos.go'), 'utf8');
-const hasGo = spawnSync('go', ['version']).status === 0;
-
-type Files = Readonly<Record<string, string>>;
-
-/** Files of a tester. They do not compile, so the build must leave them out. */
-const TESTER = 'package raft\nimport "testing"\nvar _ = missing\n';
 const PERSISTER = 'package raft\ntype Persister struct{ missing }\n';
-const SERVER = 'package raft\ntype rfsrv struct{ missing }\n';
-
-const createLab2025 = (code = PAXOS): Files => ({
-  'src/go.mod': 'module 6.5840\n\ngo 1.22\n\nrequire example.com/unused v1.0.0\n',
-  'src/raft1/raft.go': code,
-  'src/raft1/test.go': TESTER,
-  'src/raft1/server.go': SERVER,
-});
 
 const OLD_PAXOS = PAXOS.replaceAll(/\t"6.5840\/(raftapi|tester1)"\n|raftapi\.|tester\./g, '');
 const APPLY_MSG = `package raft
@@ -64,51 +53,9 @@ const LAB_2017: Files = {
   'src/debugging/text.go': 'package debugging\nconst Text = "text"\n',
 };
 
-/** Describes a short run in which all servers lose power. */
-const createSettings = (powerLossMs: number): string[] =>
-  [
-    `duration=${powerLossMs + 500}ms`,
-    `faults=[{at: ${powerLossMs}ms, kind: power-loss, target: servers, for: 10ms}]`,
-    'clients=2',
-    'disk.sync=1ms',
-    'network.latency=2ms',
-    'workload.think=40ms',
-  ].flatMap((setting) => ['--set', setting]);
-const ONE_SEED = ['--seeds', '1', '-j', '0', '--verify-determinism', '0'];
 /** The power fails after the first snapshot. */
 const QUICK = [...ONE_SEED, '--no-shrink', ...createSettings(1_500)];
-/** A node that panics would otherwise restart until the liveness bound. */
-const UNTIL_HEAL = ['--set', 'liveness=none'];
-
-function createWorkshop(files: Files) {
-  const [workshop, lab] = [new Workshop(), new Workshop()];
-  onTestFinished(() => {
-    workshop.remove();
-    lab.remove();
-  });
-  for (const [name, text] of Object.entries(files)) {
-    mkdirSync(dirname(lab.path(name)), { recursive: true });
-    writeFileSync(lab.path(name), text);
-  }
-  const listChanges = () =>
-    readdirSync(lab.folder, { recursive: true, encoding: 'utf8' }).map((name) => [
-      name,
-      statSync(lab.path(name)).mtimeMs,
-    ]);
-  const fuzz = (args: readonly string[], { cwd = workshop.folder, env = {} } = {}) => {
-    const before = listChanges();
-    const { status, stdout, stderr } = spawnSync(process.execPath, [FUZZ, lab.folder, ...args], {
-      cwd,
-      env: environment({ env }),
-      encoding: 'utf8',
-    });
-    expect(listChanges()).toEqual(before);
-    return { code: status, output: stdout + stderr };
-  };
-  return { workshop, lab, fuzz };
-}
-
-describe('the kit for the Raft lab', { ...skipUnless(hasGo, 'needs Go'), timeout: 900_000 }, () => {
+describe('the kit for the Raft lab', WITH_GO, () => {
   test.each([
     ['2025', createLab2025(), []],
     ['2021', LAB_2021, []],
@@ -139,15 +86,6 @@ describe('the kit for the Raft lab', { ...skipUnless(hasGo, 'needs Go'), timeout
     ]);
     expect(replay.code, replay.stdout + replay.stderr).toBe(1);
     expect(replay.stdout).toContain(hash);
-  });
-
-  test.each([
-    ['applyCh delivered index', 'state.Bytes(), p.latest.Snapshot', 'state.Bytes(), nil', 1_500],
-    ['applied different commands', 'log[applied]}', 'log[applied] + "  "[:p.me]}', 1_000],
-  ])('reports "%s"', (message, correct, mistake, powerLossMs) => {
-    const { fuzz } = createWorkshop(createLab2025(PAXOS.replace(correct, mistake)));
-    const settings = [...createSettings(powerLossMs), ...UNTIL_HEAL];
-    expect(fuzz([...ONE_SEED, '--no-shrink', ...settings]).output).toContain(message);
   });
 
   test('names the parts of the lab that are not written yet', () => {
