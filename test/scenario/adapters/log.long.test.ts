@@ -102,11 +102,10 @@ describe('the option adapter', () => {
     expect(
       new Set(runs.map(({ clients, network }) => `${clients.length} ${network.lossPpm}`)),
     ).toEqual(new Set(['2 30000']));
-    const kinds = runs.flatMap(({ nemesis }) => Object.keys(nemesis!.profile.weights));
+    const profiles = runs.flatMap(({ nemesis }) => nemesis?.profile ?? []);
+    const kinds = profiles.flatMap(({ weights }) => Object.keys(weights));
     expect(kinds).toContain('isolate-leader');
     expect(kinds.filter((kind) => /kill(?!-client)|power|crash|disk|sync/.test(kind))).toEqual([]);
-    expect(Math.min(...runs.map(({ nemesis }) => nemesis!.profile.forMaxUs))).toBeGreaterThan(
-      2_000_000,
-    );
+    expect(Math.min(...profiles.map(({ forMaxUs }) => forMaxUs))).toBeGreaterThan(2_000_000);
   });
 });
