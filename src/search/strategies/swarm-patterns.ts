@@ -223,21 +223,32 @@ const LEADER_RELAY: Pattern = {
 };
 
 /**
- * Restarts all servers at each election, while two of them cannot hear each other. One of those can
- * then ask for the votes of the same term again.
+ * Restarts all servers at each election, while one of them is down for every other one, or two
+ * cannot hear each other. That server can then ask for the votes of the same term again.
  */
 const ELECTION_BLACKOUTS: Pattern = {
   name: 'vote',
   sizes: [3],
   fits: (cast) => mayDepose(cast) && mayCrashAll(cast),
-  draw: (cast, stream) => ({
-    thinkMs: cast.timeoutMs,
-    disk: { unsynced: 'none' },
-    faults: [
-      ...(cast.allows('bridge') ? [{ at: '0s', kind: 'bridge' } as const] : []),
-      ...listElections(cast, stream).map((start) => ({ ...start, ...crashAll(cast, stream) })),
-    ],
-  }),
+  draw(cast, stream) {
+    const elections = listElections(cast, stream);
+    const absences = elections.flatMap(({ at, when }, index): Draft[] => {
+      const start = elections[index - 1] ?? { at: '0s' };
+      const until = when === undefined ? at! : { when };
+      return index % 2 === 0
+        ? [{ ...start, until, kind: 'kill', target: stream.pick(cast.servers) }]
+        : [];
+    });
+    const isBridged = cast.allows('bridge') && stream.chance(333_000);
+    return {
+      thinkMs: cast.timeoutMs,
+      disk: { unsynced: 'none' },
+      faults: [
+        ...(isBridged ? [{ at: '0s', kind: 'bridge' } as const] : absences),
+        ...elections.map((start) => ({ ...start, ...crashAll(cast, stream) })),
+      ],
+    };
+  },
 };
 
 /** Restarts all servers several times, also while their writes wait for an fsync. */
@@ -262,6 +273,36 @@ const BLACKOUTS: Pattern = {
       thinkMs: timeoutMs * stream.pick([1 / 3, 1]),
       disk: { unsynced: stream.pick(['none', 'prefix', 'prefix']), torn: '100%' },
       faults,
+    };
+  },
+};
+
+/**
+ * Kills the servers amid their writes, and cuts the power before they write again. Meanwhile they
+ * may serve what only the page cache holds.
+ */
+const UNSYNCED_RECOVERY: Pattern = {
+  name: 'recovery',
+  sizes: [3],
+  fits: (cast) => cast.allows('kill-at-write') && cast.allows('power-loss-at-write'),
+  draw(cast, stream) {
+    const { timeoutMs } = cast;
+    const strike = (atMs: number, kind: Draft['kind'], maxChanges: number): Draft => ({
+      at: ms(atMs),
+      for: ms(timeoutMs / 2),
+      kind,
+      target: 'servers',
+      nth: stream.between(1, maxChanges),
+    });
+    return {
+      thinkMs: timeoutMs / 3,
+      disk: { unsynced: 'none' },
+      faults: listTimesMs(cast, () => drawMs(stream, 2 * timeoutMs, 3 * timeoutMs)).flatMap(
+        (at) => [
+          strike(at - timeoutMs, 'kill-at-write', 6),
+          strike(at - timeoutMs / 2 + 1, 'power-loss-at-write', 2),
+        ],
+      ),
     };
   },
 };
@@ -294,5 +335,6 @@ export const PATTERNS: readonly Pattern[] = [
   LEADER_RELAY,
   ELECTION_BLACKOUTS,
   BLACKOUTS,
+  UNSYNCED_RECOVERY,
   SPLIT_WITH_COPIES,
 ];
