@@ -22,7 +22,7 @@ const GO_ENV = {
   GOWORK: 'off',
   GOFLAGS: '-mod=mod',
 };
-/** What a Raft may use from the tester's files in its package, which the build leaves out. */
+/** Declarations that a Raft may use from the tester's files, which the build leaves out. */
 const TESTER_DECLARATIONS = {
   Persister: 'type Persister = tester.Persister',
   clone: 'func clone(data []byte) []byte { return append([]byte{}, data...) }',
