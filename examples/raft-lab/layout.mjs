@@ -50,7 +50,7 @@ export function readLab(path, goRoot) {
     for (const source of readSources(directory)) {
       if (directory === folder && TESTER.test(source.code) && !MAKE.test(source.code)) continue;
       const text = rewriteImports(source, (name) => resolveImport(name, source.path));
-      packages.get(importPath).push({ ...source, text });
+      packages.get(importPath).push({ ...source, text: rewriteFieldReads(text) });
     }
     return importPath;
   };
@@ -163,6 +163,13 @@ function rewriteImports({ text, code }, rename) {
     result = result.slice(0, index) + renamed + result.slice(index + block.length);
   }
   return result;
+}
+
+/** Until 2024, the Persister was in the Raft's package, so a Raft could read its private fields. */
+function rewriteFieldReads(text) {
+  return text
+    .replaceAll(/(?<=\bpersister\.)raftstate\b/g, 'ReadRaftState()')
+    .replaceAll(/(?<=\bpersister\.)snapshot\b/g, 'ReadSnapshot()');
 }
 
 function isDirectory(path) {

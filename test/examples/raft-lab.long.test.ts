@@ -38,13 +38,15 @@ func (p *Paxos) CondInstallSnapshot(term, index int, snapshot []byte) bool { ret
   ),
   'src/go.mod': 'module 6.824\n\ngo 1.15\n',
 };
-/** GOPATH and relative imports, a package of the student's, the first ApplyMsg, and no snapshots. */
+/** GOPATH, relative imports, a student's package, private fields, the first ApplyMsg, no snapshots. */
 const LAB_2017: Files = {
   ...createOldLab(
     OLD_PAXOS.replace('"6.5840/labgob"', '"labgob"\n"debugging"')
       .replace('6.5840/labrpc', '../labrpc')
       .replace('"debug output on stdout"', 'debugging.Text')
       .replace(/\.Save\(.*/, '.SaveRaftState(clone(state.Bytes()))')
+      .replace('ReadRaftState()', 'raftstate')
+      .replace('ReadSnapshot()', 'snapshot')
       .replace(') Snapshot(', ') Compact(')
       .replace(/applyCh <- ApplyMsg\{SnapshotValid.*/, '')
       .replace('CommandValid: true, CommandIndex', 'Index'),
