@@ -11,10 +11,10 @@ import {
 it.each<[FaultSelector, string]>([
   [PLAIN_KILL, 'kill-leader kill-one kill-minority'],
   [['restarts', 'hits-clients'], 'kill-client long-kill-client'],
-  [['loses-unsynced-data', 'hits-many'], 'power-loss-majority failed-sync'],
+  [['loses-unsynced-data', 'hits-many'], 'power-loss-majority power-loss-all failed-sync'],
   [['loses-synced-data', '!hits-one', '!hits-leader'], 'disk-loss'],
   [['jumps-clock'], 'clock-jump clock-jump-all'],
-  [['duplicates-messages', 'hits-servers'], 'duplicate late-copy'],
+  [['duplicates-messages', 'hits-servers'], 'duplicate late-copy late-reply'],
   [['pauses', 'hits-leader'], 'pause-leader'],
 ])('%j selects %s', (selector, names) => {
   expect(selectFaults(selector).join(' ')).toBe(names);
