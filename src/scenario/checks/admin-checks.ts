@@ -2,7 +2,14 @@
 
 import { fact, type Fact } from '../../checker/index.ts';
 import { createViolation, type InvariantViolation } from '../../protocols/index.ts';
-import type { AdminKind, AdminRequest, NodeId, Operator, RequestKind } from '../../sim/index.ts';
+import {
+  splitGroups,
+  type AdminKind,
+  type AdminRequest,
+  type NodeId,
+  type Operator,
+  type RequestKind,
+} from '../../sim/index.ts';
 import { nameAdminProperty } from '../model/property-names.ts';
 import { SetupError } from '../run/setup-error.ts';
 import type { World } from '../run/world.ts';
@@ -22,6 +29,9 @@ interface Phase {
 
 const NO_LEADER =
   'adapter.admin: \'transfer-leadership\' needs to know the leader, but no server reported one. Call lead(term) in the adapter, or write "splitbrain: leader TERM" to the stderr of a Maelstrom node.';
+
+/** The fewest voters that can spare one. */
+const SMALL_CLUSTER = 3;
 
 export class AdminChecks {
   readonly #world: World;
@@ -81,6 +91,7 @@ export class AdminChecks {
     }
     if (counts.has('remove-member')) {
       yield* this.#removeOne();
+      if (this.#world.scenario.subject.core !== undefined) yield* this.#requireSmallerQuorum();
       checked.add('remove-member');
       yield* this.addAll();
       checked.add('add-member');
@@ -102,7 +113,7 @@ export class AdminChecks {
   }
 
   *#removeOne(): Steps {
-    const node = this.#pick(this.#operator.servers);
+    const node = this.#pick(this.#operator.voters.list('voter'));
     const name = this.#world.simulation.nameOf(node);
     yield* this.#request('remove-member', node);
     const failure = fact`${name} was removed, and then no write succeeded`;
@@ -110,6 +121,29 @@ export class AdminChecks {
       () => this.#createViolation('remove-member', [node], failure),
       this.#phase.write(),
     );
+  }
+
+  /** Only a majority that is too small for the original cluster shows that removals count. */
+  *#requireSmallerQuorum(): Steps {
+    const { network, simulation } = this.#world;
+    const operator = this.#operator;
+    const listVoters = (): NodeId[] => operator.voters.list('voter');
+    if (listVoters().length < SMALL_CLUSTER) return;
+    while (listVoters().length > SMALL_CLUSTER) yield* this.#removeOne();
+    const spare = this.#pick(listVoters().filter((node) => node !== operator.findLeader()));
+    const quorum = listVoters().filter((node) => node !== spare);
+    const others = operator.servers.filter((node) => !quorum.includes(node));
+    const links = splitGroups([quorum, ...others.map((node) => [node])]);
+    const effect = { count: 0 };
+    const name = (nodes: readonly NodeId[]): string[] => nodes.map((id) => simulation.nameOf(id));
+    const removed = operator.voters.list('removed');
+    const failure = fact`the removal of ${name(removed)} left ${name(quorum)} with a majority, but alone they completed no write`;
+    for (const [from, to] of links) network.cut(from, to, effect);
+    yield* this.#require(
+      () => this.#createViolation('remove-member', removed, failure),
+      this.#phase.write(),
+    );
+    for (const [from, to] of links) network.uncut(from, to, effect);
   }
 
   /** While any server keeps running, it hides what the others lose. */

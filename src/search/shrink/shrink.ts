@@ -355,11 +355,13 @@ function collectFindings(
 }
 
 function measureSize(document: ScenarioDocument, result: RunResult | null): ShrinkSize {
-  const { topology, script, faults = [], nemesis, duration } = document;
+  const { topology, script, workload, faults = [], nemesis, duration } = document;
+  const { script: generated } =
+    workload === undefined || result === null ? {} : withExplicitOperations(document, result);
   return {
-    // If the nemesis still generates the faults, only the run knows their number.
+    // If faults or operations are still generated, only the run knows their number.
     faults: nemesis === undefined ? faults.length : (result?.schedule ?? faults).length,
-    operations: (script ?? []).length,
+    operations: (generated ?? script ?? []).length,
     clients: expandNames(topology.clients, 'c').length,
     servers: expandNames(topology.servers, 'n').length,
     durationUs: parseDurationUs(duration),

@@ -1,5 +1,7 @@
 // Adds the operations that an adapter offers to the random faults of a swarm run.
 
+import type { ProtocolDefinition } from '../../protocols/index.ts';
+import { toRunSubject } from '../../scenario/index.ts';
 import {
   NEMESIS_GENERATORS,
   selectFaults,
@@ -7,6 +9,7 @@ import {
   type NemesisKind,
   type RandomStream,
 } from '../../sim/index.ts';
+import type { ScenarioDocument } from '../documents/document.ts';
 
 type Weights = Partial<Record<NemesisKind, number>>;
 
@@ -18,6 +21,17 @@ const SHARES = [1 / 4, 1 / 2];
 /** An addition without a removed server does nothing, and a full restart stops all progress. */
 const WEIGHTS: Weights = { 'add-member': 4, 'graceful-shutdown-all': 1 };
 const USUAL_WEIGHT = 3;
+
+/** A scenario that names another profile, or its own weights, gets no operations. */
+export function listOffers(
+  { nemesis }: ScenarioDocument,
+  protocol: ProtocolDefinition | undefined,
+): readonly AdminKind[] | undefined {
+  const { profile = 'default', weights } =
+    typeof nemesis === 'string' ? { profile: nemesis } : (nemesis ?? {});
+  if (protocol === undefined || profile !== 'default' || weights !== undefined) return undefined;
+  return toRunSubject(protocol).adapter?.admin?.offers;
+}
 
 export function listOfferedFaults(offers: readonly AdminKind[] = []): NemesisKind[] {
   return selectFaults(['needs-offer']).filter((kind) =>

@@ -18,7 +18,7 @@ import {
 } from '../../sim/index.ts';
 import type { ScenarioDocument } from '../documents/document.ts';
 import { isSuite } from '../documents/suite.ts';
-import { drawAdminWeights } from './swarm-admin.ts';
+import { drawAdminWeights, listOffers } from './swarm-admin.ts';
 
 type Weights = Partial<Record<NemesisKind, number>>;
 
@@ -94,8 +94,6 @@ export function drawNemesis(
   const outages = protocol?.campaign?.holderOutages?.filter((kind) => base[kind]) ?? [];
   const gapMs = stream.pick(isAimed ? [40, 80, 150] : [60, 150, 400]);
   const forMs = stream.pick(isAimed ? [100, 150, 200] : [60, 200, 600]);
-  const isOpen = settings.weights === undefined && (settings.profile ?? 'default') === 'default';
-  const admin = isOpen && protocol ? toRunSubject(protocol).adapter?.admin : undefined;
   return {
     // A crash loop adds little on a disk that writes in order.
     ...(CRASH_LOOPS.some((kind) => kind in short) && {
@@ -109,7 +107,7 @@ export function drawNemesis(
         ...Object.fromEntries(outages.map((kind) => [kind, 1])),
         ...short,
         ...long,
-        ...drawAdminWeights(admin?.offers, short, stream),
+        ...drawAdminWeights(listOffers(document, protocol), short, stream),
       },
       ...(Object.keys(short).length > 0 && {
         gap: [`${gapMs}ms`, `${gapMs * 4}ms`],

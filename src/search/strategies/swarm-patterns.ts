@@ -260,12 +260,13 @@ const BLACKOUTS: Pattern = {
     const { timeoutMs } = cast;
     const faults = listTimesMs(cast, () => drawMs(stream, 2 * timeoutMs, 4 * timeoutMs)).flatMap(
       (at): Draft[] => {
-        const start = { at: ms(at - timeoutMs / 4), until: ms(at + 1), target: 'servers' };
+        const start = { at: ms(at - timeoutMs), until: ms(at + 1), target: 'servers' };
         const preludes: Draft[][] = [[]];
         if (cast.allows('stalled-disk')) preludes.push([{ ...start, kind: 'stalled-disk' }]);
         // A blocking fsync leaves no moment between two events at which a write is not durable.
         if (cast.allows('power-loss-all') && cast.allows('power-loss-at-write'))
-          preludes.push([{ ...start, kind: 'power-loss-at-write', nth: stream.between(2, 4) }]);
+          for (const nth of [2, stream.between(3, 6)])
+            preludes.push([{ ...start, kind: 'power-loss-at-write', nth }]);
         return [...stream.pick(preludes), { at: ms(at), ...crashAll(cast, stream) }];
       },
     );
@@ -327,6 +328,34 @@ const SPLIT_WITH_COPIES: Pattern = {
   },
 };
 
+/**
+ * Asks a leader in a minority to remove two of the others. If it accepts the second change before
+ * the first is committed, both sides have a majority (Ongaro's thesis, section 4.1).
+ */
+const OVERLAPPING_REMOVALS: Pattern = {
+  name: 'removals',
+  sizes: [5],
+  fits: (cast) => cast.servers.length >= 5 && cast.allows('remove-member') && cast.allows('halves'),
+  draw(cast, stream) {
+    const { timeoutMs } = cast;
+    const episodes = listTimesMs(cast, () => drawMs(stream, 6 * timeoutMs, 7 * timeoutMs));
+    return {
+      thinkMs: timeoutMs / 3,
+      faults: episodes.flatMap((endMs): Draft[] => {
+        const [near, ...far] = stream.shuffle(cast.servers) as [string, ...string[]];
+        const [at, until] = [ms(endMs - 4 * timeoutMs), ms(endMs)];
+        return [
+          { at, until, kind: 'partition', groups: [['leader', near], ['rest']] },
+          ...far.slice(0, 2).flatMap((target): Draft[] => [
+            { at, for: ms(timeoutMs), kind: 'remove-member', target },
+            { at: until, kind: 'add-member', target },
+          ]),
+        ];
+      }),
+    };
+  },
+};
+
 export const PATTERNS: readonly Pattern[] = [
   DOUBLE_FAILOVER,
   EARLY_ELECTIONS,
@@ -337,4 +366,5 @@ export const PATTERNS: readonly Pattern[] = [
   BLACKOUTS,
   UNSYNCED_RECOVERY,
   SPLIT_WITH_COPIES,
+  OVERLAPPING_REMOVALS,
 ];

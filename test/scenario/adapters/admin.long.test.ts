@@ -86,6 +86,7 @@ describe('operations as faults', () => {
   test.each<[string, string, Options?]>([
     ['addition refused', 'add-member-succeeds'],
     ['addition ignored', 'logs-converge', { faults: [REMOVE_N4] }],
+    ['changes ignored', 'remove-member-succeeds'],
     ['removal hangs', 'remove-member-succeeds'],
     ['no transfer', 'transfer-leadership-succeeds'],
     ['shutdown hangs', 'graceful-shutdown-succeeds'],

@@ -4,14 +4,7 @@ import {
   simulation,
   type SimulationDefinition,
 } from '../../../src/scenario/define/define-simulation.ts';
-import {
-  getOutcome,
-  runScenarioAsync,
-  SetupError,
-  type AdapterOptions,
-} from '../../../src/scenario/index.ts';
-import { compileDocument } from '../../../src/search/documents/document.ts';
-import { applySwarm } from '../../../src/search/strategies/swarm.ts';
+import { getOutcome, SetupError, type AdapterOptions } from '../../../src/scenario/index.ts';
 import { ScenarioError } from '../../../src/util/index.ts';
 import { runServices } from '../run-services.ts';
 import { generate } from './run-adapter.ts';

@@ -39,8 +39,8 @@ class OperatedRaft extends Raft {
   }
 
   change(members) {
-    if (this.role !== 'leader' || this.isChanging || !this.mayCommit(this.commitIndex))
-      return false;
+    const mustWait = this.isChanging && mistake !== 'changes overlap';
+    if (this.role !== 'leader' || mustWait || !this.mayCommit(this.commitIndex)) return false;
     return new Promise((resolve) => {
       this.waiting.set(this.store.log.length + 1, resolve);
       this.propose(members);
@@ -103,6 +103,7 @@ export function server({ name, servers, directory, send, apply, lead }) {
     ...{
       'addition refused': { addMember: () => Promise.reject(new Error('the cluster is full')) },
       'addition ignored': { addMember: () => Promise.resolve() },
+      'changes ignored': { addMember: async () => {}, removeMember: async () => {} },
       'removal hangs': { removeMember: never },
       'removal never confirmed': {
         removeMember: (member) => raft.change(without(member)) && never(),
