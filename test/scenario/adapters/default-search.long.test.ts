@@ -6,6 +6,7 @@ import {
   waitForServices,
   type AdapterOptions,
 } from '../../../src/scenario/index.ts';
+import { ADMIN_KINDS } from '../../../src/sim/index.ts';
 import { generate, listFailed, runAdapter } from './run-adapter.ts';
 
 type Definition = Omit<SimulationDefinition, 'name'>;
@@ -52,6 +53,7 @@ describe('the default search finds', () => {
     [
       'counts copies',
       'linearizable',
+      // Not product wording: it is the value of an option.
       define('store', 'programs/quorum-register.mjs', { assumes: ['keeps no state on disk'] }),
     ],
     [
@@ -60,8 +62,13 @@ describe('the default search finds', () => {
       define('lock', 'programs/lease-election.mjs', { assumes: ['clocks are accurate'] }),
     ],
     ['does not sync the rename', 'election-safety', define('lock', 'programs/term-election.mjs')],
+    [
+      'changes overlap',
+      'state-machine-safety',
+      define('log', 'programs/operated-raft.mjs', { admin: ADMIN_KINDS }),
+    ],
     ['parses half a line', 'no-exceptions', defineLineStore()],
-  ])('a server that %s', async (MISTAKE, property, definition) => {
+  ])('the mistake "%s"', async (MISTAKE, property, definition) => {
     expect(await search(definition, { MISTAKE })).toContain(property);
   });
 
@@ -93,6 +100,7 @@ test('a trigger sees the changes of files', async () => {
 test.each<[AdapterOptions['assumes'], RegExp]>([
   [['servers do not crash'], /^(kill|power-loss)/],
   [['does not call fsync'], /^power-loss/],
+  // Not product wording: it is the value of an option.
   [['messages arrive in order and once'], /^late/],
 ])('the patterns respect the assumption %s', (assumes, kinds) => {
   const listKinds = (adapter: Partial<AdapterOptions>): string[] =>
