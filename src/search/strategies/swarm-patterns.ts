@@ -368,3 +368,11 @@ export const PATTERNS: readonly Pattern[] = [
   SPLIT_WITH_COPIES,
   OVERLAPPING_REMOVALS,
 ];
+
+/** Known bugs of the built-in protocols need the last three, so those get twice the runs. */
+export const PROTOCOL_PATTERNS: readonly Pattern[] = [
+  ...PATTERNS,
+  DOUBLE_FAILOVER,
+  EARLY_ELECTIONS,
+  RETURNING_LEADER,
+];

@@ -3,6 +3,7 @@ import { describe, expect, it } from 'vitest';
 
 import { benchShrink, scheduleSize, SHRINK_CASES } from '../../../src/bench/speed/shrink-bench.ts';
 import { readSubject, type Subject } from '../../../src/search/documents/document.ts';
+import { shrink } from '../../../src/search/shrink/shrink.ts';
 
 const read = (name: string): Subject => {
   const file = new URL(`../../../scenarios/raft/${name}.yaml`, import.meta.url);
@@ -26,6 +27,20 @@ describe('the size of a schedule', () => {
     expect(scheduleSize(read('figure8-bug').document)).toBe(13 + 5 + 5);
     expect(scheduleSize(read('log-matching-no-check').document)).toBe(1 + 3 + 10);
   });
+});
+
+it('counts the operations of a workload that shrinking had no time to replace', () => {
+  const text = `{ name: stale, protocol: replication, config: { reads: random, shipEvery: 500ms },
+    duration: 2s, workload: { mix: { read: 1, write: 1 } }, properties: { linearizable: holds } }`;
+  const options = { limits: { maxRuns: 0 }, explain: false };
+  const { before, after, document } = shrink({
+    subject: readSubject(text, 'stale.yaml'),
+    seed: '1',
+    ...options,
+  });
+  expect(document.workload).toBeDefined();
+  expect(after.operations).toBeGreaterThan(0);
+  expect(after.operations).toBe(before.operations);
 });
 
 describe.each(BUGS)('failing seeds of the planted bug %s', (bug) => {
