@@ -187,7 +187,7 @@ test.each([
     const subject = { document, file: 'test', protocols: { test: protocol } };
     const { nemesis, network } = applySwarm(subject, `${seed}`, true);
     const isLossy = network?.loss !== '0%' || network.duplicate !== '0%';
-    return [...Object.keys((nemesis as { weights: object }).weights), isLossy && 'lossy'];
+    return [...Object.keys(nemesis?.weights ?? {}), isLossy && 'lossy'];
   }).flat();
   const kinds = ['halves', 'power-loss-one', 'failed-sync', 'late-copy', 'lossy'];
   expect(kinds.filter((kind) => drawn.includes(kind))).toEqual(expected);

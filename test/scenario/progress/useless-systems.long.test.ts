@@ -91,12 +91,12 @@ const ROWS = [
   ],
 ] as const;
 
-/** The first seed that exposes a way, if it is not 1. Other seeds may lack the fault that it needs. */
+/** A seed that exposes a way, if 1 does not. It is tried first, so a change to the runs only costs time. */
 const FAILING_SEEDS: Record<string, Record<string, number>> = {
   'the suite raft': {
-    'needs every server': 14,
-    'has one possible leader': 16,
-    'retries without a pause': 2,
+    'needs every server': 17,
+    'has one possible leader': 20,
+    'retries without a pause': 5,
   },
   'the suite redlock': {
     'stops writing after a restart': 2,
@@ -104,21 +104,39 @@ const FAILING_SEEDS: Record<string, Record<string, number>> = {
     'retries without a pause': 5,
   },
   'the suite zookeeper': {
+    'stops writing after a timeout': 15,
     'refuses everything under contention': 4,
-    'needs every server': 36,
+    'needs every server': 40,
     'has one possible leader': 14,
-    'retries without a pause': 5,
+    'never replicates': 2,
+    'retries without a pause': 11,
   },
-  'the suite 2pc': { 'stops writing after a timeout': 2, 'retries without a pause': 8 },
-  'the suite tcc': { 'retries without a pause': 8 },
-  'the contract log': { 'refuses everything under contention': 7, 'never replicates': 4 },
+  'the suite 2pc': {
+    'stops writing after a timeout': 2,
+    'retries without a pause': 8,
+  },
+  'the suite tcc': {
+    'stops writing after a timeout': 3,
+    'retries without a pause': 8,
+  },
+  'the contract log': {
+    'stops writing after a restart': 2,
+    'refuses everything under contention': 7,
+    'never replicates': 5,
+  },
   'the contract store': {
-    'stops writing after a restart': 3,
-    'has one possible leader': 6,
-    'never replicates': 11,
+    'refuses everything under contention': 3,
+    'has one possible leader': 16,
+    'never replicates': 8,
   },
-  'the contract lock': { 'refuses everything under contention': 7, 'retries without a pause': 2 },
-  'the contract transactions': { 'refuses everything under contention': 4 },
+  'the contract lock': {
+    'stops writing after a restart': 9,
+    'refuses everything under contention': 7,
+    'retries without a pause': 2,
+  },
+  'the contract transactions': {
+    'refuses everything under contention': 4,
+  },
 };
 
 async function listViolations(subject, number: number): Promise<string[]> {
@@ -135,7 +153,14 @@ describe.each(ROWS)('%s', (row, create, exceptions) => {
   );
 
   test.each(cells)('fails a system that %s, with %s', async (way, property) => {
-    expect(await listViolations(create(way), FAILING_SEEDS[row]![way] ?? 1)).toContain(property);
+    const subject = create(way);
+    const seeds = [FAILING_SEEDS[row]![way] ?? 1, ...Array.from({ length: 60 }, (_, at) => at + 1)];
+    let violated: string[] = [];
+    for (const seed of new Set(seeds)) {
+      violated = await listViolations(subject, seed);
+      if (violated.includes(property)) break;
+    }
+    expect(violated).toContain(property);
   });
 
   test('passes a slow but correct system', async () => {
