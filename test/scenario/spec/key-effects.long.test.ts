@@ -118,6 +118,7 @@ const KEYS: Record<string, [value: unknown, context?: object]> = {
   'disk.sync': ['30ms'],
   'disk.unsynced': ['none', outage],
   'disk.torn': ['100%', outage],
+  'disk.tornAt': ['sector', { ...outage, disk: { ...outage.disk, torn: '100%' } }],
   capacity: [{ service: '1ms' }],
   startDate: ['2030-01-01'],
   clocks: [{ n1: { offset: '1s', driftPpm: 100_000 } }],
