@@ -128,7 +128,7 @@ export const EXTENSION_POINTS: {
   replication: {
     classes: ['replica', 'region'],
     rules: ['mayVoteFor', 'hasSeen', 'hasSession', 'hasDependencies'],
-    mechanismChecks: ['no-needless-wait'],
+    mechanismChecks: [],
   },
   saga: {
     classes: ['coordinator', 'atCoordinator'],
