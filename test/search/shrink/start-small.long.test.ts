@@ -62,13 +62,12 @@ it("shrinks the adapter guide's example to two operations and no fault", async (
 });
 
 it.each([
-  ['store', 1, '123456789'],
-  ['lock', 0, '123456789'],
-  // With some seeds, the shrinker spends its runs before it has tried the one kill that suffices.
-  ['transactions', 1, '7'],
+  ['store', 1],
+  ['lock', 0],
+  ['transactions', 1],
 ])(
   'shrinks a bug behind a %s adapter to three operations and %i faults',
-  async (contract, faults, seeds) => {
+  async (contract, faults) => {
     const { scenario, protocol } = simulation({
       name: 'own',
       duration: '1s',
@@ -77,7 +76,7 @@ it.each([
     await waitForServices();
     const subject = { document: scenario, file: 'own.mjs', protocols: { own: protocol } };
     const { after, document } = await onNextMacrotask(() => {
-      const seed = [...seeds].find(
+      const seed = [...'123456789'].find(
         (one) => listViolations(runScenario(compileDocument(subject), { seed: one })).length > 0,
       )!;
       return shrink({ subject, seed, explain: false });

@@ -168,10 +168,12 @@ export interface CampaignHints {
     /** The mark that a new leader emits. */
     readonly mark: string;
     /** The timer that makes a follower start an election. */
-    readonly timer?: string;
+    readonly timer: string;
     /** A `config:` fragment under which that timer may safely fire early, so without leases. */
-    readonly config?: Readonly<Record<string, unknown>>;
+    readonly config: Readonly<Record<string, unknown>>;
   };
+  /** The mark of a new leader, for an adapter, whose timers have no names. @internal */
+  readonly leaderMark?: string;
   /**
    * The longest time that one lost message may block other nodes. A campaign with random links
    * derives its liveness bound from this, unless the protocol defines `liveness.recovery`.

@@ -62,7 +62,7 @@ export function createElectionContract(settings: AdapterSettings): Contract<Elec
       markTexts: { leader: ['becomes leader', 'becomes leader[ in term {term}]'] },
     },
     search: {
-      campaign: { variants: [], focuses: ELECTION_FOCUSES, elections: { mark: 'leader' } },
+      campaign: { variants: [], focuses: ELECTION_FOCUSES, leaderMark: 'leader' },
       goals: [
         {
           name: 'election of a second leader',

@@ -56,7 +56,7 @@ export function createLogContract({ quorum }: AdapterSettings): Contract<LogMoni
       markTexts: { leader: ['becomes leader', 'becomes leader in term {term}'] },
     },
     search: {
-      campaign: { variants: [], focuses: ELECTION_FOCUSES, elections: { mark: 'leader' } },
+      campaign: { variants: [], focuses: ELECTION_FOCUSES, leaderMark: 'leader' },
       goals: [
         {
           name: 'commit through a second server',
