@@ -1,5 +1,5 @@
 // The rules that keep the majorities of successive memberships overlapping.
-import { describe, expect, it } from 'vitest';
+import { describe, expect, it, vi } from 'vitest';
 
 import { createEntries } from './manual-cluster.ts';
 import { accepted, append, createSingleServer, elect } from './message-builders.ts';
@@ -75,6 +75,17 @@ describe('a leader', () => {
     confirm(1);
     expect([change(0, 1, 2), leave()]).toEqual([false, true]);
     expect(raft.membership).toMatchObject({ voters: [0, 1], outgoing: null });
+  });
+
+  it('leaves a joint phase only after a commit in its own term', () => {
+    const { raft, confirm, change } = createLeader({ membershipChange: 'joint', autoLeave: false });
+    confirm(1, 2);
+    change(0, 1);
+    confirm(1, 2);
+    const rule = vi.spyOn(raft, 'committedInOwnTerm').mockReturnValue(false);
+    expect(raft.leaveJoint()).not.toBeNull();
+    rule.mockRestore();
+    expect(raft.leaveJoint()).toBeNull();
   });
 
   it('does not commit a joint phase with the new majority alone', () => {
