@@ -17,7 +17,7 @@ const PINNED: Readonly<Record<string, number>> = {
   'follows-the-shorter-log': 7,
   'wall-clock-versions': 14,
   'does-not-write-back': 49,
-  'forgets-deletions-at-once': 330,
+  'forgets-deletions-at-once': 725,
   'old-tombstone-wins': 26,
   'tombstone-always-wins': 26,
   'last-arrival-wins': 6,
