@@ -18,13 +18,13 @@ async function runJson(line: string) {
   return { code, ...JSON.parse(stdout) };
 }
 
-// Each seed is the first of its suite that shows the bug.
+// Each seed shows the bug in its suite.
 it.each([
-  ['raft', 'stale-round-echoed', 50],
+  ['raft', 'stale-round-echoed', 86],
   ['raft', 'expiry-is-failure', 90],
-  ['raft', 'term-behind-log', 42],
-  ['2pc', 'abort-forgotten', 1],
-  ['2pc', 'work-outlives-restart', 209],
+  ['raft', 'term-behind-log', 255],
+  ['2pc', 'abort-forgotten', 49],
+  ['2pc', 'work-outlives-restart', 17],
   ['tcc', 'confirm-needs-fence-row', 1],
 ])('`fuzz %s` finds %s, and `run` and `replay` repeat that seed', async (suite, bug, seed) => {
   const target = `${suite} --set bug=${bug}`;
@@ -47,7 +47,7 @@ export const oldTerms = extendProtocol('raft', {
   subclass: (Raft) => class extends Raft { mayCommitByCounting() { return true; } },
 });`,
   );
-  const line = `fuzz raft --protocol old-terms.mjs --set protocol=old-terms --seeds 1 --bail ${QUIET}`;
+  const line = `fuzz raft --protocol old-terms.mjs --set protocol=old-terms --seeds 4..4 --bail ${QUIET}`;
   const { buckets } = JSON.parse((await cli.run(workshop, line)).stdout);
   expect(buckets[0].property).toBe('leader-completeness');
 });
@@ -61,7 +61,7 @@ export const neverLoses = extendProtocol('zookeeper', {
   subclass: (Lock) => class extends Lock { losesLock() { return false; } },
 });`,
   );
-  const line = `fuzz zookeeper --protocol never-loses.mjs --set protocol=never-loses --seeds 6..6 --bail ${QUIET}`;
+  const line = `fuzz zookeeper --protocol never-loses.mjs --set protocol=never-loses --seeds 21..21 --bail ${QUIET}`;
   const { buckets } = JSON.parse((await cli.run(workshop, line)).stdout);
   expect(buckets[0].property).toMatch(/belief/);
 });

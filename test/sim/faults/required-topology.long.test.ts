@@ -19,7 +19,7 @@ describe('a nemesis on a small topology', () => {
     const kinds = NEMESIS_KINDS.filter(
       (kind) => findMissingTopology(kind, { servers: 1, linked: 1 }) !== null,
     );
-    expect(kinds).toHaveLength(14);
+    expect(kinds).toHaveLength(15);
     for (const kind of kinds) {
       // A kind that is the only one in its profile is generated on every topology.
       const { faults } = runRaft(servers, `{ weights: { ${kind}: 1 } }`);
@@ -55,7 +55,7 @@ nemesis: { weights: { halves: 1, pause-one: 1 } }`);
     const omitted = NEMESIS_KINDS.filter(
       (kind) => findMissingTopology(kind, { servers: 1, linked: 3 }) !== null,
     );
-    expect(omitted).toEqual(['ring', 'duplicate', 'reorder', 'late', 'late-copy']);
+    expect(omitted).toEqual(['ring', 'duplicate', 'reorder', 'late', 'late-copy', 'late-reply']);
     expect(omitted.some(affectsClients)).toBe(false);
   });
 
