@@ -1,3 +1,6 @@
+import { readFileSync } from 'node:fs';
+import { pathToFileURL } from 'node:url';
+
 import { describe, expect, test } from 'vitest';
 
 import type { SimulationDefinition } from '../../../src/scenario/define/define-simulation.ts';
@@ -7,6 +10,7 @@ import {
   type AdapterOptions,
 } from '../../../src/scenario/index.ts';
 import { ADMIN_KINDS } from '../../../src/sim/index.ts';
+import { writeAdapter } from './operations.ts';
 import { generate, listFailed, runAdapter } from './run-adapter.ts';
 
 type Definition = Omit<SimulationDefinition, 'name'>;
@@ -39,6 +43,13 @@ async function search(definition: Definition, env: object, seeds = 100): Promise
   return null;
 }
 
+/** The documented election, in which any MISTAKE numbers the rounds of each process from 1. */
+function writeCountingElection(): string {
+  const source = readFileSync(new URL('programs/lease-election.mjs', import.meta.url), 'utf8');
+  const id = 'id: process.env.MISTAKE ? ++rounds : Math.random()';
+  return writeAdapter(`let rounds = 0;\n${source.replace('id: Math.random()', id)}`);
+}
+
 const RAFT = define('log', '../../../examples/own-raft/bugs.mjs');
 const defineLineStore = (...assumes: 'writes whole sectors'[]): Definition =>
   define(
@@ -59,7 +70,9 @@ describe('the default search finds', () => {
     [
       'counts from 1',
       'single-leader',
-      define('lock', 'programs/lease-election.mjs', { assumes: ['clocks are accurate'] }),
+      define('lock', pathToFileURL(writeCountingElection()).href, {
+        assumes: ['clocks are accurate'],
+      }),
     ],
     ['does not sync the rename', 'election-safety', define('lock', 'programs/term-election.mjs')],
     [

@@ -3,14 +3,12 @@ export function server({ servers, send, timeoutMs }) {
   // A restarted server has forgotten its vote, so it waits for that to expire.
   let vote = { to: null, until: now() + timeoutMs };
   let round;
-  let rounds = 0;
-  const createId = () => (process.env.MISTAKE === 'counts from 1' ? ++rounds : Math.random());
   let leaseEnd = 0;
   const isLeader = () => now() < leaseEnd;
   setInterval(
     () => {
       if (!isLeader() && (now() < vote.until || Math.random() < 0.7)) return;
-      round = { id: createId(), end: now() + 0.9 * timeoutMs, voters: new Set() };
+      round = { id: Math.random(), end: now() + 0.9 * timeoutMs, voters: new Set() };
       for (const to of servers) send(to, { type: 'Ask', id: round.id });
     },
     timeoutMs / (3 + Math.random()),
