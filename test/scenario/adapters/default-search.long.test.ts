@@ -67,13 +67,6 @@ describe('the default search finds', () => {
       // Not product wording: it is the value of an option.
       define('store', 'programs/quorum-register.mjs', { assumes: ['keeps no state on disk'] }),
     ],
-    [
-      'counts from 1',
-      'single-leader',
-      define('lock', pathToFileURL(writeCountingElection()).href, {
-        assumes: ['clocks are accurate'],
-      }),
-    ],
     ['does not sync the rename', 'election-safety', define('lock', 'programs/term-election.mjs')],
     [
       'changes overlap',
@@ -83,6 +76,12 @@ describe('the default search finds', () => {
     ['parses half a line', 'no-exceptions', defineLineStore()],
   ])('the mistake "%s"', async (MISTAKE, property, definition) => {
     expect(await search(definition, { MISTAKE })).toContain(property);
+  });
+
+  test('a grant from before a restart that is taken for a new one', async () => {
+    const entry = pathToFileURL(writeCountingElection()).href;
+    const definition = define('lock', entry, { assumes: ['clocks are accurate'] });
+    expect(await search(definition, { MISTAKE: 'counts from 1' })).toContain('single-leader');
   });
 
   test.each([
