@@ -5,8 +5,8 @@ import { afterAll, beforeAll, expect, it } from 'vitest';
 
 import { Installed } from '../runners/installed.ts';
 
-/** Seed 73 shows the stale read, and seeds 1 and 2 do not. */
-const SAVED = `seed: '73'
+/** Seed 13 shows the stale read, and seeds 1 and 2 do not. */
+const SAVED = `seed: '13'
 protocol: raft
 config: { reads: leaderLocal }
 duration: 1s
@@ -58,12 +58,12 @@ it.each([
   ['splitbrain fuzz saved.yaml -j 0 --no-shrink --seeds 2', 1],
   ['splitbrain fuzz saved.yaml -j 0 --no-shrink --seeds 1..2', 0],
 ])('%s exits with %i', (line, code) => {
-  expect(run(line)).toMatchObject({ code, text: expect.stringMatching(code ? /seed 73/ : /pass/) });
+  expect(run(line)).toMatchObject({ code, text: expect.stringMatching(code ? /seed 13/ : /pass/) });
 });
 
 it('counts the own seed once, in the first shard', () => {
   const count = (shard: string) => {
-    writeFileSync(join(project, 'own.yaml'), SAVED.replace('73', '4'));
+    writeFileSync(join(project, 'own.yaml'), SAVED.replace('13', '4'));
     const line = `splitbrain fuzz own.yaml -j 0 --seeds 4 --shard ${shard} --json 2>/dev/null`;
     return JSON.parse(run(line).text).seeds;
   };
