@@ -122,7 +122,7 @@ it('the history guide checks a correct and a faulty recording', () => {
 });
 
 it('the guide for changing a rule finds, shrinks and reports a public Raft bug', () => {
-  const [, fuzz, , report, run] = follow('change-a-rule.md');
+  const [, fuzz, , report, run] = follow('change-a-rule.md', 24);
   expect(fuzz!.text).toContain('vote-denied: liveness');
   expect(readFileSync(join(folder, 'deadlock.yaml'), 'utf8')).toContain('raft-vote-denied.mjs');
   expect(report!.text).toContain('.html');
