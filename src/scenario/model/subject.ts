@@ -178,7 +178,7 @@ export function isFromSimulation(definition: ProtocolDefinition): boolean {
 /** How a workload numbers its values. @internal */
 export interface ValueRules {
   readonly first: number;
-  /** What a compare-and-set expects of a key whose value no client has seen. */
+  /** The value that a compare-and-set expects of a key whose value no client has seen. */
   readonly expectedIfUnseen: number | null;
   /** Whether the argument of `add` is a new element, and not the amount 1. */
   readonly addsElements: boolean;

@@ -6,7 +6,7 @@ import type { FaultEntry } from '../../scenario/index.ts';
 import type { NemesisKind, RandomStream } from '../../sim/index.ts';
 import type { ScenarioDocument } from '../documents/document.ts';
 
-/** What a pattern knows about the system. */
+/** The roles and timeouts of the system, for a pattern. */
 export interface Cast {
   readonly servers: readonly string[];
   readonly clients: readonly string[];

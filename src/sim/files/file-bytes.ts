@@ -36,7 +36,7 @@ export interface PowerLossOptions {
   readonly stream: RandomStream | null;
   /** The probability, in parts per million, that a part of a lost page or append survives. */
   readonly tornPpm: number;
-  /** Where an append can be torn. @defaultValue `byte` */
+  /** The places at which an append can be torn. @defaultValue `byte` */
   readonly tornAt?: 'byte' | 'sector' | undefined;
 }
 

@@ -29,7 +29,7 @@ export interface FileDependencies {
 }
 
 interface PlannedChange {
-  /** What the trigger `disk` matches. The file has no directory. */
+  /** The change that the trigger `disk` matches. The file has no directory. */
   readonly kind: DiskChange;
   readonly file: string;
   /** The text for reports, and a shorter one. */

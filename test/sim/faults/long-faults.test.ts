@@ -81,7 +81,7 @@ describe('a late fault with onRequest', () => {
     expect(copies.filter(({ atUs }) => atUs % 100_000 >= 2_000)).toEqual([]);
   });
 
-  it('drops a copy if nobody asks within the delay', () => {
+  it('drops a copy if its receiver does not ask within the delay', () => {
     expect(run('duplicate: 100%, delay: 50ms')).toEqual([]);
   });
 
