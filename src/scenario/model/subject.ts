@@ -23,7 +23,7 @@ export type Protocols = Readonly<Record<string, ProtocolDefinition>>;
 export type Agreement = 'latest value' | 'any value' | 'next write';
 
 /** @internal */
-export interface AdminOffer {
+interface AdminOffer {
   readonly offers: readonly AdminKind[];
   /** The operations of the workload that are known to be writes. */
   readonly writes: readonly string[];

@@ -23,7 +23,7 @@ export interface Cast {
 type Draft = Omit<FaultEntry, 'id' | 'mayMiss'>;
 
 /** The faults of a run, and the settings that go with them. */
-export interface PatternRun {
+interface PatternRun {
   readonly faults: readonly Draft[];
   /** The longest pause of a client between operations. */
   readonly thinkMs: number;
