@@ -28,15 +28,15 @@ interface RetryOptions {
 const ROUNDS = 2;
 /** A client that always stayed with one server would rarely meet a deposed leader. */
 const SWITCH_PPM = 50_000;
-/** A patient client begins this many more operations at a server that fails, such as one in a minority. */
-const PATIENCE = [0, 0, 4];
+/** Each client draws how many failures in a row it accepts from its server, so that some stay in a minority. */
+const TOLERATED_FAILURES = [0, 0, 4];
 
 /** Creates a client that keeps to a server while it responds, and otherwise tries the others in turn. */
 export function createRetryingClient(node: AdapterNode, options: RetryOptions): Perform {
   const random = node.env.random('servers');
   const { sessions = 'roaming', servers = node.context.servers } = options;
   let home = random.below(servers.length);
-  const patience = random.pick(PATIENCE);
+  const toleratedFailures = random.pick(TOLERATED_FAILURES);
   let failuresAtHome = 0;
   return async ({ final, choices, ...operation }) => {
     const request = { id: node.createId(), ...operation };
@@ -68,7 +68,7 @@ export function createRetryingClient(node: AdapterNode, options: RetryOptions): 
       outcome = { type: isUnknown ? 'info' : 'fail', ...origin, error };
       turn = (turn + 1) % servers.length;
       // Only a client that returns to its server can see what that server has lost.
-      if (sessions === 'roaming' && failuresAtHome > patience) home = turn;
+      if (sessions === 'roaming' && failuresAtHome > toleratedFailures) home = turn;
       await node.sleep(node.timeoutMs / 20);
       if (isUnknown && !options.isRepeatable(request)) break;
       if (options.checksRefusals === true && operation.f !== 'read' && final === undefined) break;

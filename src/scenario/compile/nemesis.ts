@@ -12,7 +12,7 @@ import type { ScenarioFile } from '../spec/schema.ts';
 import { parseDurationUs, parsePercentPpm } from '../spec/units.ts';
 import { adviseAdding } from './target.ts';
 
-/** Removes the fault kinds that the subject cannot tolerate from the weights. None may remain. */
+/** Removes the fault kinds that the subject cannot tolerate from the weights. The result can be empty. */
 export function omitUntolerated(
   weights: NemesisProfile['weights'],
   untolerated: readonly string[],
@@ -23,14 +23,14 @@ export function omitUntolerated(
   return Object.fromEntries(rest);
 }
 
-/** A list that was written before the harsher form existed rules it out as well. */
-const MILDER: Readonly<Record<string, string>> = {
+/** The milder form of a kind. A subject that does not tolerate it tolerates neither. */
+const MILDER_KINDS: Readonly<Record<string, string>> = {
   'power-loss-all': 'power-loss-majority',
   'late-reply': 'late-copy',
 };
 
 function listMilderKinds(kind: string): string[] {
-  const milder = MILDER[kind] ?? kind;
+  const milder = MILDER_KINDS[kind] ?? kind;
   return [kind, milder, toShortKind(milder)];
 }
 

@@ -20,6 +20,7 @@ export interface Cast {
   allows(kind: NemesisKind): boolean;
 }
 
+/** A fault of a pattern, before it gets its id. */
 type Draft = Omit<FaultEntry, 'id' | 'mayMiss'>;
 
 /** The faults of a run, and the settings that go with them. */
