@@ -94,9 +94,9 @@ export default defineConfig(
   },
   {
     // The HTML report runs in a browser, so it has its own compiler options with DOM types.
-    files: ['src/report/page/**/*.ts'],
+    files: ['src/page/**/*.ts'],
     languageOptions: {
-      parserOptions: { projectService: false, project: 'src/report/page/tsconfig.json' },
+      parserOptions: { projectService: false, project: 'src/page/tsconfig.json' },
     },
   },
   {

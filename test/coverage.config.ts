@@ -18,7 +18,7 @@ export default mergeConfig(shared, {
       provider: 'v8',
       include: ['src/**/*.ts'],
       // The pages run in a browser.
-      exclude: ['src/report/page/**'],
+      exclude: ['src/page/**'],
       reporter: ['text-summary', 'html', 'json-summary'],
       reportOnFailure: true,
       // Code that runs only in commands, worker threads or services counts as not covered.

@@ -1,8 +1,8 @@
 import type { Page } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 
-import { findCausalPast } from '../report/page/causal-past.ts';
-import { collectScenario } from '../report/page/collected-run.ts';
+import { findCausalPast } from '../page/causal-past.ts';
+import { collectScenario } from '../page/collected-run.ts';
 import { callHook, Browser, waitForRedraw } from './browser.ts';
 import { getFixturePath, Reports } from './reports.ts';
 

@@ -1,8 +1,8 @@
 import { afterAll, beforeAll, expect, it } from 'vitest';
 
 import type { Claim } from '../../src/search/index.ts';
-import { openBundled } from '../report/page/playground/random-actions.ts';
-import { listEnglishWords, listNames } from '../report/page/playground/english-words.ts';
+import { openBundled } from '../page/playground/random-actions.ts';
+import { listEnglishWords, listNames } from '../page/playground/english-words.ts';
 import { Browser } from './browser.ts';
 import { exportPlayground, Reader } from './playground.ts';
 import { Reports } from './reports.ts';

@@ -1,6 +1,6 @@
 // This function runs inside the playground's page, so it uses nothing outside its body.
 
-import type { Workbench } from '../../src/report/page/playground/workbench.ts';
+import type { Workbench } from '../../src/page/playground/workbench.ts';
 
 declare const __playground: Workbench;
 

@@ -3,15 +3,15 @@ import { describe, expect, it, vi } from 'vitest';
 
 import { collectPlayground } from '../../src/cli/report/playground-data.ts';
 import { readChapters } from '../../src/cli/report/read-chapters.ts';
-import { JOBS } from '../../src/report/page/playground/engine/jobs.ts';
-import { parseLink } from '../../src/report/page/playground/link.ts';
-import { Workbench } from '../../src/report/page/playground/workbench.ts';
+import { JOBS } from '../../src/page/playground/engine/jobs.ts';
+import { parseLink } from '../../src/page/playground/link.ts';
+import { Workbench } from '../../src/page/playground/workbench.ts';
 import { findClaim, listScenarioFiles } from '../../src/search/index.ts';
 import { listReleasesWith, readPacked, readRecorded } from '../../tools/compat/records.mjs';
 
 // The page runs its jobs in a web worker.
-vi.mock('../../src/report/page/playground/engine/engine.ts', async () => {
-  const { open } = await import('../report/page/playground/random-actions.ts');
+vi.mock('../../src/page/playground/engine/engine.ts', async () => {
+  const { open } = await import('../page/playground/random-actions.ts');
   return {
     Cancellation: class extends Error {},
     Engine: class {

@@ -8,7 +8,7 @@ import { formatJunitXml } from '../../src/report/export/junit.ts';
 import { serializeRun } from '../../src/report/export/run-json.ts';
 import { matchMessage } from '../message.ts';
 import { toySubject } from '../search/toy-subject.ts';
-import { collectScenario } from './page/collected-run.ts';
+import { collectScenario } from '../page/collected-run.ts';
 import { toy } from '../scenario/toy-protocol.ts';
 
 interface PropertyJson {

@@ -2,9 +2,9 @@ import { describe, expect, it } from 'vitest';
 
 import type { RerunLimits } from '../../src/search/shrink/prove-cause.ts';
 import { classifyRerun } from '../../src/search/shrink/rerun-outcome.ts';
-import { findFaultRow } from '../../src/report/page/app/cursor-moves.ts';
-import { OpenRun } from '../../src/report/page/app/open-run.ts';
-import { getCause } from '../../src/report/page/model/stated-cause.ts';
+import { findFaultRow } from '../../src/page/app/cursor-moves.ts';
+import { OpenRun } from '../../src/page/app/open-run.ts';
+import { getCause } from '../../src/page/model/stated-cause.ts';
 import { addCause } from '../../src/report/html/cause-data.ts';
 import { collectRun } from '../../src/report/html/collect-run.ts';
 import { RunProbe } from '../../src/report/html/run-probe.ts';

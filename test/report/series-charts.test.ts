@@ -1,13 +1,13 @@
 import { describe, expect, it } from 'vitest';
 
-import { computeMetrics } from '../../src/report/page/model/metrics.ts';
+import { computeMetrics } from '../../src/page/model/metrics.ts';
 import { TimeSeries } from '../../src/protocols/kit/time-series.ts';
 import { formatCharts } from '../../src/report/text/chart-lines.ts';
 import { PLAIN } from '../../src/report/text/format.ts';
 import { binSeries } from '../../src/report/text/series-peaks.ts';
 import { chooseLoadBins } from '../../src/report/load/load-window.ts';
 import type { RunResult } from '../../src/scenario/run/run-result.ts';
-import { collectScenarioText } from './page/collected-run.ts';
+import { collectScenarioText } from '../page/collected-run.ts';
 
 const scenario = (more: string): string => `
 name: bursts

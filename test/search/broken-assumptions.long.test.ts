@@ -6,7 +6,7 @@ import {
   readSubject,
   shrinkFoundFailure,
 } from '../../src/search/index.ts';
-import { openBundled } from '../report/page/playground/random-actions.ts';
+import { openBundled } from '../page/playground/random-actions.ts';
 
 test.for([
   ['playground-redlock', expect.stringContaining('lease')],

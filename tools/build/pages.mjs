@@ -1,4 +1,4 @@
-// Builds the HTML report from src/report/page: self-contained files with placeholders for the data
+// Builds the HTML report from src/page: self-contained files with placeholders for the data
 // and the title. A script that contains the simulator is compressed.
 import { mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -126,7 +126,7 @@ function packed(code) {
 }
 
 /**
- * The inverse of `decodeBase85` in src/report/page/live-boot.ts. The digits are the characters from
+ * The inverse of `decodeBase85` in src/page/live-boot.ts. The digits are the characters from
  * `(` to `}` without `<`, which could end the element. The result is 6% smaller than base64.
  */
 function encodeBase85(bytes) {

@@ -21,7 +21,7 @@ export const PRODUCT = [
 ];
 
 /** The product without the parts that only a browser runs. */
-export const SIMULATOR = [...PRODUCT, ':!claims', ':!src/report/page'];
+export const SIMULATOR = [...PRODUCT, ':!claims', ':!src/page'];
 
 /** Lists the tracked and the new files that git's `pathspecs` select. */
 export function listFiles(root, pathspecs) {

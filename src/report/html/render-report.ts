@@ -1,7 +1,7 @@
 // Overview: Builds the self-contained HTML report. `collect-run.ts` and `collect-history.ts` turn a
 // run or a history into the data described in `report-data.ts`, and `run-probe.ts` records node
 // states during the run. `container.ts` packs that data into delta-encoded varint columns. This
-// file compresses the result and embeds it in the page that is built from `../page`.
+// file compresses the result and embeds it in the page that is built from `../../page`.
 
 import { readFileSync } from 'node:fs';
 import { deflateRawSync } from 'node:zlib';

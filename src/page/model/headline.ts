@@ -1,0 +1,76 @@
+import { t, translate } from '../texts/translate.ts';
+import { capitalizeUnlessName, displayName } from '../../util/index.ts';
+import type { PropertyData, RunHead } from '../../report/html/report-data.ts';
+import { formatVerdict } from '../../report/text/verdict-text.ts';
+
+/** The overall status, used as a CSS class. `shown` is a violation that the scenario expects. */
+type Status = 'holds' | 'shown' | 'broken' | 'unknown';
+
+export interface Headline {
+  readonly status: Status;
+  readonly sign: string;
+  /** A status of two or three words. */
+  readonly badge: string;
+  /** The violation, or a summary of a run that passed. */
+  readonly summary: string;
+}
+
+/** Builds the status badge and the one-sentence summary at the top of the report. */
+export function buildHeadline(head: RunHead): Headline {
+  const reported = head.properties[head.told];
+  const message = reported === undefined ? '' : describeResult(reported, head);
+  if (head.outcome === 'nondeterministic')
+    return {
+      status: 'broken',
+      sign: '!',
+      badge: 'non-deterministic',
+      summary:
+        'This run differs from the recorded one: the code or scenario has changed, or it is non-deterministic.',
+    };
+  if (head.outcome === 'failed')
+    return { status: 'broken', sign: '✗', badge: 'violated', summary: message };
+  if (head.outcome === 'inconclusive') {
+    const isVacuous = head.properties.some(({ verdict }) => verdict === 'vacuous');
+    return {
+      status: 'unknown',
+      sign: '?',
+      badge: isVacuous ? 'not exercised' : 'inconclusive',
+      summary: message,
+    };
+  }
+  if (reported !== undefined)
+    return { status: 'shown', sign: '✗', badge: 'expected failure', summary: message };
+  const excused = head.properties.find((property) => property.excused);
+  if (excused !== undefined) {
+    const summary = t('{property} was violated and excused: {reason}.', {
+      property: translate(displayName(excused.checked ?? excused.name)),
+      reason: translate(excused.notJudged!),
+    });
+    return { status: 'holds', sign: '✓', badge: 'excused', summary };
+  }
+  return { status: 'holds', sign: '✓', badge: 'passed', summary: describePassingRun(head) };
+}
+
+function describeResult(reported: PropertyData, head: RunHead): string {
+  if (reported.declared === 'violated' && reported.verdict === 'holds')
+    return t('{property} was expected to fail, but passed in this run.', {
+      property: translate(displayName(reported.checked ?? reported.name)),
+    });
+  const text = reported.sentence.trim();
+  if (text === '')
+    return `${displayName(reported.checked ?? reported.name)}: ${formatVerdict(reported.verdict)}.`;
+  return capitalizeUnlessName(text, [
+    ...head.nodes.map(({ name }) => name),
+    ...head.faults.map(({ id }) => id),
+  ]);
+}
+
+function describePassingRun({ title, properties }: RunHead): string {
+  if (title !== '') return title;
+  const checked = properties.filter(
+    ({ verdict, notJudged }) => verdict === 'holds' && notJudged === undefined,
+  );
+  return checked.length === 1
+    ? `${displayName(checked[0]!.checked ?? checked[0]!.name)} passed.`
+    : `All ${checked.length} properties passed.`;
+}

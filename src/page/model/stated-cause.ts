@@ -1,0 +1,27 @@
+import type { CauseData, FaultData, PropertyData, RunHead } from '../../report/html/report-data.ts';
+
+const NOT_CHECKED: CauseData = {
+  faults: [],
+  sentence:
+    'The cause was not checked: this report was written without rerunning the scenario for each fault.',
+};
+
+/** Returns the cause to display, or null if nothing was violated or the run has no faults. */
+export function getCause({ cause, properties, told: primary, faults }: RunHead): CauseData | null {
+  if (properties[primary]?.verdict !== 'violated' || faults.length === 0) return null;
+  return cause ?? NOT_CHECKED;
+}
+
+export function listProvenFaults({ cause, faults }: RunHead): FaultData[] {
+  return faults.filter(({ id, startRow }) => startRow >= 0 && cause?.faults.includes(id) === true);
+}
+
+/** Returns the violation that the headline reports. */
+export function findViolation({ properties, told: primary }: RunHead): PropertyData | undefined {
+  return properties[primary]?.verdict === 'violated' ? properties[primary] : undefined;
+}
+
+/** Returns the faults in the causal past of the violation. */
+export function listPastFaults({ past, faults }: RunHead): FaultData[] {
+  return faults.filter(({ id, startRow }) => startRow >= 0 && past?.faults.includes(id) === true);
+}

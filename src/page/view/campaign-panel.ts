@@ -1,0 +1,201 @@
+import type { CampaignData, ReportData } from '../../report/html/report-data.ts';
+import type { Store } from '../app/store.ts';
+import { describeTotalEffect } from '../../report/text/describe-fault.ts';
+import { formatCount } from '../../report/text/format.ts';
+import { formatFailureName, formatVerdict } from '../../report/text/verdict-text.ts';
+import { displayName } from '../../util/index.ts';
+import { byId, clip, h, replace, escapeControls } from './dom.ts';
+
+const MAX_TEXT_LENGTH = 400;
+
+/**
+ * Mounts the first page of a campaign report: failures grouped by signature, fault statistics, and
+ * missed coverage goals.
+ */
+export function mountCampaign(
+  report: ReportData,
+  store: Store,
+  copy: (text: string) => void,
+): void {
+  const element = byId('panel-campaign');
+  const { campaign } = report;
+  if (campaign === null) {
+    replace(
+      element,
+      h(
+        'p',
+        { class: 'empty' },
+        'This report shows a single run. ',
+        h('code', {}, 'splitbrain fuzz <scenario> --json > fuzz.json; splitbrain report fuzz.json'),
+        ' writes a campaign report.',
+      ),
+    );
+    return;
+  }
+  element.setAttribute('role', 'main');
+  store.listen(({ tab }, before) => {
+    byId('page').classList.toggle('campaign', tab === 'campaign');
+    if ((tab === 'campaign') !== (before.tab === 'campaign')) scrollTo(0, 0);
+  });
+  const { buckets, seeds, passed, failed, inconclusive } = campaign;
+  const failures = formatCount(buckets.length, 'distinct failure');
+  replace(
+    element,
+    h('h1', {}, buckets.length > 0 ? failures : `Campaign: ${formatVerdict(campaign.verdict)}`),
+    h(
+      'p',
+      { class: 'totals', 'data-testid': 'totals' },
+      `${formatCount(seeds, 'run')}: ${passed} passed, ${failed} failed, ${inconclusive} inconclusive`,
+    ),
+    ...campaign.divergences.map((line) => h('p', { class: 'bad' }, escapeControls(line))),
+    buckets.length > 0 &&
+      h(
+        'ol',
+        { class: 'buckets' },
+        ...buckets.map((bucket) => renderBucket(report, bucket, store, copy)),
+      ),
+    ...campaign.text.map((line) => h('p', {}, ...renderQuoted(line))),
+    buckets.every(({ run }) => run === null) && renderOpenButton(store, 0, 'Show a run'),
+    h('h2', { class: 'statistics' }, 'What the runs covered'),
+    h(
+      'div',
+      { class: 'columns' },
+      renderNumberTable(
+        'Faults and their effects',
+        ['fault', 'scheduled', 'injected', 'effective', 'total effect'],
+        campaign.faults.map(([kind, scheduled, injected, effective, effect]) => [
+          displayName(kind),
+          ...[scheduled, injected, effective].map(String),
+          describeTotalEffect(kind, effect),
+        ]),
+        (row) => row[3] === '0',
+      ),
+      renderNumberTable(
+        'Operations',
+        ['operation', 'ok', 'failed', 'unknown', 'ok during faults'],
+        campaign.operations.map((row) => row.map(String)),
+        () => false,
+      ),
+      renderNumberTable(
+        'Marks reached',
+        ['mark', 'runs'],
+        campaign.marks.map((row) => row.map(String)),
+        (row) => row[1] === '0',
+      ),
+    ),
+    campaign.missed.length === 0
+      ? null
+      : h(
+          'section',
+          {},
+          h('h3', {}, 'Never reached'),
+          h('ul', {}, ...campaign.missed.map((goal) => h('li', {}, escapeControls(goal)))),
+        ),
+  );
+}
+
+function renderBucket(
+  { runs, campaign }: ReportData,
+  bucket: CampaignData['buckets'][number],
+  store: Store,
+  copy: (text: string) => void,
+): HTMLElement {
+  const { run, signature, sentence, scenario, seed, count, injected, reproduce } = bucket;
+  const story = run === null ? undefined : runs[run]?.head.story;
+  const name = formatFailureName(signature, bucket);
+  const headline = story?.headline.split(/\r?\n/)[0] ?? name;
+  const reasons = story === undefined || story.why.length === 0 ? [sentence] : story.why;
+  return h(
+    'li',
+    { class: 'bucket' },
+    h(
+      'div',
+      { class: 'title' },
+      h('h2', {}, `✗ ${escapeControls(clip(headline, MAX_TEXT_LENGTH))}`),
+      h('span', { class: 'share' }, `${count} of ${formatCount(campaign!.seeds, 'run')}`),
+      run !== null && renderOpenButton(store, run, 'Show this failure'),
+    ),
+    h('p', {}, ...renderQuoted(reasons.map((reason) => clip(reason, MAX_TEXT_LENGTH)).join(' '))),
+    bucket.shrunkFile !== undefined &&
+      h('p', {}, ...renderQuoted(`The smallest failing run is in \`${bucket.shrunkFile}\`.`)),
+    injected !== undefined &&
+      story === undefined &&
+      h('p', {}, ...renderQuoted(`Injected: ${injected}`)),
+    h(
+      'p',
+      { class: 'count' },
+      escapeControls(
+        [scenario, `shortest run: seed ${seed}`, bucket.note]
+          .filter((part) => part !== '')
+          .join(' · '),
+      ),
+    ),
+    h(
+      'p',
+      { class: 'command' },
+      h('code', {}, escapeControls(reproduce)),
+      h(
+        'button',
+        {
+          class: 'small',
+          'aria-label': 'Copy the command that reproduces this failure',
+          onclick: () => {
+            copy(reproduce);
+          },
+        },
+        'Copy',
+      ),
+    ),
+  );
+}
+
+function renderOpenButton(store: Store, run: number, label: string): HTMLElement {
+  return h(
+    'button',
+    {
+      onclick: () => {
+        store.set({ run, tab: 'events' });
+      },
+    },
+    label,
+  );
+}
+
+/** Shows the parts between backticks as code. */
+function renderQuoted(text: string): (HTMLElement | string)[] {
+  return escapeControls(text)
+    .split('`')
+    .map((part, index) => (index % 2 === 0 ? part : h('code', {}, part)));
+}
+
+function renderNumberTable(
+  title: string,
+  heads: readonly string[],
+  rows: readonly (readonly string[])[],
+  isIdle: (row: readonly string[]) => boolean,
+): HTMLElement | null {
+  if (rows.length === 0) return null;
+  return h(
+    'section',
+    {},
+    h('h3', {}, title),
+    h(
+      'table',
+      {},
+      h('thead', {}, h('tr', {}, ...heads.map((name) => h('th', { scope: 'col' }, name)))),
+      h(
+        'tbody',
+        {},
+        ...rows.map((row) =>
+          h(
+            'tr',
+            { class: isIdle(row) ? 'idle' : '' },
+            ...row.map((value, column) =>
+              h('td', { class: column === 0 ? '' : 'number' }, escapeControls(value)),
+            ),
+          ),
+        ),
+      ),
+    ),
+  );
+}

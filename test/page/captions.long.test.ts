@@ -1,0 +1,92 @@
+import { readSubject } from '../../src/search/documents/document.ts';
+import { applySwarm } from '../../src/search/strategies/swarm.ts';
+import { readFileSync } from 'node:fs';
+
+import { describe, expect, it } from 'vitest';
+import { parse } from 'yaml';
+
+import type { OpenRun } from '../../src/page/app/open-run.ts';
+import { buildHeadline } from '../../src/page/model/headline.ts';
+import { findViolation } from '../../src/page/model/stated-cause.ts';
+import { Cluster } from '../../src/page/pictures/consensus/cluster.ts';
+import { RAFT } from '../../src/page/pictures/consensus/vocabulary.ts';
+import { LockModel } from '../../src/page/pictures/locks/lock-model.ts';
+import { TransactionModel } from '../../src/page/pictures/transactions/transaction-model.ts';
+import { findBySeed } from '../support/find-seed.ts';
+import { listSeeds } from '../support/seeds.ts';
+import { CHECKS, falsify, isTrue } from './caption-oracle.ts';
+import { expectTrueCaptions, listCaptions } from './true-captions.ts';
+import { open, openBundled } from './playground/random-actions.ts';
+
+const MAX_SEEDS = 60;
+/** The seeds that show the bugs. */
+const PINNED: Readonly<Record<string, number>> = {
+  'commit-index-as-log-position': 7,
+  'cancels-deadlock': 6,
+};
+/** Together, these have a caption for every check. */
+const EXAMPLES = [
+  'figure8-bug',
+  'leader-fail-reelect',
+  'kleppmann-gc-pause',
+  'zk-herd',
+  'zk-downgrade-by-release',
+  '2pc-coordinator-crash-in-window',
+  'sync-all-stops',
+  'read-replicas',
+  'tcc-defaults',
+  'showcase',
+];
+
+function runSuite(suite: string, seed: number, bug?: string): OpenRun {
+  const document = parse(readFileSync(`scenarios/core/${suite}.yaml`, 'utf8'));
+  const subject = readSubject(JSON.stringify({ ...document, bug }), suite);
+  return open({ document: { ...applySwarm(subject, String(seed), true), seed: String(seed) } }).run;
+}
+
+/** Returns the words for what the picture singles out at the violation. */
+function nameShownSubject(run: OpenRun): string {
+  const { model } = run;
+  const { head } = model.data;
+  const { subject } = findViolation(head);
+  if (head.locks !== undefined)
+    return new LockModel(run, subject).findLock(model.timeUs(head.violationRow)).key;
+  if (head.bank === undefined)
+    return `index ${new Cluster(model, RAFT, subject.index).history.loss.commit.index}`;
+  return new TransactionModel(run, subject).follow(head.violationRow).mentions.at(-1).gid;
+}
+
+describe.each([
+  ['raft', 'commit-index-as-log-position'],
+  ['redlock', 'never-settles'],
+  ['zookeeper', 'sort-by-full-name'],
+  ['2pc', 'unilateral-commit'],
+  ['tcc', 'cancels-deadlock'],
+])('the suite of %s', (suite, bug) => {
+  it('has true captions in random runs', () => {
+    for (const seed of listSeeds({ gate: 1, soak: 10 })) expectTrueCaptions(runSuite(suite, seed));
+  });
+
+  it(`shows what the heading names when it finds ${bug}`, () => {
+    const run = findBySeed({ pinned: PINNED[bug], count: MAX_SEEDS }, (seed) => {
+      const one = runSuite(suite, seed, bug);
+      return findViolation(one.model.data.head)?.subject === undefined ? undefined : one;
+    })!;
+    const { head } = run.model.data;
+    expectTrueCaptions(run);
+    expect([buildHeadline(head).summary, ...findViolation(head).because].join(' ')).toMatch(
+      new RegExp(`\\b${nameShownSubject(run)}\\b`),
+    );
+  });
+});
+
+it('applies every check, and rejects a caption in which any checked value is changed', () => {
+  const texts = EXAMPLES.flatMap((name) => {
+    const { run } = openBundled(name);
+    const captions = listCaptions(run);
+    expectTrueCaptions(run);
+    expect(captions.flatMap(falsify).filter((caption) => isTrue(run, caption))).toEqual([]);
+    return captions.map(({ text }) => text);
+  });
+  expect(CHECKS.filter(([pattern]) => !texts.some((text) => pattern.test(text)))).toEqual([]);
+});

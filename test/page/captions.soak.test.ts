@@ -1,0 +1,9 @@
+import { it } from 'vitest';
+
+import { listScenarioFiles } from '../../src/search/index.ts';
+import { openBundled } from './playground/random-actions.ts';
+import { expectTrueCaptions } from './true-captions.ts';
+
+it.for(listScenarioFiles())('the captions of $name are true', ({ name }) => {
+  expectTrueCaptions(openBundled(name).run);
+});
