@@ -10,8 +10,8 @@ const productEntries = [
   ...Object.values(WORKER_SOURCES),
   ...Object.values(PROGRAM_SOURCES),
   'cli/main.ts',
-  'report/page/{main,live-boot,playground-main}.ts',
-  'report/page/playground/engine/worker.ts',
+  'page/{main,live-boot,playground-main}.ts',
+  'page/playground/engine/worker.ts',
 ];
 
 export default {
@@ -28,11 +28,11 @@ export default {
     'test/compat/*/files/*.mjs',
     'test/renaming/envelope.mjs',
     'test/e2e/cli-process.mjs',
-    'test/discovery/projects/*/*.mjs',
+    'test/services/discovery/projects/*/*.mjs',
     'test/packages/{correct,races}/**/*.js',
     'test/experiments/{correct/*.js,*.sim.js,{behaviour,differences,hidden-writes}/*.{js,mjs}}',
-    'test/scenario/programs/verdicts/*.mjs',
-    'test/project/compose/project/*/*.mjs',
+    'test/services/define/programs/verdicts/*.mjs',
+    'test/services/project/compose/project/*/*.mjs',
     'test/services/runtime/{http2,net}/run-case.ts',
     // `npm run docs` runs these by path.
     'tools/docs/{config,consensus,gallery,locks,readme,reference,replication,scenario-index}.mjs',
@@ -45,6 +45,6 @@ export default {
     'tools/peers/measure.mjs',
     // Scripts bundle these and then import the bundle.
     'tools/docs/{*-tables,reference-parts,store-scenarios}.ts',
-    'test/node-internals/gap-report.ts',
+    'test/services/node-internals/gap-report.ts',
   ],
 } satisfies KnipConfig;

@@ -4,11 +4,11 @@ import shared from './test/support/shared-config.ts';
 
 /** These expect POSIX paths, links, file modes or bash. */
 const POSIX_ONLY = [
-  'test/{discovery,node-internals,project}/**',
+  'test/services/{discovery,node-internals,project}/**',
   'test/cli/completion.test.ts',
   'test/lint/node-internals.test.ts',
-  'test/scenario/{limits,service-file}.test.ts',
-  'test/scenario/lifecycle/**',
+  'test/services/define/{limits,service-file}.test.ts',
+  'test/services/lifecycle/**',
   'test/services/runtime/**',
   'test/services/servers/{disk-cache,restore-directory}.test.ts',
 ];

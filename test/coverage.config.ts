@@ -5,10 +5,10 @@ import shared from './support/shared-config.ts';
 
 /** These mostly run the built package or a copy of the source, which coverage does not see. */
 const UNSEEN = [
-  'test/{benchmarks,compat,discovery,e2e,examples,experiments,packages}/**',
+  'test/{benchmarks,compat,services/discovery,e2e,examples,experiments,packages}/**',
   'test/{release,renaming,runners,specs}/**',
   'test/checker/mutation/**',
-  'test/search/campaign/{cli,heap}.long.test.ts',
+  'test/cli/fuzz/{cli,heap}.long.test.ts',
 ];
 
 /** `npm run coverage`: the quick tests, and the long tests that import the source. */

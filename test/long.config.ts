@@ -7,7 +7,7 @@ export const ISOLATED = [
   // ends, and `AsyncLocalStorage` needs them.
   'test/services/runtime/watchdog.long.test.ts',
   // A thread remembers the shell's variables that Compose files have read, and saves them with runs.
-  'test/project/compose/{files,simulation}.long.test.ts',
+  'test/services/project/compose/{files,simulation}.long.test.ts',
   // Its replacements of the globals stay installed until the process ends.
   'test/sim/guard/guard-in-place.long.test.ts',
   // These load large packages, whose garbage collection would slow down the later files.

@@ -9,7 +9,7 @@ import shared from './support/shared-config.ts';
 export default mergeConfig(shared, {
   test: {
     include: [
-      'test/node-internals/**/*.test.ts',
+      'test/services/node-internals/**/*.test.ts',
       'test/services/runtime/**/*.test.ts',
       'test/runners/node-release.long.test.ts',
       'test/packages/packages.long.test.ts',

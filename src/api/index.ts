@@ -77,7 +77,7 @@ export {
   type SimulationModule,
   type StubRequest,
 } from '../scenario/index.ts';
-export type { ReplayedSession } from '../project/index.ts';
+export type { ReplayedSession } from '../services/project/index.ts';
 export { ScenarioError } from '../util/index.ts';
 export {
   ConfigError,
@@ -136,7 +136,7 @@ export type {
   Service,
   ServiceOrigin,
   VolumeSource,
-} from '../project/index.ts';
+} from '../services/project/index.ts';
 export type {
   HttpAnswer,
   HttpAnswer as HttpResponse,
@@ -204,7 +204,7 @@ export {
   simTestWith,
   type TestRunnerAdapter,
   type TestRunnerAdapter as RunnerFace,
-} from '../testing/index.ts';
+} from '../services/testing/index.ts';
 export type * from './test-types.ts';
 
 export * from './deprecated.ts';

@@ -9,7 +9,7 @@ import {
   type CampaignTest,
   type SimTest,
   type TestRunnerAdapter,
-} from '../testing/index.ts';
+} from '../services/testing/index.ts';
 
 const adapter: TestRunnerAdapter = {
   register: (name, body, timeoutMs) => {
@@ -48,5 +48,5 @@ export type {
   TestRunnerAdapter as RunnerFace,
   campaignWith,
   simTestWith,
-} from '../testing/index.ts';
+} from '../services/testing/index.ts';
 export type * from './test-types.ts';

@@ -11,4 +11,4 @@ export type {
   SimTest,
   SimTestOptions,
   SimWorld,
-} from '../testing/index.ts';
+} from '../services/testing/index.ts';

@@ -13,7 +13,7 @@ import {
   type MatcherOptions,
   type SimTest,
   type TestRunnerAdapter,
-} from '../testing/index.ts';
+} from '../services/testing/index.ts';
 
 expect.extend(historyMatchers);
 
@@ -23,7 +23,7 @@ export {
   type HistoryInput,
   type MatcherOptions,
   type MatcherResult,
-} from '../testing/index.ts';
+} from '../services/testing/index.ts';
 
 interface HistoryAssertions {
   /** Asserts that the history is linearizable. Also fails if the check is inconclusive. */

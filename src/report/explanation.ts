@@ -1,5 +1,5 @@
-import type { CausalPast } from './past/causal-past.ts';
-import type { FailureStory } from './story/story.ts';
+import type { CausalPast } from './explain-protocols/causal-past.ts';
+import type { FailureStory } from './failure-story.ts';
 
 /** A story explains a failure of services, and a causal past one of a protocol. */
 export type Explanation = FailureStory | CausalPast;

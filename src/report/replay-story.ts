@@ -11,12 +11,12 @@ import {
 import { compileDocument, withDocument, type ShrunkRun } from '../search/index.ts';
 import type { Explanation } from './explanation.ts';
 import { RunProbe } from './html/run-probe.ts';
-import { MAX_PAST_EVENTS } from './past/causal-past.ts';
-import { findCausalPast } from './past/find-past.ts';
+import { MAX_PAST_EVENTS } from './explain-protocols/causal-past.ts';
+import { findCausalPast } from './explain-protocols/find-past.ts';
 import { selectReportedProperties } from './text/run-text.ts';
-import type { FailureStory } from './story/story.ts';
+import type { FailureStory } from './failure-story.ts';
 import { loadStories } from './load-stories.ts';
-import { describeFirstDifference } from './past/first-difference.ts';
+import { describeFirstDifference } from './explain-protocols/first-difference.ts';
 
 /** The full trace of a longer run could exhaust the heap. */
 const MAX_STORY_EVENTS = 500_000;

@@ -1,12 +1,12 @@
 // The scenario spec, its compiler, one run and its checks.
 
 export { toCheckResult } from './checks/check-result.ts';
-export { checkNodes, evaluate, type Evaluation } from './define/evaluate.ts';
+export { checkNodes, evaluate, type Evaluation } from './runner/evaluate.ts';
 export { ASSERTION_SITE, describeLines, locateAssertion } from './checks/failed-assertion.ts';
 export { UNTESTED_HISTORY } from './checks/history-checks.ts';
 export { INFERRED_MODEL, UNCHECKED_HISTORY } from './checks/infer-model.ts';
 export { checkLevels } from './checks/level-checks.ts';
-export { isServed as isSuccessfulRequest } from './services/activity/request-kinds.ts';
+export { isServed as isSuccessfulRequest } from '../services/activity/request-kinds.ts';
 export { countInvocations } from './checks/operation-counts.ts';
 export {
   BUILT_IN_DESCRIPTIONS,
@@ -28,9 +28,9 @@ export { BROKEN_ASSUMPTION } from './monitors/delay-monitor.ts';
 export { LAST_ERROR } from './checks/liveness-verdict.ts';
 export { SERVER_STATE } from './checks/server-states.ts';
 export { RequirementMonitor } from './monitors/requirement-monitor.ts';
-export { SERVICE_OPTION_KEYS } from './define/check-services.ts';
+export { SERVICE_OPTION_KEYS } from '../services/define/check-services.ts';
 export { formatClusterTarget } from './compile/cluster-targets.ts';
-export { withTopology } from './services/lifecycle/clusters.ts';
+export { withTopology } from '../services/lifecycle/clusters.ts';
 export { compileScenario, compileSource, compileStoredDocument } from './compile/compile.ts';
 export { readCompletedDocument } from './compile/complete-document.ts';
 export { CONVERGENCE, listCheckedLevels, SUITE_LEVELS } from './model/consistency-levels.ts';
@@ -38,7 +38,7 @@ export {
   expandCompose,
   type ComposeServiceOptions,
   type Expanded,
-} from './define/expand-compose.ts';
+} from '../services/define/expand-compose.ts';
 export { hasProtocolFile, hasServices } from './compile/has-services.ts';
 export { withDeadline, type Deadline, type Stall } from './runner/watchdog.ts';
 export { omitUntolerated } from './compile/nemesis.ts';
@@ -50,7 +50,7 @@ export {
   createRecoveryContext,
   estimateRoundTripUs,
 } from './compile/recovery-bound.ts';
-export { compileServicesFile } from './define/service-file.ts';
+export { compileServicesFile } from '../services/define/service-file.ts';
 export { countKeys } from './compile/workload.ts';
 export {
   isStore,
@@ -77,8 +77,8 @@ export {
 export { CLIENT_MOVED, STICKY_ADVICE } from './checks/client-moves.ts';
 export { getClientName, listRecordingNodes, withClientNames } from './run/client-names.ts';
 export { formatQuorumCore } from './run/healing.ts';
-export type { DeferredScans } from './services/lifecycle/deferred-scans.ts';
-export { PackageCache } from './services/lifecycle/package-cache.ts';
+export type { DeferredScans } from '../services/lifecycle/deferred-scans.ts';
+export { PackageCache } from '../services/lifecycle/package-cache.ts';
 export type { RunOptions } from './run/run-options.ts';
 export {
   getOutcome,
@@ -106,7 +106,7 @@ export {
   type RunningNodes,
   type SimulatedRun,
   type SimulateOptions,
-} from './define/simulate.ts';
+} from '../services/define/simulate.ts';
 export { UnsupportedFeatureError } from './run/unsupported-feature-error.ts';
 export { OperationSource } from './run/workload.ts';
 export { World } from './run/world.ts';
@@ -116,16 +116,16 @@ export {
   observeBaseline,
   setBaseline,
   type Baseline,
-} from './services/auto/baseline.ts';
-export type { RouteCount } from './services/checks/route-counts.ts';
-export { ServiceActivity } from './services/activity/service-activity.ts';
+} from '../services/auto/baseline.ts';
+export type { RouteCount } from '../services/checks/route-counts.ts';
+export { ServiceActivity } from '../services/activity/service-activity.ts';
 export {
   SERVICE_INVARIANTS,
   SERVICE_RECOVERS,
   type MonitoredNodes,
-} from './services/checks/service-monitor.ts';
-export { listNotesForSum, quoteLog } from './services/activity/service-notes.ts';
-export type { RequestCounts } from './services/checks/service-summary.ts';
+} from '../services/checks/service-monitor.ts';
+export { listNotesForSum, quoteLog } from '../services/activity/service-notes.ts';
+export type { RequestCounts } from '../services/checks/service-summary.ts';
 export type { Experiment, ExperimentResult } from './model/experiment.ts';
 export {
   EXPERIMENT_CHECKS,
@@ -140,17 +140,17 @@ export type {
   InvariantContext,
   Invariants,
   StubRequest,
-} from './spec/invariant-options.ts';
-export { findInvariantRun } from './services/invariants/run-state.ts';
+} from '../services/spec/invariant-options.ts';
+export { findInvariantRun } from '../services/invariants/run-state.ts';
 export {
   formatAcceptance,
   formatAcceptedDifferences,
   REQUESTS_ATOMIC,
 } from './model/experiment.ts';
-export { listExperiments } from './services/experiments/plan-experiments.ts';
-export { registerServer } from './services/lifecycle/server-states.ts';
+export { listExperiments } from '../services/experiments/plan-experiments.ts';
+export { registerServer } from '../services/lifecycle/server-states.ts';
 export { SetupError, SetupHookError } from './run/setup-error.ts';
-export { describeWorker } from './services/resilience/describe-worker.ts';
+export { describeWorker } from '../services/fault-tolerance/describe-worker.ts';
 export {
   adviseOnTurningOff,
   CHECK_NAMES,
@@ -161,12 +161,12 @@ export {
   WORKERS_RECOVER,
   WORKS_WITHOUT_FAULTS,
 } from './model/resilience-checks.ts';
-export { recordCallSites } from './services/resilience/observations.ts';
-export type { CheckRead } from './services/invariants/run-state.ts';
-export { isInForeignTransaction } from './services/resilience/leaked-transactions.ts';
-export { getServerName, isSqlStatement } from './services/resilience/service-state.ts';
-export { listWorkSources } from './services/resilience/work-sources.ts';
-export { getPlan } from './services/systematic/plan.ts';
+export { recordCallSites } from '../services/fault-tolerance/observations.ts';
+export type { CheckRead } from '../services/invariants/run-state.ts';
+export { isInForeignTransaction } from '../services/fault-tolerance/leaked-transactions.ts';
+export { getServerName, isSqlStatement } from '../services/fault-tolerance/service-state.ts';
+export { listWorkSources } from '../services/fault-tolerance/work-sources.ts';
+export { getPlan } from '../services/planned-runs/plan.ts';
 export {
   describeInjection,
   type PlannedRun,
@@ -193,7 +193,7 @@ export {
   simulation,
   type SimulationDefinition,
   type SimulationModule,
-} from './define/define-simulation.ts';
+} from '../services/define/define-simulation.ts';
 export { writeNumericSpec, type NumericSpec, type OlderSpec } from './compile/older-spellings.ts';
 export { Problems } from './spec/problems.ts';
 export {
@@ -205,7 +205,7 @@ export {
   withProgramDefaults,
   type EntryPoint,
   type ParsedSpec,
-} from './define/program-spec.ts';
+} from '../services/define/program-spec.ts';
 export { readRequestWindow } from './spec/request-window.ts';
 export {
   assertSynchronous,
@@ -230,14 +230,14 @@ export type {
   ServiceClient,
   ServiceOptions,
   SetupContext,
-} from './spec/service-options.ts';
-export type { LearnedPart } from './define/learned-parts.ts';
-export { limitStartAttempts } from './services/lifecycle/start-up.ts';
-export type { ServiceFile } from './spec/service-schema.ts';
-export { createServerBuilder, createServiceNodes, type ServiceNodes } from './define/services.ts';
+} from '../services/spec/service-options.ts';
+export type { LearnedPart } from '../services/define/learned-parts.ts';
+export { limitStartAttempts } from '../services/lifecycle/start-up.ts';
+export type { ServiceFile } from '../services/spec/service-schema.ts';
+export { createServerBuilder, createServiceNodes, type ServiceNodes } from '../services/define/services.ts';
 export type { SimulationSpec } from './spec/simulation-spec.ts';
 export { findStandardWord, SYNONYMS } from './spec/spelling/synonyms.ts';
-export { MAX_CLIENTS } from './spec/service-options.ts';
+export { MAX_CLIENTS } from '../services/spec/service-options.ts';
 export { prepareStoredChange } from './spec/stored-change.ts';
 export { prepareChange, takeFaultId } from './spec/split-faults.ts';
 export {
@@ -249,9 +249,9 @@ export {
 export { listProtocolRoles } from './compile/protocol-roles.ts';
 export { toFaultEntry } from './compile/write-fault.ts';
 export { formatValue } from './compile/write-values.ts';
-export { instantiateRules, RuleMonitor } from './define/rule-monitor.ts';
-export { waitForServices } from './services/lifecycle/service-runtime.ts';
-export { createServicesSubject, type PlantedNodes } from './define/services-subject.ts';
+export { instantiateRules, RuleMonitor } from '../services/define/rule-monitor.ts';
+export { waitForServices } from '../services/lifecycle/service-runtime.ts';
+export { createServicesSubject, type PlantedNodes } from '../services/define/services-subject.ts';
 export {
   omitSetupNodes,
   isFromSimulation,
@@ -276,7 +276,7 @@ export type {
 export type { RaftMessage, RaftMessageFields, RaftRules } from './extend/raft-rules.ts';
 export { listMetricDefinitions } from './metrics/metric-definitions.ts';
 export type { NextStep } from './run/follow-up.ts';
-export { followUpServices } from './define/service-checks.ts';
+export { followUpServices } from '../services/define/service-checks.ts';
 export {
   ACCEPTANCE,
   DIFFERENCE,
@@ -288,14 +288,14 @@ export {
   type RaceSteps,
   type FailedAssertion,
 } from './run/evidence.ts';
-export { replayFile } from './services/lifecycle/replay.ts';
+export { replayFile } from '../services/lifecycle/replay.ts';
 export { SUITE_TAG } from './model/scenario.ts';
-export type { Assumption } from './adapters/assumptions.ts';
-export type { MessageReceiver, ReplicaContext } from './adapters/leaders.ts';
-export type { ElectionServer } from './adapters/lock/election-server.ts';
-export type { LockClient, LockHold } from './adapters/lock/lock-client.ts';
-export type { AdminOperations } from './adapters/admin.ts';
-export type { LogContext, LogServer } from './adapters/log/log-server.ts';
+export type { Assumption } from '../services/adapters/assumptions.ts';
+export type { MessageReceiver, ReplicaContext } from '../services/adapters/leaders.ts';
+export type { ElectionServer } from '../services/adapters/lock/election-server.ts';
+export type { LockClient, LockHold } from '../services/adapters/lock/lock-client.ts';
+export type { AdminOperations } from '../services/adapters/admin.ts';
+export type { LogContext, LogServer } from '../services/adapters/log/log-server.ts';
 export type {
   AdapterContext,
   AdapterOptions,
@@ -304,10 +304,10 @@ export type {
   Isolation,
   MaelstromOptions,
   MaelstromWorkload,
-} from './adapters/options.ts';
-export type { StoreOperations, StoreRequest } from './adapters/store/store-contract.ts';
-export { CONTRACTS } from './adapters/catalogue.ts';
-export type { OperationAttempt } from './adapters/store/operations.ts';
+} from '../services/adapters/options.ts';
+export type { StoreOperations, StoreRequest } from '../services/adapters/store/store-contract.ts';
+export { CONTRACTS } from '../services/adapters/catalogue.ts';
+export type { OperationAttempt } from '../services/adapters/store/operations.ts';
 export type {
   Balances,
   BankContext,
@@ -318,7 +318,7 @@ export type {
   Transfer,
   TransferBranch,
   TransferRequest,
-} from './adapters/transactions/types.ts';
+} from '../services/adapters/transactions/types.ts';
 export { listUserFrames, RESTART_ADVICE } from './checks/exceptions.ts';
 export { formatMarkWords } from './monitors/key-events.ts';
 export {
@@ -347,5 +347,5 @@ export {
   HISTORY_OPTION_KEYS,
   toStoredDefinition,
   type HistoryOptions,
-} from './define/history-options.ts';
-export { checkOptions } from './spec/program-options.ts';
+} from '../services/define/history-options.ts';
+export { checkOptions } from '../services/spec/program-options.ts';

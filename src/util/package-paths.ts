@@ -7,7 +7,7 @@ import { nodePath } from './text/paths.ts';
 export const WORKER_SOURCES = {
   background: 'cli/background/worker.ts',
   'checker-case': 'bench/checker/checker-case.ts',
-  'module-hooks': 'testing/modules/module-hooks.ts',
+  'module-hooks': 'services/testing/modules/module-hooks.ts',
   mysql: 'services/servers/mysql/steps/thread.ts',
   'password-hashes': 'services/runtime/password-hashes/thread.ts',
   pglite: 'services/servers/postgres/pglite/thread.ts',
@@ -15,7 +15,7 @@ export const WORKER_SOURCES = {
   postgres: 'services/servers/postgres/steps/thread.ts',
   'postgres-cluster': 'services/servers/postgres/replication/physical/thread.ts',
   'run-hash': 'cli/doctor/run-hash-worker.ts',
-  'runner-stand-ins': 'testing/modules/runner-stand-ins.ts',
+  'runner-stand-ins': 'services/testing/modules/runner-stand-ins.ts',
   'self-test': 'cli/doctor/self-test-process.ts',
   typescript: 'services/runtime/modules/typescript/compiler-process.ts',
   'typescript-thread': 'services/runtime/modules/typescript/compiler-thread.ts',
@@ -29,7 +29,7 @@ export const WORKER_SOURCES = {
 export const PROGRAM_SOURCES = {
   gateway: 'services/servers/gateway/program.ts',
   'self-test': 'services/runtime/self-test/program.ts',
-  sqlite3: 'project/command/sqlite-program.ts',
+  sqlite3: 'services/project/command/sqlite-program.ts',
 } as const;
 
 export type WorkerName = keyof typeof WORKER_SOURCES;

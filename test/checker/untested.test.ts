@@ -2,12 +2,12 @@ import { describe, expect, it } from 'vitest';
 
 import { check } from '../../src/checker/check.ts';
 import { checkAll } from '../../src/checker/consistency/lattice/check-all.ts';
-import { historyMatchers } from '../../src/testing/matchers/history-matchers.ts';
+import { historyMatchers } from '../../src/api/matchers/history-matchers.ts';
 import type { Model } from '../../src/checker/models/model.ts';
 import { NO_READ_NOTE } from '../../src/checker/verdict/untested.ts';
 import { History } from '../../src/history/history.ts';
 import { parseHistory } from '../../src/history/formats/read-history.ts';
-import { evaluate } from '../../src/scenario/define/evaluate.ts';
+import { evaluate } from '../../src/scenario/runner/evaluate.ts';
 import { matchMessage } from '../message.ts';
 import { sequence } from './workloads/sequence.ts';
 

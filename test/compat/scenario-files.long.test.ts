@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { compileScenario, PROTOCOLS } from '../../src/api/index.ts';
-import { createScenarioJsonSchema } from '../../src/scenario/spec/json-schema.ts';
+import { createScenarioJsonSchema } from '../../src/services/spec/json-schema.ts';
 import { readPacked, RELEASES } from '../../tools/compat/records.mjs';
 
 interface Stored {

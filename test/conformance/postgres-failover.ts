@@ -1,7 +1,7 @@
 import { join } from 'node:path';
 
 import { postgres } from '../../src/api/services.ts';
-import { runServices } from '../scenario/run-services.ts';
+import { runServices } from '../services/define/run-services.ts';
 
 export const entry = join(import.meta.dirname, 'programs/postgres-failover.cjs');
 /** The number of random writes before and after the failover. The recordings have the default. */

@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { afterAll, afterEach, beforeAll, describe, expect, it } from 'vitest';
 
 import { matchMessage } from '../message.ts';
-import { PROJECT } from '../search/campaign/changed-project.ts';
+import { PROJECT } from '../services/campaign/changed-project.ts';
 import { commit, git, NEEDS_GIT, writeFiles } from '../support/git.ts';
 import { Workshop } from './cli.ts';
 import { useCliProcess } from './cli-process.ts';

@@ -4,7 +4,7 @@ import { expect, it, onTestFinished } from 'vitest';
 import { Workshop } from './cli.ts';
 
 const entry = fileURLToPath(
-  new URL('../scenario/adapters/programs/maelstrom-node.cjs', import.meta.url),
+  new URL('../services/adapters/programs/maelstrom-node.cjs', import.meta.url),
 );
 
 it.each(['0', '1'])('--time names a node that never waits, with %s workers', (workers) => {

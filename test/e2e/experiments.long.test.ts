@@ -12,7 +12,7 @@ afterAll(() => {
 });
 
 const read = (name: string): string =>
-  readFileSync(new URL(`../search/campaign/lobby/${name}`, import.meta.url), 'utf8');
+  readFileSync(new URL(`../services/campaign/lobby/${name}`, import.meta.url), 'utf8');
 
 beforeEach(() => {
   workshop.write('server.mjs', read('server.js'));

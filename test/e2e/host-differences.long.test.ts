@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { afterAll, beforeAll, expect, it } from 'vitest';
 
 import { hasPostgres } from '../../src/services/servers/index.ts';
-import { writeFiles } from '../project/inspect/project-folder.ts';
+import { writeFiles } from '../services/project/inspect/project-folder.ts';
 import { skipUnless } from '../support/skip.ts';
 import { Workshop } from './cli.ts';
 

@@ -2,7 +2,7 @@ import { mkdirSync, readdirSync, readFileSync } from 'node:fs';
 import { afterEach, beforeEach, expect, it } from 'vitest';
 
 import { matchMessage } from '../message.ts';
-import { writeFiles } from '../project/inspect/project-folder.ts';
+import { writeFiles } from '../services/project/inspect/project-folder.ts';
 import { Workshop } from './cli.ts';
 
 let shop: Workshop;

@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { expect, it } from 'vitest';
 
 import { packagePath, packageUrl } from '../../src/util/package-paths.ts';
-import { createProject, type Files } from '../project/inspect/project-folder.ts';
+import { createProject, type Files } from '../services/project/inspect/project-folder.ts';
 
 const COMMAND = packagePath('bin/splitbrain.js');
 /** The bundler starts the code of each source file with a comment that names it. */

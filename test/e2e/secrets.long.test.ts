@@ -4,7 +4,7 @@ import { inflateRawSync } from 'node:zlib';
 
 import { afterAll, beforeAll, expect, it } from 'vitest';
 
-import { writeFiles } from '../project/inspect/project-folder.ts';
+import { writeFiles } from '../services/project/inspect/project-folder.ts';
 import { Workshop } from './cli.ts';
 
 /** Every secret contains this, so that any escaped or truncated copy does too. */

@@ -3,7 +3,7 @@ import { fileURLToPath } from 'node:url';
 import { afterEach, beforeEach, expect, it } from 'vitest';
 
 import { matchMessage } from '../message.ts';
-import { locate } from '../scenario/service-runs.ts';
+import { locate } from '../services/define/service-runs.ts';
 import { Workshop } from './cli.ts';
 
 let shop: Workshop;

@@ -55,7 +55,7 @@ it.each([
   ['scenario/seam/load-services.ts', "import { plan } from '../define/b.ts';"],
 ])('rejects code for services in %s: %s', (file, text) => {
   expect(checkLayers({ ...HALVES, [file]: text })).toEqual([
-    expect.stringContaining(`src/${file} imports src/scenario/define/b.ts`),
+    expect.stringContaining(`src/${file} imports src/services/define/b.ts`),
   ]);
 });
 

@@ -13,7 +13,7 @@ library.require('internal/timers');
 stream._write(); doors.binding('uv'); // process._exiting
 `;
 
-test('private parts of Node.js are reported outside src/node-internals only', () => {
+test('private parts of Node.js are reported outside src/services/node-internals only', () => {
   const folder = mkdtempSync(join(tmpdir(), 'splitbrain-internals-'));
   onTestFinished(() => {
     rmSync(folder, { recursive: true });

@@ -1,12 +1,12 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
 
-import { CONTRACTS } from '../../src/scenario/adapters/catalogue.ts';
-import { ELECTION_INVARIANTS } from '../../src/scenario/adapters/lock/election-monitor.ts';
+import { CONTRACTS } from '../../src/services/adapters/catalogue.ts';
+import { ELECTION_INVARIANTS } from '../../src/services/adapters/lock/election-monitor.ts';
 import { compileScenario } from '../../src/scenario/compile/compile.ts';
 import { listCheckedLevels } from '../../src/scenario/model/consistency-levels.ts';
 import { PROTOCOLS } from '../../src/scenario/model/registry.ts';
-import { SERVICE_INVARIANTS } from '../../src/scenario/services/checks/service-monitor.ts';
+import { SERVICE_INVARIANTS } from '../../src/services/checks/service-monitor.ts';
 import { displayName } from '../../src/util/index.ts';
 
 const ROOT = new URL('../../', import.meta.url);

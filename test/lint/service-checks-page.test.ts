@@ -3,7 +3,7 @@ import { expect, it } from 'vitest';
 
 import { EXPERIMENT_CHECKS } from '../../src/scenario/model/experiment-checks.ts';
 import { CHECK_NAMES } from '../../src/scenario/model/resilience-checks.ts';
-import { SERVICE_INVARIANTS } from '../../src/scenario/services/checks/service-monitor.ts';
+import { SERVICE_INVARIANTS } from '../../src/services/checks/service-monitor.ts';
 import { displayName } from '../../src/util/index.ts';
 
 const page = readFileSync(

@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 
-import { writeFiles } from '../project/inspect/project-folder.ts';
+import { writeFiles } from '../services/project/inspect/project-folder.ts';
 import { countCases } from '../support/seeds.ts';
 import { createLocalProject } from './local-project.ts';
 

@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest';
 
 import { mysql, postgres } from '../../src/api/services.ts';
-import type { Service } from '../../src/project/service.ts';
-import { run } from '../scenario/lifecycle/support.ts';
+import type { Service } from '../../src/services/project/service.ts';
+import { run } from '../services/lifecycle/support.ts';
 
 const entry = new URL('programs/late-tables.cjs', import.meta.url);
 

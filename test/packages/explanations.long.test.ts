@@ -3,7 +3,7 @@ import { beforeAll, expect, test } from 'vitest';
 import { PLAIN } from '../../src/report/text/format.ts';
 import { countDiagramLines } from '../../src/report/text/story-lines.ts';
 import { splitbrain } from '../examples/splitbrain.ts';
-import { formatStory } from '../report/story/format-story.ts';
+import { formatStory } from '../services/explain-services/format-story.ts';
 
 let runs;
 beforeAll(() => {

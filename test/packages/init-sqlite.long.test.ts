@@ -2,7 +2,7 @@ import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 
-import type { Files } from '../project/inspect/project-folder.ts';
+import type { Files } from '../services/project/inspect/project-folder.ts';
 import { createLocalProject } from './local-project.ts';
 
 /** Exits unless the database has exactly the seeded user. */

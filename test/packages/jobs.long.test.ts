@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 
 import { mongodb, mysql, postgres } from '../../src/api/services.ts';
 import type { NodeBuilder } from '../../src/scenario/model/node-source.ts';
-import { define, listProblems, runSeed } from '../scenario/lifecycle/support.ts';
+import { define, listProblems, runSeed } from '../services/lifecycle/support.ts';
 
 const entry = new URL('programs/seed-job.cjs', import.meta.url);
 

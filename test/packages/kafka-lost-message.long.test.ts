@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 
 import { kafka } from '../../src/api/services.ts';
-import { runServices } from '../scenario/run-services.ts';
+import { runServices } from '../services/define/run-services.ts';
 
 const copy = join(import.meta.dirname, '.splitbrain/lost-message-test');
 const [leader, followers] = ['primary of broker/orders', 'replicas of broker/orders'];

@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { onTestFinished } from 'vitest';
 
 import { BIN, cliIn, requireBuild } from '../e2e/cli.ts';
-import { writeFiles, type Files } from '../project/inspect/project-folder.ts';
+import { writeFiles, type Files } from '../services/project/inspect/project-folder.ts';
 
 interface Result {
   readonly code: number | null;

@@ -6,7 +6,7 @@ import { expect, onTestFinished, test } from 'vitest';
 import { mongodb as mongodbService } from '../../src/api/services.ts';
 import { mongodb } from '../../src/services/servers/mongodb/index.ts';
 import { Primaries } from '../../src/sim/primaries/primaries.ts';
-import { runServices } from '../scenario/run-services.ts';
+import { runServices } from '../services/define/run-services.ts';
 import { serviceWorld, type ServiceWorld } from '../services/runtime/service-world.ts';
 import { FAILOVER_LINES, FAILOVER_PROGRAM, MEMBERS } from './mongodb-failover.ts';
 

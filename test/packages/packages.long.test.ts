@@ -4,9 +4,9 @@ import { join } from 'node:path';
 import { expect, it, onTestFinished } from 'vitest';
 
 import { compileDocument } from '../../src/search/documents/document.ts';
-import { simulation } from '../../src/scenario/define/define-simulation.ts';
+import { simulation } from '../../src/services/define/define-simulation.ts';
 import { runScenario } from '../../src/scenario/runner/run.ts';
-import { waitForServices } from '../../src/scenario/services/lifecycle/service-runtime.ts';
+import { waitForServices } from '../../src/services/lifecycle/service-runtime.ts';
 import { onNextMacrotask } from '../../src/sim/engine/promise-jobs.ts';
 import { expectUnchangedAfterTest } from '../services/runtime/project-files.ts';
 import { builtInRows, rows, type Row } from './rows.ts';

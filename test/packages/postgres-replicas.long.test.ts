@@ -5,7 +5,7 @@ import { expect, onTestFinished, test } from 'vitest';
 
 import { postgres } from '../../src/api/services.ts';
 import { splitbrain } from '../examples/splitbrain.ts';
-import { runServices } from '../scenario/run-services.ts';
+import { runServices } from '../services/define/run-services.ts';
 
 const project = import.meta.dirname;
 const WITHOUT_FILES = ['--no-state', '--no-files', '--no-shrink', '-j', '0'];

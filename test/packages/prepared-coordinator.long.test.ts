@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 
 import { postgres } from '../../src/api/services.ts';
-import { listFailed, runAdapter } from '../scenario/adapters/run-adapter.ts';
+import { listFailed, runAdapter } from '../services/adapters/run-adapter.ts';
 
 const schema = `CREATE TABLE decision (id text PRIMARY KEY, verb text);
   CREATE TABLE account (id text PRIMARY KEY, balance int CHECK (balance >= 0));

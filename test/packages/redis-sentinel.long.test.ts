@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 
 import { redis } from '../../src/api/services.ts';
-import { runServices } from '../scenario/run-services.ts';
+import { runServices } from '../services/define/run-services.ts';
 
 const copy = join(import.meta.dirname, '.splitbrain/double-lock-test');
 const others = ['cache2', 'cache3', 'cache-sentinel1', 'cache-sentinel2', 'cache-sentinel3'];

@@ -1,6 +1,6 @@
 import { expect } from 'vitest';
 
-import type { ServiceOptions } from '../../src/scenario/spec/service-options.ts';
+import type { ServiceOptions } from '../../src/services/spec/service-options.ts';
 import { postgres } from '../../src/api/services.ts';
 
 /** A third-party service, or a minimal service built on a library. */

@@ -4,10 +4,10 @@ import { describe, expect, test } from 'vitest';
 
 import { smtp, type SmtpOptions } from '../../src/api/services.ts';
 import { getOutcome } from '../../src/scenario/run/run-result.ts';
-import type { SimulationDefinition } from '../../src/scenario/define/define-simulation.ts';
+import type { SimulationDefinition } from '../../src/services/define/define-simulation.ts';
 import type { Row } from '../../src/services/queries/queries.ts';
 import { matchMessage } from '../message.ts';
-import { runServices } from '../scenario/run-services.ts';
+import { runServices } from '../services/define/run-services.ts';
 
 const entry = join(import.meta.dirname, 'programs', 'send-mail.cjs');
 const HELLO = { from: 'shop@example.com', to: 'ann@example.com', subject: 'Hi', text: 'Hello' };

@@ -1,15 +1,15 @@
 import { describe, expect, test } from 'vitest';
 
-import { PackageCache } from '../../src/scenario/services/lifecycle/package-cache.ts';
+import { PackageCache } from '../../src/services/lifecycle/package-cache.ts';
 import type { RunResult } from '../../src/scenario/run/run-result.ts';
 import { runScenario } from '../../src/scenario/runner/run.ts';
 import type { RunOptions } from '../../src/scenario/run/run-options.ts';
 import {
   simulation,
   type SimulationDefinition,
-} from '../../src/scenario/define/define-simulation.ts';
-import type { Service } from '../../src/project/service.ts';
-import { waitForServices } from '../../src/scenario/services/lifecycle/service-runtime.ts';
+} from '../../src/services/define/define-simulation.ts';
+import type { Service } from '../../src/services/project/service.ts';
+import { waitForServices } from '../../src/services/lifecycle/service-runtime.ts';
 import { compileDocument } from '../../src/search/documents/document.ts';
 import { onNextMacrotask } from '../../src/sim/engine/promise-jobs.ts';
 

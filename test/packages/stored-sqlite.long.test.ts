@@ -2,16 +2,16 @@ import { isBuiltin } from 'node:module';
 
 import { expect, test } from 'vitest';
 
-import type { Service } from '../../src/project/service.ts';
-import { RawSocket } from '../../src/scenario/services/experiments/stores/raw-socket.ts';
+import type { Service } from '../../src/services/project/service.ts';
+import { RawSocket } from '../../src/services/experiments/stores/raw-socket.ts';
 import {
   readStoredData,
   watchSqliteCommits,
   writeStoredNumber,
-} from '../../src/scenario/services/experiments/stores/stored-data.ts';
+} from '../../src/services/experiments/stores/stored-data.ts';
 import { CallLog } from '../../src/sim/index.ts';
-import { withStores } from '../scenario/experiments/with-stores.ts';
-import type { Definition } from '../scenario/service-runs.ts';
+import { withStores } from '../services/experiments/with-stores.ts';
+import type { Definition } from '../services/define/service-runs.ts';
 
 const STOCK = { id: 1, count: 4, big: '9007199254740993', raw: '00ff' };
 const WAL = 'pragma journal_mode = wal';

@@ -3,9 +3,9 @@ import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 
 import { getOutcome } from '../../src/scenario/run/run-result.ts';
-import { createServerBuilder } from '../../src/scenario/define/services.ts';
+import { createServerBuilder } from '../../src/services/define/services.ts';
 import { matchMessage } from '../message.ts';
-import { runServices } from '../scenario/run-services.ts';
+import { runServices } from '../services/define/run-services.ts';
 
 const entry = join(import.meta.dirname, 'programs', 'unsupported.cjs');
 

@@ -6,7 +6,7 @@ const RESET = { at: '1s', kind: 'reset-connections', target: 'cache' };
 const STUCK = { STUCK: 'api' };
 
 function withProgram(name, env) {
-  const entry = new URL(`../scenario/checks/resilience/programs/${name}.mjs`, import.meta.url);
+  const entry = new URL(`../services/fault-tolerance/programs/${name}.mjs`, import.meta.url);
   return { cache: redis(), [name]: { entry, env } };
 }
 

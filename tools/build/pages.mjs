@@ -38,7 +38,7 @@ export async function buildPages(root) {
     const moduleIds = [];
     await build({
       configFile: false,
-      root: join(root, 'src', 'report', 'page'),
+      root: join(root, 'src', 'page'),
       logLevel: 'warn',
       plugins: [
         WITHOUT_MODULE_URL,
@@ -58,7 +58,7 @@ export async function buildPages(root) {
         modulePreload: false,
         rolldownOptions: {
           ...BUNDLER_OPTIONS,
-          input: join(root, 'src', 'report', 'page', PAGE),
+          input: join(root, 'src', 'page', PAGE),
         },
       },
     });

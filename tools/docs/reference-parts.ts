@@ -1,5 +1,5 @@
 // The source that `reference.mjs` bundles and imports.
-export { createScenarioJsonSchema as createSchema } from '../../src/scenario/spec/json-schema.ts';
+export { createScenarioJsonSchema as createSchema } from '../../src/services/spec/json-schema.ts';
 export { createProgram } from '../../src/cli/program.ts';
 export { EXIT_MEANINGS } from '../../src/cli/io/exit-codes.ts';
 export { BUILT_IN_DESCRIPTIONS as BUILT_IN_STATEMENTS } from '../../src/scenario/model/property-names.ts';

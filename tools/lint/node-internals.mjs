@@ -1,4 +1,4 @@
-// Fails on a use of private parts of Node.js outside src/node-internals, so that a new release can
+// Fails on a use of private parts of Node.js outside src/services/node-internals, so that a new release can
 // only break that folder. Run by `npm run layers`; `node tools/lint/node-internals.mjs <folder>`
 // checks another source folder.
 import { readdirSync, readFileSync } from 'node:fs';
@@ -59,9 +59,11 @@ function findPrivateName(node, file) {
     : name;
 }
 
+const ALLOWED = [join('services', 'node-internals', sep), join('sim', 'host', sep)];
+
 const root = process.argv[2] ?? 'src';
 for (const file of readdirSync(root, { recursive: true }).map(String).sort()) {
-  if (!file.endsWith('.ts') || file.startsWith(`node-internals${sep}`)) continue;
+  if (!file.endsWith('.ts') || ALLOWED.some((folder) => file.startsWith(folder))) continue;
   const path = join(root, file);
   const text = readFileSync(path, 'utf8');
   if (!/\b_\w|internal\/|binding/.test(text)) continue;
@@ -70,7 +72,7 @@ for (const file of readdirSync(root, { recursive: true }).map(String).sort()) {
     if (name === undefined) continue;
     const line = text.slice(0, node.start).split('\n').length;
     console.error(
-      `${path}:${line}: ${name} is private to Node.js. Move this use to src/node-internals.`,
+      `${path}:${line}: ${name} is private to Node.js. Move this use to src/services/node-internals.`,
     );
     process.exitCode = 1;
   }

@@ -16,7 +16,7 @@ const PART_COUNTS = { 'test/renaming/renaming.soak.test.ts': 30 };
 
 /** The tests of `test/releases.config.ts`, which depend on the Node.js release. */
 const RELEASE_PATHS = [
-  'test/node-internals',
+  'test/services/node-internals',
   'test/services/runtime',
   'test/runners/node-release.long.test.ts',
   'test/packages/packages.long.test.ts',

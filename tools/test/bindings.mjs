@@ -1,6 +1,6 @@
 // Lists the bindings, binding members and internal modules that a Node.js release's library uses
 // and splitbrain lacks. Usage: npm run test:bindings [-- path/to/node ...]. The default is the
-// running release. Exits with 1 if a gap is not listed in test/node-internals/known-gaps.ts.
+// running release. Exits with 1 if a gap is not listed in test/services/node-internals/known-gaps.ts.
 import { spawnSync } from 'node:child_process';
 import { join } from 'node:path';
 
@@ -8,7 +8,7 @@ import { buildSource } from '../build/bundle.mjs';
 import { readGivenBinaries } from './node-binaries.mjs';
 
 const root = join(import.meta.dirname, '../..');
-const report = await buildSource(root, join(root, 'test/node-internals/gap-report.ts'));
+const report = await buildSource(root, join(root, 'test/services/node-internals/gap-report.ts'));
 const script = `const { printGaps } = await import(${JSON.stringify(report)});
 process.exitCode = (await printGaps()) ? 0 : 1;`;
 

@@ -2,7 +2,7 @@ import { execFileSync } from 'node:child_process';
 import { once } from 'node:events';
 import { Worker } from 'node:worker_threads';
 
-import { isTestedRelease } from '../../node-internals/index.ts';
+import { isTestedRelease } from '../../services/node-internals/index.ts';
 import { describeSelfTestFailure, runSelfTest } from '../../services/runtime/index.ts';
 import { EXIT } from '../io/exit-codes.ts';
 import { readText } from '../inputs/find-scenarios.ts';

@@ -16,7 +16,7 @@ import {
   readRecordedRequests,
   type ChosenFiles,
   type ProjectSources,
-} from '../../project/index.ts';
+} from '../../services/project/index.ts';
 import { writeSimulation, type WrittenSimulation } from '../init/project-simulation.ts';
 import { createFile } from '../init/write-files.ts';
 import { EXAMPLE_FOLDER } from '../inputs/default-scenarios.ts';

@@ -6,8 +6,8 @@ import {
   type Attempt,
   type Blocker,
   type Discovery,
-} from '../../discovery/index.ts';
-import { formatKey, formatValue, quote } from '../../project/index.ts';
+} from '../../services/discovery/index.ts';
+import { formatKey, formatValue, quote } from '../../services/project/index.ts';
 import { wrapAfterLabel } from '../../report/index.ts';
 import { maskSecrets, visible } from '../../util/index.ts';
 import { createRequest, EXAMPLE_SCOPE } from './generate/requests.ts';

@@ -5,7 +5,7 @@ import {
   MAX_OPERATIONS,
   type Discovery,
   type OperationResult,
-} from '../../discovery/index.ts';
+} from '../../services/discovery/index.ts';
 import { formatCount, wrapAfterLabel } from '../../report/index.ts';
 import { maskSecrets, visible } from '../../util/index.ts';
 import { formatBlocker, type EditedFile } from './blocker-report.ts';

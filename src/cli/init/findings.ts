@@ -1,6 +1,6 @@
 import { wrapAfterLabel } from '../../report/index.ts';
 import { formatTable, visible } from '../../util/index.ts';
-import type { Findings } from '../../project/index.ts';
+import type { Findings } from '../../services/project/index.ts';
 
 const DEFAULT_WIDTH = 100;
 

@@ -1,6 +1,6 @@
 import { relative, sep } from 'node:path';
 
-import { discoverClient, type Discovery } from '../../discovery/index.ts';
+import { discoverClient, type Discovery } from '../../services/discovery/index.ts';
 import {
   Code,
   findSeedUsers,
@@ -8,7 +8,7 @@ import {
   type Deployment,
   type Program,
   type RecordedApi,
-} from '../../project/index.ts';
+} from '../../services/project/index.ts';
 import { getStdoutStyle, printLines } from '../io/output.ts';
 import { endProgress } from '../io/progress.ts';
 import type { EditedFile } from './blocker-report.ts';

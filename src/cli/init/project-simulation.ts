@@ -11,7 +11,7 @@ import {
   readRecordedRequests,
   type Findings,
   type ProjectSources,
-} from '../../project/index.ts';
+} from '../../services/project/index.ts';
 import { PROJECT_SIMULATIONS } from '../inputs/default-scenarios.ts';
 import { readText } from '../inputs/find-scenarios.ts';
 import { CommandError } from '../io/exit-codes.ts';

@@ -6,7 +6,7 @@
 import { existsSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
 
-import { readCheckedManifest, type CheckedManifest } from '../../project/index.ts';
+import { readCheckedManifest, type CheckedManifest } from '../../services/project/index.ts';
 
 export type Runner = 'vitest' | 'jest' | 'node-test' | 'bun';
 

@@ -1,4 +1,4 @@
-import type { Discovery } from '../../discovery/index.ts';
+import type { Discovery } from '../../services/discovery/index.ts';
 import { groupBy } from '../../util/index.ts';
 
 export type Wrap = (label: string, text: string) => string[];

@@ -2,7 +2,7 @@ import { basename, extname, relative, sep } from 'node:path';
 
 import { stringify } from 'yaml';
 
-import type { Discovery } from '../../discovery/index.ts';
+import type { Discovery } from '../../services/discovery/index.ts';
 import { slugify } from '../../util/index.ts';
 import { ClientPrinter, FIRST_SETUP_NUMBER, type FunctionCode } from './generate/client.ts';
 import { listCoverageOptions } from './generate/coverage-options.ts';

@@ -6,6 +6,6 @@ export async function loadUserModule(
   path: string,
   warn?: (message: string) => void,
 ): Promise<UserModule> {
-  const loader = await import('../../testing/modules/user-modules.ts');
+  const loader = await import('../../services/testing/modules/user-modules.ts');
   return loader.loadUserModule(path, warn);
 }

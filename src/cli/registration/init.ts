@@ -67,7 +67,7 @@ Examples:
       try {
         setExit(await (isEntry ? initService : init)(target, options));
       } catch (error) {
-        const { ProjectError } = await import('../../project/files/project-error.ts');
+        const { ProjectError } = await import('../../services/project/files/project-error.ts');
         if (!(error instanceof ProjectError)) throw error;
         throw new CommandError(`${error.problem}. ${error.fix}`);
       }

@@ -18,9 +18,9 @@ import {
   type RunResult,
 } from '../../scenario/index.ts';
 import { writeScenario } from '../../search/index.ts';
-import type { FailureStory } from '../story/story.ts';
+import type { FailureStory } from '../failure-story.ts';
 import { collectLoad } from '../load/load-data.ts';
-import { findCausalPast } from '../past/find-past.ts';
+import { findCausalPast } from '../explain-protocols/find-past.ts';
 import { formatRunForFile, selectReportedProperties } from '../text/run-text.ts';
 import { collectFaults } from './fault-data.ts';
 import { collectOperations } from './operation-data.ts';

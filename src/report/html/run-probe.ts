@@ -4,7 +4,7 @@ import { CallLog, type UnhashedAct, Kind } from '../../sim/index.ts';
 import type { ClockPoint, LaneAppearance, StateColumns, TimerPoint } from './report-data.ts';
 import { StationProbe } from '../load/station-probe.ts';
 import { TiersProbe } from '../load/tiers-probe.ts';
-import { MAX_PAST_EVENTS, type RecordedMark } from '../past/causal-past.ts';
+import { MAX_PAST_EVENTS, type RecordedMark } from '../explain-protocols/causal-past.ts';
 import { FieldTracker } from './field-tracker.ts';
 import { createValueList } from './value-list.ts';
 

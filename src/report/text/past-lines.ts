@@ -1,5 +1,5 @@
 import { type Fact, factText, measureWidest } from '../../util/index.ts';
-import type { CausalPast, PastStep } from '../past/causal-past.ts';
+import type { CausalPast, PastStep } from '../explain-protocols/causal-past.ts';
 import {
   formatSeconds,
   getTextWidth,

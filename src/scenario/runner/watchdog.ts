@@ -1,6 +1,6 @@
 import type { Script } from 'node:vm';
 
-import { executionAsyncId, withoutNewTicks } from '../../node-internals/host/index.ts';
+import { executionAsyncId, withoutNewTicks } from '../../sim/host/index.ts';
 import {
   AmbientGuard,
   EndlessEventError,

@@ -1,6 +1,6 @@
 // A seam between the core and the code for services: see `tools/build/lazy-modules.mjs`.
 
-import * as services from '../define/for-core.ts';
+import * as services from '../../services/define/for-core.ts';
 import type { Scenario } from '../model/scenario.ts';
 import { isFromSimulation } from '../model/subject.ts';
 

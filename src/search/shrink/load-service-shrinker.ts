@@ -1,5 +1,5 @@
 // A seam between the core and the code for services: see `tools/build/lazy-modules.mjs`.
 
-import * as serviceShrinker from './services/for-core.ts';
+import * as serviceShrinker from '../../services/shrink/for-core.ts';
 
 export const loadServiceShrinker = (): typeof serviceShrinker => serviceShrinker;

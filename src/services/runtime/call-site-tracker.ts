@@ -3,7 +3,7 @@ import { relative, sep } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { promiseHooks } from 'node:v8';
 
-import type { CallSites, TimerScope } from '../../node-internals/index.ts';
+import type { CallSites, TimerScope } from '../node-internals/index.ts';
 import {
   type Call,
   type CallOrigin,

@@ -1,4 +1,4 @@
-import type { PendingTimer } from '../../node-internals/index.ts';
+import type { PendingTimer } from '../node-internals/index.ts';
 import type { NodeHost, Simulation, ContextKey } from '../../sim/index.ts';
 import type { TimeZone } from '../../util/index.ts';
 

@@ -10,7 +10,7 @@ import {
   type Simulation,
   type ContextKey,
 } from '../../sim/index.ts';
-import { createHostProject } from '../../node-internals/index.ts';
+import { createHostProject } from '../node-internals/index.ts';
 import { ConnectionDecoder } from '../wire/index.ts';
 import { CallSiteTracker } from './call-site-tracker.ts';
 import { PortableStacks } from './portable-stacks.ts';

@@ -1,6 +1,6 @@
 import { stripVTControlCharacters } from 'node:util';
 
-import type { PendingTimer } from '../../node-internals/index.ts';
+import type { PendingTimer } from '../node-internals/index.ts';
 import {
   CallLog,
   LIBUV_PROBES,

@@ -5,7 +5,7 @@ import { dirname, join, relative, sep } from 'node:path';
 import { isInside, listAncestors } from '../../util/index.ts';
 import { AmbientGuard } from '../../sim/index.ts';
 import { DISK, isInstalled, listPackageFolders } from './modules/typescript/source-files.ts';
-import { findWorkspaceRoot } from '../../project/files/index.ts';
+import { findWorkspaceRoot } from '../project/files/index.ts';
 import type { ProgramSource } from './process/process-sources.ts';
 
 export interface ProjectFolders {

@@ -1,4 +1,4 @@
-import { executionAsyncId, unwindAsyncContexts } from '../../node-internals/host/index.ts';
+import { executionAsyncId, unwindAsyncContexts } from '../host/index.ts';
 import { AmbientGuard } from '../guard/guard.ts';
 import type { NodeHost } from './node-host.ts';
 import { runPromiseJobs } from './promise-jobs.ts';

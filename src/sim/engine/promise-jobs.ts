@@ -1,4 +1,4 @@
-import { findQueueRunner } from '../../node-internals/host/index.ts';
+import { findQueueRunner } from '../host/index.ts';
 
 type OnRejection = (reason: unknown, promise: unknown) => void;
 

@@ -1,4 +1,4 @@
-import { isStdio } from '../../node-internals/host/index.ts';
+import { isStdio } from '../host/index.ts';
 
 type AnyFunction = (this: unknown, ...args: unknown[]) => unknown;
 type Exports = Record<string, unknown>;

@@ -1,4 +1,4 @@
-import { suspendStrictRejections } from '../../node-internals/host/index.ts';
+import { suspendStrictRejections } from '../host/index.ts';
 import { AmbientAccessError, AmbientGuard } from './guard.ts';
 import { ignoreRejections, listenToRejections } from '../engine/promise-jobs.ts';
 

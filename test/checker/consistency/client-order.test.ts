@@ -4,7 +4,7 @@ import { ClockPool, ZERO_CLOCK } from '../../../src/checker/consistency/causal/c
 import { check, checkAll, type Consistency } from '../../../src/checker/index.ts';
 import { parseHistory, writeJsonl, type History } from '../../../src/history/index.ts';
 import { RandomStream } from '../../../src/sim/engine/random.ts';
-import { scriptHistory } from './lattice/scripted-history.ts';
+import { scriptHistory } from '../../checker/consistency/lattice/scripted-history.ts';
 
 const verdicts = (history: History, ...only: Consistency[]): string[] =>
   checkAll(history, { only }).verdicts.map(({ verdict }) => verdict);

@@ -3,11 +3,11 @@ import { ISOLATION_LEVELS } from '../../../src/checker/index.ts';
 import { generateTransactions } from '../../../src/bench/checker/generate-transactions.ts';
 import { checkAll } from '../../../src/checker/consistency/lattice/check-all.ts';
 import type { ModelVerdict } from '../../../src/checker/consistency/lattice/model-verdict.ts';
-import { historyMatchers } from '../../../src/testing/matchers/history-matchers.ts';
+import { historyMatchers } from '../../../src/api/matchers/history-matchers.ts';
 import { type IsolationLevel } from '../../../src/checker/transactions/isolation.ts';
 import type { History } from '../../../src/history/history.ts';
 import { matchMessage } from '../../message.ts';
-import { transactionHistory } from '../consistency/lattice/scripted-history.ts';
+import { transactionHistory } from '../../checker/consistency/lattice/scripted-history.ts';
 
 const checkLevel = (history: History, level: IsolationLevel): ModelVerdict =>
   checkAll(history, { only: [level] }).verdicts[0]!;

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 
 import { check } from '../../../src/checker/check.ts';
-import { historyMatchers } from '../../../src/testing/matchers/history-matchers.ts';
+import { historyMatchers } from '../../../src/api/matchers/history-matchers.ts';
 import { matchMessage } from '../../message.ts';
 import { sequence, type Step } from './sequence.ts';
 

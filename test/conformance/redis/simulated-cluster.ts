@@ -5,7 +5,7 @@ import { RandomStream } from '../../../src/sim/engine/random.ts';
 import { redisClusterWorld } from '../../services/servers/redis-cluster-world.ts';
 import { generateCommands } from './redis-wire-commands.ts';
 import { redis } from '../../../src/api/services.ts';
-import { runFaults } from '../../sim/faults/service-faults.ts';
+import { runFaults } from '../../services/faults/service-faults.ts';
 
 /** It has the commands of the default `SEED`. */
 export const CLUSTER_RECORDING = 'redis-7.0.15-cluster';

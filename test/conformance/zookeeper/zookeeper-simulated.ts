@@ -3,7 +3,7 @@ import type { WatchEvent, ZkReply } from '../../../src/protocols/locks/zookeeper
 import { ZookeeperServer } from '../../../src/protocols/locks/zookeeper/server/server.ts';
 import type { OperationResult, Txn } from '../../../src/protocols/locks/zookeeper/server/txn.ts';
 import { WatchCallbacks } from '../../../src/protocols/locks/zookeeper/client/watch-callbacks.ts';
-import { simulate } from '../../../src/scenario/define/simulate.ts';
+import { simulate } from '../../../src/services/define/simulate.ts';
 import type { Message, NodeEnv, NodeProgram, Task } from '../../../src/sim/engine/env.ts';
 import { TICK_MS, TIMEOUT_MS, type Step } from './zookeeper-sequences.ts';
 import { transcript, type Observed } from './zookeeper-transcript.ts';

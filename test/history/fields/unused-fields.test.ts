@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 
 import { check, checkAll, type Verdict } from '../../../src/checker/index.ts';
 import { parseHistory, type FieldMapping, type HistoryEvent } from '../../../src/history/index.ts';
-import { historyMatchers } from '../../../src/testing/matchers/history-matchers.ts';
+import { historyMatchers } from '../../../src/api/matchers/history-matchers.ts';
 import { matchMessage } from '../../message.ts';
 
 type Fields = Readonly<Record<string, unknown>>;

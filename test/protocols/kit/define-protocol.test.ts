@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 
-import { runTestCampaign } from '../../../src/testing/check-campaign.ts';
+import { runTestCampaign } from '../../../src/services/testing/check-campaign.ts';
 import { readSubject } from '../../../src/search/documents/document.ts';
 import { configOption } from '../../../src/protocols/kit/config/config-option.ts';
 import { defineProtocol } from '../../../src/protocols/kit/define-protocol.ts';

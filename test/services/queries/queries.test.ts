@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 
 import { mongodb, redis } from '../../../src/api/services.ts';
-import { runServices } from '../../scenario/run-services.ts';
+import { runServices } from '../define/run-services.ts';
 import { runQueries } from './run-queries.ts';
 
 const containing = (text: string): unknown => expect.stringContaining(text);

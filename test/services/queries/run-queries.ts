@@ -1,6 +1,6 @@
 import type { Queries } from '../../../src/services/queries/queries.ts';
-import type { ServiceOptions } from '../../../src/scenario/spec/service-options.ts';
-import { runServices } from '../../scenario/run-services.ts';
+import type { ServiceOptions } from '../../../src/services/spec/service-options.ts';
+import { runServices } from '../define/run-services.ts';
 
 /** Runs the steps in one client, and returns the result or the error message of each. */
 export async function runQueries(

@@ -1,7 +1,7 @@
 import { expect, it, onTestFinished } from 'vitest';
 
 import { Workshop } from '../../e2e/cli.ts';
-import { writeFiles } from '../../project/inspect/project-folder.ts';
+import { writeFiles } from '../project/inspect/project-folder.ts';
 
 it('runs an experiment on a service whose package refuses a second registration', () => {
   const shop = new Workshop();

@@ -2,9 +2,9 @@ import { join } from 'node:path';
 
 import { expect, it } from 'vitest';
 
-import { simulation } from '../../../src/scenario/define/define-simulation.ts';
+import { simulation } from '../../../src/services/define/define-simulation.ts';
 import { runScenario } from '../../../src/scenario/runner/run.ts';
-import { waitForServices } from '../../../src/scenario/services/lifecycle/service-runtime.ts';
+import { waitForServices } from '../../../src/services/lifecycle/service-runtime.ts';
 import { compileDocument } from '../../../src/search/documents/document.ts';
 import { onNextMacrotask } from '../../../src/sim/engine/promise-jobs.ts';
 import { createProject, linkTo } from './modules/temporary-project.ts';

@@ -6,10 +6,10 @@ import ts from 'typescript';
 import { afterAll, expect, it, onTestFinished } from 'vitest';
 
 import { compileDocument } from '../../../src/search/documents/document.ts';
-import { simulation } from '../../../src/scenario/define/define-simulation.ts';
+import { simulation } from '../../../src/services/define/define-simulation.ts';
 import { runScenario } from '../../../src/scenario/runner/run.ts';
 import type { RunResult } from '../../../src/scenario/run/run-result.ts';
-import { waitForServices } from '../../../src/scenario/services/lifecycle/service-runtime.ts';
+import { waitForServices } from '../../../src/services/lifecycle/service-runtime.ts';
 import { PRINT } from '../../../src/sim/engine/event-kind.ts';
 import { onNextMacrotask } from '../../../src/sim/engine/promise-jobs.ts';
 import type { TraceLevel } from '../../../src/sim/engine/trace.ts';

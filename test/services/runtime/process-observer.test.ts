@@ -2,15 +2,15 @@ import { basename } from 'node:path';
 
 import { expect, it } from 'vitest';
 
-import { PackageCache } from '../../../src/scenario/services/lifecycle/package-cache.ts';
+import { PackageCache } from '../../../src/services/lifecycle/package-cache.ts';
 import type { RunOptions } from '../../../src/scenario/run/run-options.ts';
 import { runScenario } from '../../../src/scenario/runner/run.ts';
-import { simulation } from '../../../src/scenario/define/define-simulation.ts';
-import { waitForServices } from '../../../src/scenario/services/lifecycle/service-runtime.ts';
+import { simulation } from '../../../src/services/define/define-simulation.ts';
+import { waitForServices } from '../../../src/services/lifecycle/service-runtime.ts';
 import { compileDocument } from '../../../src/search/documents/document.ts';
 import { observeProcesses } from '../../../src/services/runtime/index.ts';
 import { onNextMacrotask } from '../../../src/sim/engine/promise-jobs.ts';
-import { writeService } from '../../discovery/run-with-probe.ts';
+import { writeService } from '../discovery/run-with-probe.ts';
 
 const FILES = {
   'app/server.mjs': `import { createServer } from 'node:http';

@@ -7,18 +7,18 @@ import { afterAll, beforeAll, expect, test } from 'vitest';
 import { SearchRuns } from '../../../src/search/campaign/search-runs.ts';
 import { defineProtocol } from '../../../src/protocols/kit/define-protocol.ts';
 import { compileScenario } from '../../../src/scenario/compile/compile.ts';
-import { simulation } from '../../../src/scenario/define/define-simulation.ts';
+import { simulation } from '../../../src/services/define/define-simulation.ts';
 import type { RunResult } from '../../../src/scenario/run/run-result.ts';
 import { runScenario } from '../../../src/scenario/runner/run.ts';
 import type { RunOptions } from '../../../src/scenario/run/run-options.ts';
 import type { Scenario } from '../../../src/scenario/model/scenario.ts';
-import { PackageCache } from '../../../src/scenario/services/lifecycle/package-cache.ts';
-import { waitForServices } from '../../../src/scenario/services/lifecycle/service-runtime.ts';
+import { PackageCache } from '../../../src/services/lifecycle/package-cache.ts';
+import { waitForServices } from '../../../src/services/lifecycle/service-runtime.ts';
 import { compileDocument } from '../../../src/search/documents/document.ts';
 import { onNextMacrotask } from '../../../src/sim/engine/promise-jobs.ts';
-import { createSimTest } from '../../../src/testing/sim-test.ts';
-import { define } from '../../scenario/lifecycle/support.ts';
-import { sendAll } from '../../scenario/service-runs.ts';
+import { createSimTest } from '../../../src/services/testing/sim-test.ts';
+import { define } from '../lifecycle/support.ts';
+import { sendAll } from '../define/service-runs.ts';
 import { listSeeds } from '../../support/seeds.ts';
 
 /** A package with the typical load-time side effects: globals, a listener and a random number. */

@@ -2,7 +2,7 @@ import { join, relative } from 'node:path';
 
 import { expect, it } from 'vitest';
 
-import { createHostProject } from '../../../src/node-internals/fs/host-project.ts';
+import { createHostProject } from '../../../src/services/node-internals/fs/host-project.ts';
 import { listProjectFolders } from '../../../src/services/runtime/project-folders.ts';
 import { createProject, linkTo, type ProjectFiles } from './modules/temporary-project.ts';
 

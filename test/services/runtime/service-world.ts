@@ -2,7 +2,7 @@ import type { Server } from '../../../src/services/servers/server.ts';
 import type { NodeEnv } from '../../../src/sim/engine/env.ts';
 import { SimulatedFiles } from '../../../src/sim/files/simulated-files.ts';
 import { SimulatedTcp } from '../../../src/sim/tcp/simulated-tcp.ts';
-import { createHostProject } from '../../../src/node-internals/fs/host-project.ts';
+import { createHostProject } from '../../../src/services/node-internals/fs/host-project.ts';
 import { ConnectionDecoder } from '../../../src/services/wire/calls/connection-decoder.ts';
 import { CallSiteTracker } from '../../../src/services/runtime/call-site-tracker.ts';
 import { combineRealms, type Machines } from '../../../src/services/runtime/machines.ts';

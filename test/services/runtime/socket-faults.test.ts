@@ -2,9 +2,9 @@ import { expect, test } from 'vitest';
 
 import { defineProtocol } from '../../../src/protocols/kit/define-protocol.ts';
 import { compileScenario } from '../../../src/scenario/compile/compile.ts';
-import { simulation } from '../../../src/scenario/define/define-simulation.ts';
+import { simulation } from '../../../src/services/define/define-simulation.ts';
 import { runScenario } from '../../../src/scenario/runner/run.ts';
-import { waitForServices } from '../../../src/scenario/services/lifecycle/service-runtime.ts';
+import { waitForServices } from '../../../src/services/lifecycle/service-runtime.ts';
 import { http } from '../../../src/api/services.ts';
 import { onNextMacrotask } from '../../../src/sim/engine/promise-jobs.ts';
 

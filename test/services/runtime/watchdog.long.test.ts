@@ -4,16 +4,16 @@ import { join } from 'node:path';
 
 import { afterAll, afterEach, beforeAll, beforeEach, expect, it } from 'vitest';
 
-import { createSimTest } from '../../../src/testing/sim-test.ts';
+import { createSimTest } from '../../../src/services/testing/sim-test.ts';
 import { DEFAULT_PLAN } from '../../../src/search/campaign/seed-runner.ts';
 import { TaskPerformer, type SeedsPart } from '../../../src/search/pool/tasks.ts';
 import { emptyTally, mergeTally } from '../../../src/search/campaign/tally.ts';
 import { readSubject } from '../../../src/search/documents/document.ts';
 import { defineProtocol } from '../../../src/protocols/kit/define-protocol.ts';
 import { compileScenario } from '../../../src/scenario/compile/compile.ts';
-import { simulation } from '../../../src/scenario/define/define-simulation.ts';
+import { simulation } from '../../../src/services/define/define-simulation.ts';
 import { runScenario } from '../../../src/scenario/runner/run.ts';
-import { waitForServices } from '../../../src/scenario/services/lifecycle/service-runtime.ts';
+import { waitForServices } from '../../../src/services/lifecycle/service-runtime.ts';
 import { onNextMacrotask } from '../../../src/sim/engine/promise-jobs.ts';
 import { stringify } from 'yaml';
 import { matchMessage } from '../../message.ts';

@@ -4,7 +4,7 @@ import { expect, test } from 'vitest';
 
 import { redis } from '../../../src/api/services.ts';
 import type { RedisServerOptions } from '../../../src/services/servers/redis/index.ts';
-import { runServices } from '../../scenario/run-services.ts';
+import { runServices } from '../define/run-services.ts';
 import { redisClusterWorld } from './redis-cluster-world.ts';
 
 const packages = join(import.meta.dirname, '../../packages');

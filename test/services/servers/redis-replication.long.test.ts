@@ -4,7 +4,7 @@ import { redis } from '../../../src/api/services.ts';
 import type { RedisServerOptions } from '../../../src/services/servers/redis/index.ts';
 import { RandomStream } from '../../../src/sim/engine/random.ts';
 import { Primaries } from '../../../src/sim/primaries/primaries.ts';
-import { runServices } from '../../scenario/run-services.ts';
+import { runServices } from '../define/run-services.ts';
 
 /** A time to wait, or a server and its command. */
 type Step = `${number}s` | `${string}: ${string}`;

@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { expect, test } from 'vitest';
 
 import { restoreDirectory } from '../../../src/services/servers/steps/restore-directory.ts';
-import { createProject } from '../../project/command/project.ts';
+import { createProject } from '../project/command/project.ts';
 
 const root = createProject({
   'from/same': 'a',

@@ -4,7 +4,7 @@ import { expect, test } from 'vitest';
 
 import { mysql, postgres } from '../../../src/api/services.ts';
 import type { Server } from '../../../src/services/servers/server.ts';
-import { runServices } from '../../scenario/run-services.ts';
+import { runServices } from '../define/run-services.ts';
 
 /** Runs a statement every 10 s, with a fault between each two, and returns their first values. */
 async function run(db: Server, faults: readonly object[], statements: readonly string[]) {

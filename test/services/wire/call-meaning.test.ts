@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 
-import type { Baseline } from '../../../src/scenario/services/auto/baseline.ts';
-import { findCallRoles } from '../../../src/scenario/services/systematic/call-roles.ts';
+import type { Baseline } from '../../../src/services/auto/baseline.ts';
+import { findCallRoles } from '../../../src/services/planned-runs/call-roles.ts';
 import { writeBson } from '../../../src/services/servers/mongodb/bson.ts';
 import { MongodbDecoder } from '../../../src/services/servers/mongodb/call-decoder.ts';
 import type { Document, Value } from '../../../src/services/servers/mongodb/values.ts';

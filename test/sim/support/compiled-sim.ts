@@ -20,7 +20,7 @@ const root = fileURLToPath(new URL('../../..', import.meta.url));
  */
 export function compileHashWorld(): string {
   const folder = mkdtempSync(join(tmpdir(), 'splitbrain-sim-'));
-  const sources = ['src/sim', 'src/util', 'src/node-internals/host']
+  const sources = ['src/sim', 'src/util', 'src/sim/host']
     .flatMap((folder) =>
       readdirSync(join(root, folder), { recursive: true }).map((file) =>
         join(folder, String(file)),

@@ -9,7 +9,7 @@ import {
   type Omission,
   type Step,
   type Template,
-} from '../../../discovery/index.ts';
+} from '../../../services/discovery/index.ts';
 import {
   Call,
   Code,
@@ -17,7 +17,7 @@ import {
   formatComment,
   formatValue,
   type Reference,
-} from '../../../project/index.ts';
+} from '../../../services/project/index.ts';
 import { groupBy, maskSecrets } from '../../../util/index.ts';
 import { createRequest, EXAMPLE_SCOPE, toExpressions, type Scope } from './requests.ts';
 import { VariableNames } from './variable-names.ts';

@@ -1,6 +1,6 @@
 // The options that state what a generated simulation tests, and what it leaves out.
 
-import { toSkippedRoute, type ClientPlan } from '../../../discovery/index.ts';
+import { toSkippedRoute, type ClientPlan } from '../../../services/discovery/index.ts';
 import { EXPERIMENT_CHECKS } from '../../../scenario/index.ts';
 
 interface Option {

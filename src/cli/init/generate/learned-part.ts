@@ -1,7 +1,7 @@
 // Generates the function that returns a learned client, with its set-up, invariant and checks.
 
-import type { ClientPlan } from '../../../discovery/index.ts';
-import { Deployment, formatValue, quote } from '../../../project/index.ts';
+import type { ClientPlan } from '../../../services/discovery/index.ts';
+import { Deployment, formatValue, quote } from '../../../services/project/index.ts';
 import type { PartCode } from '../simulation-text.ts';
 import { ClientPrinter, FIRST_SETUP_NUMBER, toFunction, type FunctionCode } from './client.ts';
 import { listCoverageOptions } from './coverage-options.ts';

@@ -9,7 +9,7 @@ import {
   toText,
   Variable,
   type Template,
-} from '../../../discovery/index.ts';
+} from '../../../services/discovery/index.ts';
 import {
   Call,
   Code,
@@ -18,7 +18,7 @@ import {
   LargeInteger,
   Reference,
   UniqueText,
-} from '../../../project/index.ts';
+} from '../../../services/project/index.ts';
 
 /** The expressions for the computed values of one request. */
 export interface Scope {

@@ -9,7 +9,7 @@ import {
   formatValue,
   quote,
   type Deployment,
-} from '../../../project/index.ts';
+} from '../../../services/project/index.ts';
 import { PROTOCOLS } from '../../../scenario/index.ts';
 import { compareText, maskSecrets } from '../../../util/index.ts';
 import { SimulationText } from '../simulation-text.ts';

@@ -5,7 +5,7 @@ import {
   splitWords,
   toCamelCase,
   type ClientPlan,
-} from '../../../discovery/index.ts';
+} from '../../../services/discovery/index.ts';
 
 /** The names that the generated code uses for something else, and reserved words. */
 const TAKEN =

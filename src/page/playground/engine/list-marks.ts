@@ -2,7 +2,7 @@ import type { World } from '../../../scenario/index.ts';
 import { Kind } from '../../../sim/index.ts';
 import type { FactOrText } from '../../../util/index.ts';
 import type { RunData } from '../../../report/html/report-data.ts';
-import type { RecordedMark } from '../../../report/past/causal-past.ts';
+import type { RecordedMark } from '../../../report/explain-protocols/causal-past.ts';
 
 export interface DescribedMark extends RecordedMark {
   readonly text: FactOrText | undefined;

@@ -12,7 +12,7 @@ import {
   LibraryModules,
   type EventLoop,
   type TimersBinding,
-} from '../../../node-internals/index.ts';
+} from '../../node-internals/index.ts';
 import { createQueueMicrotask } from '../isolation/job-queues.ts';
 import { createAtomics } from '../globals/atomics.ts';
 import type { WorkerDeps } from '../worker-threads/child-program.ts';

@@ -13,7 +13,7 @@ import { createChildPrint, NO_PRELOADS, toEnv } from '../worker-threads/child-pr
 import type { ChildDeps, ThreadStart } from '../worker-threads/child-program.ts';
 import type { WorkerThread } from '../worker-threads/worker-thread.ts';
 import { rejectFeature } from './unsupported-apis.ts';
-import { fileUrlToPosixPath } from '../../../node-internals/index.ts';
+import { fileUrlToPosixPath } from '../../node-internals/index.ts';
 import { SIGNALS } from '../process/signals.ts';
 
 type Port = InstanceType<Ports['MessagePort']>;

@@ -5,7 +5,7 @@ import {
   type RecordableHistogram,
 } from 'node:perf_hooks';
 
-import type { LoopPhases } from '../../../node-internals/index.ts';
+import type { LoopPhases } from '../../node-internals/index.ts';
 import { AmbientGuard } from '../../../sim/index.ts';
 
 export type LoopDelayOptions = Parameters<typeof monitorEventLoopDelay>[0];

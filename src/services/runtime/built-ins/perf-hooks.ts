@@ -1,6 +1,6 @@
 import hostPerfHooks, { type EventLoopUtilization } from 'node:perf_hooks';
 
-import type { EventLoop } from '../../../node-internals/index.ts';
+import type { EventLoop } from '../../node-internals/index.ts';
 import type { Clocks } from '../globals/clocks.ts';
 import { monitorLoopDelay, type LoopDelayOptions } from './loop-delay.ts';
 import { withOverrides } from './with-overrides.ts';

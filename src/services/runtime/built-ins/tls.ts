@@ -15,7 +15,7 @@ import {
   type StreamSocketClass,
   type TlsOptions,
   type TlsSocketClass,
-} from '../../../node-internals/index.ts';
+} from '../../node-internals/index.ts';
 import type { Clocks } from '../globals/clocks.ts';
 import { withOverrides } from './with-overrides.ts';
 import { rejectFeature } from './unsupported-apis.ts';

@@ -1,4 +1,4 @@
-import type { EventLoop } from '../../../node-internals/index.ts';
+import type { EventLoop } from '../../node-internals/index.ts';
 
 type Handler = ((event: MessageEvent) => unknown) | null;
 type Listener = Parameters<EventTarget['addEventListener']>[1];

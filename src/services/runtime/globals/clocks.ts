@@ -1,5 +1,5 @@
 import { ProcessExit } from '../../../sim/index.ts';
-import { HostDate } from '../../../node-internals/host/index.ts';
+import { HostDate } from '../../../sim/host/index.ts';
 import type { ProcessContext } from '../process-context.ts';
 import { TimeZone } from '../../../util/index.ts';
 import { toTimeMs } from './local-time.ts';

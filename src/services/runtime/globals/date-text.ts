@@ -1,6 +1,6 @@
 // Reads and writes the local date strings of V8, in any time zone.
 
-import { HostDate } from '../../../node-internals/host/index.ts';
+import { HostDate } from '../../../sim/host/index.ts';
 import type { TimeZone } from '../../../util/index.ts';
 
 const { parse } = HostDate;

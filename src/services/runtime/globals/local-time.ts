@@ -3,7 +3,7 @@
 
 import { types } from 'node:util';
 
-import { HostDate } from '../../../node-internals/host/index.ts';
+import { HostDate } from '../../../sim/host/index.ts';
 import { AmbientGuard } from '../../../sim/index.ts';
 import { getOrCreate, TimeZone, type Replacements } from '../../../util/index.ts';
 import { formatLocalDate, formatLocalTime, parseDateMs } from './date-text.ts';

@@ -1,6 +1,6 @@
 import { MessagePort as HostPort } from 'node:worker_threads';
 
-import type { EventLoop } from '../../../node-internals/index.ts';
+import type { EventLoop } from '../../node-internals/index.ts';
 import {
   ENDPOINTS,
   packMessage,

@@ -4,7 +4,7 @@
 import asyncHooks from 'node:async_hooks';
 import { promiseHooks } from 'node:v8';
 
-import { suspendStorages } from '../../../node-internals/host/index.ts';
+import { suspendStorages } from '../../../sim/host/index.ts';
 import { withOverrides } from '../built-ins/with-overrides.ts';
 
 type Callback = (...args: never[]) => unknown;

@@ -6,7 +6,7 @@ import type util from 'node:util';
 
 import { withOverrides } from '../built-ins/with-overrides.ts';
 import type { Boundary } from './boundary.ts';
-import { createPathModule, createUrlFunctions } from '../../../node-internals/index.ts';
+import { createPathModule, createUrlFunctions } from '../../node-internals/index.ts';
 
 type Exports = Record<string, unknown>;
 

@@ -1,7 +1,7 @@
 // Ticks and microtasks wait in the host's queues, which outlive a process. V8 offers no way to drop
 // promise jobs, so those still run, but the simulated network, disk and timers ignore them.
 
-import { hostNextTick, hostQueueMicrotask } from '../../../node-internals/host/index.ts';
+import { hostNextTick, hostQueueMicrotask } from '../../../sim/host/index.ts';
 import type { ProcessContext } from '../process-context.ts';
 
 type Callback = (...args: unknown[]) => unknown;

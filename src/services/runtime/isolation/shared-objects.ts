@@ -9,7 +9,7 @@ import stream from 'node:stream';
 import { StringDecoder } from 'node:string_decoder';
 import { inspect } from 'node:util';
 
-import { HostDate } from '../../../node-internals/host/index.ts';
+import { HostDate } from '../../../sim/host/index.ts';
 import { serviceGlobal } from './service-global.ts';
 import { SHARED_GLOBALS } from './shared-globals.ts';
 import { WatchedObject } from './watched-object.ts';

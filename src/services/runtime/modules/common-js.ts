@@ -16,7 +16,7 @@ import { builtinName, type Resolver } from './resolver.ts';
 import { linkTypeScriptModule } from './typed-commonjs.ts';
 import { isTypeScript, listPackageFolders } from './typescript/source-files.ts';
 import type { ProjectPaths } from '../paths/project-paths.ts';
-import { fileUrlToPosixPath } from '../../../node-internals/index.ts';
+import { fileUrlToPosixPath } from '../../node-internals/index.ts';
 import { getOrCreate } from '../../../util/index.ts';
 
 /**

@@ -4,7 +4,7 @@ import {
   findWorkspaceRoot,
   listWorkspaces,
   tryReadManifest,
-} from '../../../project/files/index.ts';
+} from '../../project/files/index.ts';
 import { isRecord, listAncestors } from '../../../util/index.ts';
 import { getPackageName } from './module-error.ts';
 import {

@@ -1,6 +1,6 @@
 import { basename, dirname, join, posix, relative, sep } from 'node:path';
 
-import { findWorkspaceRoot } from '../../../project/files/index.ts';
+import { findWorkspaceRoot } from '../../project/files/index.ts';
 import { AmbientGuard } from '../../../sim/index.ts';
 import {
   getOrCreate,

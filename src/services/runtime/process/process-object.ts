@@ -8,7 +8,7 @@ import { resolve } from 'node:path/posix';
 import { Readable, Writable } from 'node:stream';
 import { format, inspect, parseEnv } from 'node:util';
 
-import { hostNextTick } from '../../../node-internals/host/index.ts';
+import { hostNextTick } from '../../../sim/host/index.ts';
 import type { Clocks } from '../globals/clocks.ts';
 import { ExceptionCapture } from './exception-capture.ts';
 import { definePlatform } from './platform.ts';

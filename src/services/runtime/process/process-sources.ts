@@ -1,7 +1,7 @@
 import { resolve } from 'node:path';
 
 import { AmbientGuard, FileError, type Inode } from '../../../sim/index.ts';
-import { createSystemError } from '../../../node-internals/index.ts';
+import { createSystemError } from '../../node-internals/index.ts';
 import { HostFiles, type ModuleFiles } from '../modules/module-files.ts';
 import { findCompileJobs } from '../modules/find-compile-jobs.ts';
 import type { ProcessContext } from '../process-context.ts';

@@ -3,7 +3,7 @@
 
 import { spawnSync } from 'node:child_process';
 
-import { isTestedRelease, NEWEST_TESTED_RELEASES } from '../../../node-internals/index.ts';
+import { isTestedRelease, NEWEST_TESTED_RELEASES } from '../../node-internals/index.ts';
 import { AmbientGuard, type NodeHost } from '../../../sim/index.ts';
 import { workerPath } from '../../../util/index.ts';
 

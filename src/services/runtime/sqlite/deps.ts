@@ -1,4 +1,4 @@
-import type { EventLoop } from '../../../node-internals/index.ts';
+import type { EventLoop } from '../../node-internals/index.ts';
 import type { Clocks } from '../globals/clocks.ts';
 import type { Boundary } from '../isolation/boundary.ts';
 import type { ProcessContext } from '../process-context.ts';

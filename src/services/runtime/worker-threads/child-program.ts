@@ -1,6 +1,6 @@
 import type { Writable } from 'node:stream';
 
-import type { EventLoop } from '../../../node-internals/index.ts';
+import type { EventLoop } from '../../node-internals/index.ts';
 import type { NodeStart } from '../command/command-plan.ts';
 import type { Ports } from '../globals/message-ports.ts';
 import type { ProcessContext } from '../process-context.ts';

@@ -5,7 +5,7 @@
 import { AsyncResource } from 'node:async_hooks';
 import { promiseHooks } from 'node:v8';
 
-import { hostNextTick } from '../../../node-internals/host/index.ts';
+import { hostNextTick } from '../../../sim/host/index.ts';
 import { drainMicrotasks, ProcessExit } from '../../../sim/index.ts';
 import type { Clocks } from '../globals/clocks.ts';
 import { handledLate } from '../isolation/host-redirects.ts';

@@ -10,7 +10,7 @@ import { defineMessagePorts, type Ports } from '../globals/message-ports.ts';
 import type { ProcessContext } from '../process-context.ts';
 import { createChildPrint, NO_PRELOADS, toEnv, type ChildDeps } from './child-program.ts';
 import type { WorkerThread } from './worker-thread.ts';
-import { fileUrlToPosixPath } from '../../../node-internals/index.ts';
+import { fileUrlToPosixPath } from '../../node-internals/index.ts';
 
 interface ModuleDeps extends ChildDeps {
   /** Throws the error for a kind of worker that is not simulated. */

@@ -1,4 +1,4 @@
-import { decodeMessage, encodeMessage, type ClientHello } from '../../../node-internals/index.ts';
+import { decodeMessage, encodeMessage, type ClientHello } from '../../node-internals/index.ts';
 import type { Connection } from '../connection.ts';
 
 const HTTP_1 = 'http/1.1';

@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import fc from 'fast-check';
 import { afterAll, expect, test } from 'vitest';
 
-import type { NodeFs } from '../../../../src/node-internals/fs/fs.ts';
+import type { NodeFs } from '../../../../src/services/node-internals/fs/fs.ts';
 import { fileWorld } from './file-world.ts';
 import { captureOutcome, plain } from './outcome.ts';
 

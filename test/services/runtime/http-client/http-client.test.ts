@@ -7,7 +7,7 @@ import {
 import { CookieJar } from '../../../../src/services/runtime/http-client/cookie-jar.ts';
 import type { HttpAnswer } from '../../../../src/services/runtime/http-client/types.ts';
 import { matchMessage } from '../../../message.ts';
-import { createService, runServices, type Client } from '../../../scenario/service-runs.ts';
+import { createService, runServices, type Client } from '../../define/service-runs.ts';
 
 const services = { api: { ...createService('echo.mjs'), replicas: 2 } };
 

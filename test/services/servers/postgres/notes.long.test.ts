@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 
 import { postgres } from '../../../../src/api/services.ts';
-import { runServices } from '../../../scenario/run-services.ts';
+import { runServices } from '../../define/run-services.ts';
 
 test.for([
   ['set statement_timeout = 100; select 1', ['statement-timeout']],

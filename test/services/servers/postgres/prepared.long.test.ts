@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 
 import { postgres } from '../../../../src/api/services.ts';
 import type { Server } from '../../../../src/services/servers/server.ts';
-import { runServices } from '../../../scenario/run-services.ts';
+import { runServices } from '../../define/run-services.ts';
 
 const schema = `create table item (id int); insert into item values (0);
   create unlogged table cache (id int); create sequence counter`;

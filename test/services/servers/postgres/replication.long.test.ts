@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { postgres } from '../../../../src/api/services.ts';
 import type { Queries } from '../../../../src/services/queries/queries.ts';
 import type { ReplicationOptions } from '../../../../src/services/servers/postgres/replication/options.ts';
-import { runServices } from '../../../scenario/run-services.ts';
+import { runServices } from '../../define/run-services.ts';
 
 const schema = 'create table item (id serial primary key, name text)';
 const NAMES = "select coalesce(string_agg(name, ' ' order by id), '') from item";

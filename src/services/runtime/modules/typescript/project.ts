@@ -1,6 +1,6 @@
 import { dirname, join } from 'node:path';
 
-import { readManifest } from '../../../../project/files/index.ts';
+import { readManifest } from '../../../project/files/index.ts';
 import { listAncestors } from '../../../../util/index.ts';
 import type { EmitOptions, InstalledCompiler, Project } from './compile-job.ts';
 import { toStrings } from './config-json.ts';

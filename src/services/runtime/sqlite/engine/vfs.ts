@@ -4,7 +4,7 @@
 import { constants } from 'node:fs';
 import { posix } from 'node:path';
 
-import { SystemCalls } from '../../../../node-internals/index.ts';
+import { SystemCalls } from '../../../node-internals/index.ts';
 import type { FileInode } from '../../../../sim/index.ts';
 import { getOrCreate } from '../../../../util/index.ts';
 import type { SqliteDeps } from '../deps.ts';

@@ -1,0 +1,109 @@
+// Assembles the checks of services, which `scenario/services` implements, for the subject of a run.
+
+import type { RunNote } from '../../sim/index.ts';
+import type { CheckResult } from '../../scenario/checks/check-result.ts';
+import type { ServiceChecks } from '../../scenario/checks/service-checks.ts';
+import { REQUESTS_ATOMIC } from '../../scenario/model/experiment.ts';
+import type { Scenario } from '../../scenario/model/scenario.ts';
+import type { FollowUps } from '../../scenario/run/follow-up.ts';
+import type { RunOptions } from '../../scenario/run/run-options.ts';
+import type { PropertyResult, RunResult } from '../../scenario/run/run-result.ts';
+import type { World } from '../../scenario/run/world.ts';
+import { nameService, ServiceActivity } from '../activity/service-activity.ts';
+import { listServiceNotes } from '../activity/service-notes.ts';
+import { createAutoSchedule } from '../auto/auto-schedule.ts';
+import { countAttempts } from '../checks/client-attempts.ts';
+import { awaitPorts } from '../checks/former-ports.ts';
+import {
+  checkExitsAfterRestart,
+  listExitsAfterRestart,
+} from '../checks/restarted-workers.ts';
+import { checkClientExits, checkServiceCoverage } from '../checks/service-coverage.ts';
+import { startExperiment } from '../experiments/run-experiment.ts';
+import { finishServices, isFinishing } from '../invariants/phase.ts';
+import { findInvariantRun } from '../invariants/run-state.ts';
+import { checkUserInvariants } from '../invariants/verdicts.ts';
+import { FaultFreeCheck } from '../fault-tolerance/fault-free-check.ts';
+import { observeForChecks } from '../fault-tolerance/observations.ts';
+import { listAwaitedChecks, ResilienceChecks } from '../fault-tolerance/verdicts.ts';
+import { findPlannedRun } from '../planned-runs/find-run.ts';
+import { RuleMonitor } from './rule-monitor.ts';
+
+export const SERVICE_CHECKS: ServiceChecks = {
+  startExperiment,
+  chooseFaults,
+  observe,
+  countAttempts,
+  awaitPorts,
+  finish: finishServices,
+  isFinishing,
+  checkInvariants: checkUserInvariants,
+  nameService,
+  findEntry: (simulation, node) => ServiceActivity.find(simulation)?.services.get(node)?.entry,
+  checkCoverage,
+  listNotes,
+  followUp: followUpServices,
+};
+
+function observe(world: World): void {
+  observeForChecks(world);
+  // The invariants of a clients file are known only once a client has loaded it.
+  world.listAwaited = () => [
+    ...(findInvariantRun(world.simulation)?.checks.map(({ name }) => name) ?? []),
+    ...listAwaitedChecks(world),
+  ];
+}
+
+/** A planned run and `auto` both need the baseline, which is a run itself. */
+function chooseFaults(scenario: Scenario, options: RunOptions): RunOptions {
+  const planned = findPlannedRun(scenario, options);
+  if (planned !== null) return { ...options, ...planned };
+  if (scenario.nemesis?.isAuto !== true) return options;
+  return { ...options, schedule: options.schedule ?? createAutoSchedule(scenario, options.seed) };
+}
+
+function checkCoverage(world: World): CheckResult | null {
+  const checks = checkServiceCoverage(world);
+  if (checks === null) return null;
+  const gap = checks.find((check) => check.gap !== null)?.gap ?? null;
+  return (
+    checkClientExits(world) ??
+    (gap === null
+      ? { verdict: 'holds' }
+      : { verdict: 'vacuous', sentence: gap.reason, because: gap.advice })
+  );
+}
+
+function listNotes(world: World, reports: readonly PropertyResult[]): RunNote[] {
+  const { monitor, scenario } = world;
+  const notes = listServiceNotes(world, reports);
+  if (!(monitor instanceof RuleMonitor) || scenario.experimentChecks?.includes(REQUESTS_ATOMIC))
+    return notes;
+  return [...notes, ...(monitor.services?.listChangedRepeats() ?? [])];
+}
+
+/**
+ * See {@link ServiceChecks.followUp}.
+ * @param owner Identifies the code under test, for the cache of runs without faults.
+ */
+export function* followUpServices(
+  finished: RunResult,
+  options: RunOptions,
+  owner: object = finished.scenario.subject,
+): FollowUps {
+  const { seed, untilEvent = Infinity } = options;
+  const checksRestarts = options.judgeRestarts !== false && finished.events < untilEvent;
+  const hasChecks = options.defersChecks !== true && finished.scenario.checks !== undefined;
+  // The resilience checks continue the simulation, so the others read it first.
+  const exits = checksRestarts ? listExitsAfterRestart(finished) : [];
+  const faultFreeCheck = hasChecks ? new FaultFreeCheck(finished, owner, untilEvent) : null;
+  const resilience = hasChecks ? ResilienceChecks.run(finished, untilEvent) : null;
+  let faultFree: World | null | undefined;
+  function* runWithoutFaults(): FollowUps<World | null> {
+    if (faultFree === undefined) faultFree = yield { options: { seed, schedule: [] } };
+    return faultFree;
+  }
+  let result = yield* checkExitsAfterRestart(finished, exits, runWithoutFaults);
+  if (resilience !== null) result = yield* resilience.followUp(result, options, runWithoutFaults);
+  return faultFreeCheck === null ? result : yield* faultFreeCheck.followUp(result);
+}

@@ -1,0 +1,110 @@
+import { toRelativeFrame } from '../../report/text/property-text.ts';
+import {
+  findInvariantRun,
+  NO_EXCEPTIONS,
+  listUserFrames,
+  type PropertyResult,
+  type RunResult,
+} from '../../scenario/index.ts';
+import { readTextFile, parseFramePlace } from '../../util/index.ts';
+import { countDiagramLines, MAX_DIAGRAM_LINES } from '../../report/text/story-lines.ts';
+import { explain, type Explanation } from './causes/explain.ts';
+import { explainFailover } from './failovers.ts';
+import { describeViolation } from './headline.ts';
+import { findLead } from './lead.ts';
+import { RunRecord } from './run-record.ts';
+import { selectCalls } from './select-calls.ts';
+import { selectEvents, type StoryEvents } from './select-events.ts';
+import { findSlice, type Slice } from './slice.ts';
+import { createSteps } from './steps.ts';
+import type { FailureStory, SourceLine, StoryStep } from '../../report/failure-story.ts';
+
+const MAX_SOURCE_LENGTH = 200;
+
+/**
+ * Builds the story of a violation, from a run with a full trace and a call log with sites. Returns
+ * null if nothing in the run can be tied to the violation.
+ */
+export function buildStory(result: RunResult, property: PropertyResult): FailureStory | null {
+  const run = new RunRecord(result);
+  const lead = findLead(run, property);
+  const slice = findSlice(run, lead);
+  const explanation = explain(slice);
+  const { participants, steps, events } = drawDiagram(slice, explanation);
+  if (steps.every(({ kind }) => kind === 'process' || kind === 'log' || kind === 'file'))
+    return null;
+  const { headline, error, evidence } = describeViolation(property);
+  const opened = lead.connection === undefined ? null : run.getConnect(lead.connection)?.site;
+  const thrown = findThrowSite(run, property);
+  return {
+    property: property.name,
+    headline,
+    error,
+    why: [...explanation.sentences, ...explainFailover(run, events.failovers)],
+    values: listValues(slice),
+    participants,
+    steps,
+    sources: readSources(steps, [opened, thrown]),
+    evidence,
+  };
+}
+
+function listValues({ clues }: Slice): string[] {
+  return clues.filter(({ label }) => label === undefined).map(({ value }) => value);
+}
+
+/** Drops the calls that are farthest from the cause until the diagram fits on one screen. */
+function drawDiagram(
+  slice: Slice,
+  explanation: Explanation,
+): Pick<FailureStory, 'participants' | 'steps'> & { readonly events: StoryEvents } {
+  const { calls: all, repeats, required } = selectCalls(slice, explanation);
+  for (let count = Math.min(all.length, MAX_DIAGRAM_LINES); ; count -= 1) {
+    // A request is in the list only for the sake of the call that follows it.
+    if (count > required && all[count]?.parent === all[count - 1]) continue;
+    const calls = all.slice(0, count);
+    const events = selectEvents(slice, explanation.causes, calls);
+    const diagram = createSteps(slice.run, slice.lead, { calls, repeats }, events);
+    const story = {
+      ...diagram,
+      values: listValues(slice),
+      sources: readSources(diagram.steps, []),
+    };
+    // A whole query is worth more than a call that no sentence mentions.
+    if (count <= 1 || countDiagramLines(story, count > required) <= MAX_DIAGRAM_LINES)
+      return { ...diagram, events };
+  }
+}
+
+/** @standard V8's stack traces */
+function findThrowSite(
+  { result, simulation }: RunRecord,
+  { name }: PropertyResult,
+): string | undefined {
+  const frames =
+    name === NO_EXCEPTIONS
+      ? listUserFrames(result.failures[0]!.error)
+      : (findInvariantRun(simulation)?.outcomes.get(name)?.frames ?? []);
+  return frames
+    .filter((frame) => !/node:|node_modules/.test(frame))
+    .flatMap((frame) => parseFramePlace(toRelativeFrame(frame)) ?? [])
+    .map(({ file, line }) => `${file}:${line}`)[0];
+}
+
+function readSources(
+  steps: readonly StoryStep[],
+  others: readonly (string | null | undefined)[],
+): SourceLine[] {
+  const sites = [...steps.map(({ site }) => site), ...others].filter((site) => site != null);
+  return [...new Set(sites)].map((site) => ({ site, text: readSourceLine(site) }));
+}
+
+function readSourceLine(site: string): string {
+  const [, file = '', line = ''] = /^(.*):(\d+)$/.exec(site) ?? [];
+  try {
+    const text = readTextFile(file).split(/\r?\n/)[Number(line) - 1] ?? '';
+    return text.replaceAll('\t', ' ').trim().slice(0, MAX_SOURCE_LENGTH);
+  } catch {
+    return '';
+  }
+}

@@ -1,0 +1,49 @@
+import type { Expanded, ParsedSpec, ServiceNodes, SimulationModule } from '../../scenario/index.ts';
+import { slugify } from '../../util/index.ts';
+import type { CampaignTestOptions } from './check-campaign.ts';
+import type { SimTestOptions } from './sim-test.ts';
+import type { SimWorld } from './sim-world.ts';
+
+/** The arguments of a `simTest` call. */
+export interface DeclaredTest extends Pick<ParsedSpec, 'spec' | 'numeric'> {
+  /** The title, with a number if an earlier test of the file has the same one. */
+  readonly name: string;
+  readonly scenarioName: string;
+  readonly options: Omit<Expanded<SimTestOptions>, keyof ServiceNodes> & ServiceNodes;
+  readonly body: (sim: SimWorld) => unknown;
+}
+
+/** A `simTest` call with the option `adapter`. */
+export interface AdapterTest {
+  readonly name: string;
+  readonly simulation: SimulationModule;
+  readonly options: CampaignTestOptions & { readonly timeoutMs: number };
+}
+
+export type AnyTest = DeclaredTest | AdapterTest;
+
+/** The name is also used for the directory of the test's saved runs. */
+const MAX_NAME_LENGTH = 60;
+
+/**
+ * Gives the tests of one file distinct names. A runner and the command line assign the same ones,
+ * so a saved run finds its test.
+ */
+export class TestNames {
+  readonly #titles = new Set<string>();
+  readonly #slugs = new Set<string>();
+
+  assign(title: string): Pick<DeclaredTest, 'name' | 'scenarioName'> {
+    return {
+      name: takeUnused(this.#titles, title, ' #'),
+      scenarioName: takeUnused(this.#slugs, slugify(title, MAX_NAME_LENGTH) || 'test', '-'),
+    };
+  }
+}
+
+function takeUnused(taken: Set<string>, base: string, separator: string): string {
+  let name = base;
+  for (let count = 2; taken.has(name); count += 1) name = `${base}${separator}${count}`;
+  taken.add(name);
+  return name;
+}

@@ -1,0 +1,324 @@
+import { stripVTControlCharacters } from 'node:util';
+
+import { because, fact, isConsistency, renderViolation } from '../../checker/index.ts';
+import type { EndedRun, InvariantViolation } from '../../protocols/index.ts';
+import {
+  BASELINE_SEED,
+  describeLines,
+  getPlan,
+  isCheckName,
+  listNodeNames,
+  matchRunName,
+  locateAssertion,
+  observeBaseline,
+  PLAN_SEED,
+  runScenarioAsync,
+  setBaseline,
+  SetupError,
+  toSimulatedRun,
+  UnsupportedFeatureError,
+  type Baseline,
+  type PropertyResult,
+  type RunOptions,
+  type RunResult,
+  type Scenario,
+  type SimulatedRun,
+  followUpServices,
+  SERVICE_RECOVERS,
+  type Experiment,
+} from '../../scenario/index.ts';
+import { isAutoProfile, onNextMacrotask, runPromiseJobs } from '../../sim/index.ts';
+import { measureExperimentPlan, nameRun, type Subject } from '../../search/index.ts';
+import type { DeclaredTest } from './declared-test.ts';
+import { BrokenRule, SimWorld } from './sim-world.ts';
+import { EXPECTATIONS, createTestServices, type TestRun } from './test-services.ts';
+import { compileTest, writeTestDocument } from './test-scenario.ts';
+import { listUserFrames } from './user-frames.ts';
+import { toError, omitUndefined } from '../../util/index.ts';
+
+/** The result of running a test body with one seed. */
+export interface Attempt {
+  readonly world: SimWorld;
+  /** The error that the test failed with, or null if it passed. */
+  readonly error: Error | null;
+  /** The result of the run, or null if the body did not complete one. */
+  readonly result: RunResult | null;
+  /** The verdicts of the checks that run after the body has returned. */
+  readonly checks?: readonly PropertyResult[];
+}
+
+/** Returns the options of the run, once the body has planned it. */
+type ChooseOptions = (scenario: Scenario) => Pick<RunOptions, 'prepare' | 'schedule'>;
+
+type RunBody = (options: RunOptions) => Promise<Attempt>;
+
+interface TestBaseline {
+  readonly scenario: Scenario;
+  readonly baseline: Baseline;
+}
+
+const baselines = new WeakMap<DeclaredTest, Map<string, TestBaseline | null>>();
+
+/** Runs a test body for one seed. The simulation executes when the body calls `sim.run()`. */
+export async function runAttempt(
+  test: DeclaredTest,
+  seed: string,
+  prepare?: RunOptions['prepare'],
+): Promise<Attempt> {
+  const baselineSeed = findBaselineSeed(test, seed);
+  const known = baselineSeed === null ? null : await getTestBaseline(test, baselineSeed);
+  const runWith: RunBody = (options) =>
+    runBody(test, options.seed, (scenario) => {
+      if (known !== null) setBaseline(scenario, known.baseline, baselineSeed!);
+      return omitUndefined({ schedule: options.schedule, prepare: options.prepare });
+    });
+  const ran = await runWith({ seed, ...(prepare !== undefined && { prepare }) });
+  const { world, error, result } = ran;
+  if (error !== null || result === null) return ran;
+  // These checks depend on what the body did after the run.
+  const inconsistency = world.hasCheckedHistory ? null : findConsistencyViolation(result);
+  const checks =
+    inconsistency === null ? await checkFinishedRun(test, result, runWith) : [inconsistency];
+  const late = checks.find(({ verdict }) => verdict === 'violated');
+  if (late === undefined) return { ...ran, checks };
+  return { ...ran, error: new BrokenRule(late.name, late.sentence, world.result!) };
+}
+
+/**
+ * Returns the seed, planned run or experiment that a run number stands for, as in a campaign.
+ */
+export async function nameTestRun(
+  test: DeclaredTest,
+  seed: string,
+  experiments: readonly Experiment[],
+): Promise<string> {
+  const isPlanned =
+    test.spec.experiment === undefined && findBaselineSeed(test, seed) === BASELINE_SEED;
+  const known = isPlanned ? await getTestBaseline(test, BASELINE_SEED) : null;
+  const plannedRuns = known === null ? 0 : getPlan(known.scenario, PLAN_SEED).runCount;
+  return nameRun({ plannedRuns, ...measureExperimentPlan(experiments) }, 'auto', seed)!;
+}
+
+/** Returns the seed of the baseline that the faults of this seed are chosen from, if any. */
+function findBaselineSeed({ options, spec }: DeclaredTest, seed: string): string | null {
+  if (options.watched === undefined) return null;
+  const isAuto = [spec.faults, spec.nemesis].some(
+    (one) => !Array.isArray(one) && isAutoProfile(one),
+  );
+  return matchRunName(seed)?.seed ?? (isAuto ? BASELINE_SEED : null);
+}
+
+/** The baseline gets its own call of the body, because the body's variables belong to one run. */
+async function getTestBaseline(test: DeclaredTest, seed: string): Promise<TestBaseline | null> {
+  if (!baselines.has(test)) baselines.set(test, new Map());
+  const known = baselines.get(test)!;
+  if (!known.has(seed)) {
+    let read = (): TestBaseline | null => null;
+    await runBody(test, seed, ({ faults }) => ({
+      schedule: faults,
+      prepare: (world) => {
+        const { scenario } = world;
+        const readBaseline = observeBaseline(world);
+        read = () => {
+          const baseline = readBaseline();
+          setBaseline(scenario, baseline, seed);
+          return { scenario, baseline };
+        };
+      },
+    }));
+    known.set(seed, read());
+  }
+  return known.get(seed)!;
+}
+
+async function runBody(test: DeclaredTest, seed: string, options: ChooseOptions): Promise<Attempt> {
+  let result: RunResult | null = null;
+  // A planned run must repeat its baseline, even if the body depends on `sim.seed`.
+  const name = test.options.watched === undefined ? null : matchRunName(seed);
+  const world = new SimWorld(
+    name?.seed ?? seed,
+    async (sim) => {
+      result = await simulateFor(test, sim, options);
+      return deliverRun(test, sim, result);
+    },
+    test.options,
+  );
+  world.runName = seed;
+  try {
+    await test.body(world);
+    return { world, error: null, result };
+  } catch (error) {
+    return { world, error: toError(error), result };
+  }
+}
+
+/**
+ * Runs the checks that continue the run, or that compare it with a fault-free one. That run calls
+ * the body again, because the body's variables belong to one run.
+ */
+async function checkFinishedRun(
+  test: DeclaredTest,
+  run: RunResult,
+  runAgain: RunBody,
+): Promise<PropertyResult[]> {
+  const checks = followUpServices(run, { seed: run.seed }, test);
+  let step = await onNextMacrotask(() => checks.next());
+  while (step.done !== true) {
+    const { result } = await runAgain(step.value.options);
+    step = await onNextMacrotask(() => checks.next(result?.world ?? null));
+  }
+  return step.value.properties.filter((property) =>
+    property.name === SERVICE_RECOVERS
+      ? property.verdict === 'violated' && !run.properties.includes(property)
+      : isCheckName(property.name),
+  );
+}
+
+function findConsistencyViolation({ properties }: RunResult): PropertyResult | null {
+  return (
+    properties.find(({ name, verdict }) => isConsistency(name) && verdict === 'violated') ?? null
+  );
+}
+
+async function simulateFor(
+  test: DeclaredTest,
+  world: SimWorld,
+  chooseOptions: ChooseOptions,
+): Promise<RunResult> {
+  const { runName: seed } = world;
+  const scenario = compileTest(test, world);
+  const options: RunOptions = {
+    seed,
+    trace: 'events',
+    freeze: true,
+    judgeRestarts: false,
+    defersChecks: true,
+    ...chooseOptions(scenario),
+  };
+  return (await runScenarioAsync(scenario, options, () => true))!;
+}
+
+function deliverRun(test: DeclaredTest, world: SimWorld, result: RunResult): SimulatedRun {
+  // The body has not made its assertions yet.
+  const properties = result.properties.filter(({ name }) => name !== EXPECTATIONS);
+  // It may check the history itself, and so replace the inferred model.
+  const isDeferred = (name: string): boolean =>
+    test.options.model === undefined && isConsistency(name);
+  const violation = properties.find(
+    ({ name, verdict }) => verdict === 'violated' && !isDeferred(name),
+  );
+  if (violation !== undefined)
+    world.wrongAnswers = { rule: violation.name, message: violation.sentence };
+  try {
+    return { ...toSimulatedRun(result), verdicts: properties };
+  } catch (error) {
+    if (error instanceof UnsupportedFeatureError) world.limit = error;
+    throw error;
+  }
+}
+
+export function describeEarlyReturn(name: string): string {
+  return `${name}: the test body returned without \`await sim.run(...)\`, so nothing was simulated`;
+}
+
+/** Throws if the outcome of a resumed body cannot be trusted. */
+type CheckEnd = (hasReturned: boolean) => void;
+
+/**
+ * Inverts control so that a test can be run like any scenario, for example by the shrinker. The
+ * body executes up to `sim.run()` before the run starts, and is resumed when the run ends.
+ */
+class ResumableTestBody implements TestRun {
+  readonly world: SimWorld;
+  readonly #name: string;
+  readonly #nodes: readonly string[];
+  #resume: (run: SimulatedRun) => void = () => undefined;
+  #error: Error | null = null;
+  #hasReturned = false;
+  readonly #checkEnd: CheckEnd | undefined;
+
+  /** @throws Error if the body awaits anything before it calls `sim.run()`. */
+  constructor({ name, options, body }: DeclaredTest, seed: string, checkEnd?: CheckEnd) {
+    this.#name = name;
+    this.#checkEnd = checkEnd;
+    this.#nodes = listNodeNames(options.nodes);
+    this.world = new SimWorld(
+      seed,
+      () =>
+        new Promise((resolve) => {
+          this.#resume = resolve;
+        }),
+      options,
+    );
+    void Promise.resolve(body(this.world))
+      .catch((error: unknown) => {
+        this.#error = toError(error);
+      })
+      .then(() => {
+        this.#hasReturned = true;
+      });
+    if (!this.world.hasRun)
+      throw new Error(`${name}: the test body must not await anything before \`sim.run(...)\``);
+  }
+
+  get goals(): ReadonlyMap<string, boolean> {
+    return this.world.goals;
+  }
+
+  end(run: EndedRun): readonly InvariantViolation[] {
+    // In this case `sim.run()` would throw, so the rest of the body does not run.
+    if (run.unsupported.length > 0) return [];
+    runPromiseJobs();
+    if (this.#hasReturned && this.#error === null)
+      throw new SetupError(describeEarlyReturn(this.#name));
+    this.#resume({ ...run, nodes: this.#nodes, always: this.world.listRules(), broken: null });
+    runPromiseJobs();
+    this.#checkEnd?.(this.#hasReturned);
+    return this.#error === null ? [] : [toAssertionViolation(this.#error)];
+  }
+}
+
+/**
+ * Converts a failed assertion to a violation. Its kind includes the line number, so that different
+ * assertions count as different failures.
+ */
+function toAssertionViolation(error: Error): InvariantViolation {
+  const frames = listUserFrames(error).filter((one) => !one.includes('node_modules'));
+  const [frame] = frames;
+  return {
+    invariant: EXPECTATIONS,
+    ...renderViolation(
+      {
+        ...fact`${stripVTControlCharacters(error.message).trim()}`,
+        kind: error.name + describeLines(frames),
+      },
+      frame === undefined ? [] : [because('stack frame', fact`${frame.trim()}`)],
+    ),
+    assertionSite: describeLines(frames),
+    identity: {
+      kind: error.name,
+      place: frame === undefined ? {} : locateAssertion(frames),
+    },
+    nodes: [],
+  };
+}
+
+/** Converts a test to a scenario and its protocol. `file` is the file that declares the test. */
+export function createTestSubject(
+  test: DeclaredTest,
+  world: SimWorld,
+  file: string,
+  checkEnd?: CheckEnd,
+): Subject {
+  const protocol = createTestServices(
+    test,
+    world.listRules(),
+    (seed) => new ResumableTestBody(test, seed, checkEnd),
+  );
+  return { document: writeTestDocument(test, world), file, protocols: { [test.name]: protocol } };
+}
+
+/** Runs the body up to `sim.run()`, and returns what it plans for a seed. */
+export function planTestBody(test: DeclaredTest, seed = '1'): SimWorld {
+  return new ResumableTestBody(test, seed).world;
+}

@@ -1,0 +1,219 @@
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest';
+
+import { buildCampaignReport } from '../../../src/cli/report/campaign-report.ts';
+import { serializeCampaign } from '../../../src/report/campaign/campaign-json.ts';
+import { formatCampaign } from '../../../src/report/campaign/campaign-text.ts';
+import { serializeShrinkResult } from '../../../src/report/campaign/shrink-text.ts';
+import { PLAIN } from '../../../src/report/text/format.ts';
+import { formatRun } from '../../../src/report/text/run-text.ts';
+import { PROTOCOLS } from '../../../src/scenario/index.ts';
+import { runCampaign, type CampaignOptions } from '../../../src/search/campaign/campaign.ts';
+import { mergeShards, parseShardResult } from '../../../src/search/campaign/merge.ts';
+import { listPlanCoverage } from '../../../src/search/campaign/plan-tally.ts';
+import { nameRun } from '../../../src/search/campaign/planned-runs.ts';
+import {
+  CampaignError,
+  endlessSeeds,
+  listedSeeds,
+  parseSeeds,
+} from '../../../src/search/campaign/seeds.ts';
+import { listBuckets } from '../../../src/search/campaign/bucket.ts';
+import type { Subject } from '../../../src/search/documents/document.ts';
+import { shrink } from '../../../src/search/shrink/shrink.ts';
+import { onNextMacrotask } from '../../../src/sim/engine/promise-jobs.ts';
+import { createSimTest } from '../../../src/services/testing/sim-test.ts';
+import { runSeed } from '../lifecycle/support.ts';
+import {
+  defineCounter,
+  defineOrders,
+  listPlannedRuns,
+  ordersOptions,
+} from '../planned-runs/support.ts';
+import { toySubject } from '../../search/toy-subject.ts';
+
+const folder = mkdtempSync(join(tmpdir(), 'splitbrain-planned-'));
+afterAll(() => {
+  rmSync(folder, { recursive: true, force: true });
+});
+
+const SYSTEMATIC = { plan: { strategy: 'systematic' } } as const;
+const campaign = (subject: Subject, seeds: string, options: Partial<CampaignOptions> = {}) =>
+  runCampaign({ subjects: [subject], seeds: parseSeeds(seeds), ...options });
+
+let orders: Subject;
+let runCount: number;
+beforeAll(async () => {
+  orders = await defineOrders();
+  runCount = (await listPlannedRuns(orders)).length;
+});
+
+describe('a campaign with `faults: auto`', () => {
+  it('alternates seeds and planned runs until the plan ends', () => {
+    const numbers = [1, 2, 3, 4, 2 * runCount, 2 * runCount + 1, 2 * runCount + 2];
+    const lengths = { plannedRuns: runCount, experiments: 0 };
+    const names = numbers.map((number) => nameRun(lengths, 'auto', String(number)));
+    expect(names).toEqual([
+      '1',
+      '1.p1',
+      '2',
+      '1.p2',
+      `1.p${runCount}`,
+      `${runCount + 1}`,
+      `${runCount + 2}`,
+    ]);
+  });
+
+  it('says so when a range selects other runs than the seeds with its numbers', async () => {
+    const format = async (seeds: string, options?: Partial<CampaignOptions>) =>
+      formatCampaign(await campaign(orders, seeds, options), PLAIN).join('\n');
+    expect(await format('3..3')).toContain('--seeds 3..3');
+    expect(await format('3..3', { plan: { strategy: 'random' } })).not.toContain('--seeds 3..3');
+    expect(await format('1..1')).not.toContain('--seeds 1..1');
+  });
+
+  it('has the same result in shards, and after resuming', async () => {
+    const stateFile = join(folder, 'state.jsonl');
+    const whole = await campaign(orders, '4', { stateFile });
+    expect(listPlanCoverage(whole.tally)).toMatchObject([
+      { covered: 2, remainingSeeds: `3..${runCount}` },
+    ]);
+    expect((await campaign(orders, '4', { stateFile, resume: true })).tally).toEqual(whole.tally);
+    const shards = [];
+    for (const index of [2, 1]) {
+      const json = serializeCampaign(
+        await campaign(orders, '4', { shard: { index, of: 2 } }),
+        false,
+      );
+      shards.push({ file: String(index), result: parseShardResult(JSON.stringify(json), 'shard') });
+    }
+    expect(mergeShards(shards).tally).toEqual(whole.tally);
+  });
+
+  it('plans nothing with the random strategy, for a list of seeds, or for another profile', async () => {
+    const results = [
+      await campaign(orders, '2..2', { plan: { strategy: 'random' } }),
+      await campaign(orders, '1', { seeds: listedSeeds(['2'], 'list') }),
+      await campaign(await defineOrders({ faults: 'default' }), '2..2'),
+    ];
+    for (const { plan, tally } of results)
+      expect([plan.strategy, tally.plans]).toEqual(['random', undefined]);
+  });
+
+  it('alternates in simTest, where SPLITBRAIN_SEED selects a planned run', async () => {
+    const runTest = async (env: Record<string, string>): Promise<string[]> => {
+      const seen = new Set<string>();
+      const bodies: (() => Promise<void>)[] = [];
+      const simTest = createSimTest(
+        (_name, body) => bodies.push(body),
+        ({ world }) => `failed ${world.seed}`,
+        env,
+      );
+      const options = { ...ordersOptions(), invariants: {}, seeds: 4, freshSeeds: 0 };
+      simTest('orders', options, async (sim) => {
+        await sim.run();
+        seen.add(`${sim.seed} ${sim.runName}`);
+      });
+      await bodies[0]!();
+      return [...seen];
+    };
+    expect(await runTest({})).toEqual(['1 1', '1 1.p1', '2 2', '1 1.p2']);
+    expect(await runTest({ SPLITBRAIN_SEED: '1.p3' })).toEqual(['1 1', '1 1.p3']);
+  });
+});
+
+describe('the systematic strategy', () => {
+  it('runs the whole plan, in which every single fault has an effect', async () => {
+    const counter = await defineCounter({ faults: { profile: 'default', until: '1s' } });
+    const runs = await listPlannedRuns(counter);
+    const result = await campaign(counter, '1', { ...SYSTEMATIC, seeds: endlessSeeds() });
+    expect(result.tally).toMatchObject({ runs: runs.length, errorCount: 0, divergenceCount: 0 });
+    const [coverage] = listPlanCoverage(result.tally);
+    expect(coverage).toMatchObject({
+      remaining: 0,
+      covered: runs.length - coverage!.notInjected.length,
+    });
+    const singles = runs.filter(({ faults }) => faults.length === 1);
+    expect(singles.filter(({ number }) => coverage!.notInjected.includes(`1.p${number}`))).toEqual(
+      [],
+    );
+    expect(Object.values(result.tally.faults).every(({ drawn, bit }) => drawn === bit)).toBe(true);
+  });
+
+  it('names a failure so that it can be reproduced and shrunk', async () => {
+    const result = await campaign(orders, '1', SYSTEMATIC);
+    const [bucket] = listBuckets(result.tally);
+    const run = await runSeed(orders, bucket!.seed);
+    expect(run.hash).toBe(bucket!.hash);
+    expect(formatRun(run, PLAIN, false)[1]).toMatch(/^ +injected: \w+/);
+    const text = formatCampaign(result, PLAIN).join('\n');
+    expect(text).toContain('--seed 1.p1 --expect');
+    expect(text).toMatch(/Injected +\w+/);
+    expect(text).toContain(`1 of ${runCount} fault points`);
+    expect(text).toContain(`--strategy systematic --seeds 2..${runCount}`);
+    const shrunk = await onNextMacrotask(() =>
+      shrink({ subject: orders, seed: '1.p1', limits: { maxRuns: 3, explainMs: 0 } }),
+    );
+    expect(shrunk).toMatchObject({
+      seed: '1',
+      runName: '1.p1',
+      before: { faults: 1 },
+      after: { faults: 1 },
+      injected: expect.stringContaining('POST /orders/*'),
+    });
+  });
+
+  it('does not report a fault that shrinking removed as injected', async () => {
+    const subject = await defineOrders({ invariants: { never: () => false } });
+    const result = await campaign(subject, '1', SYSTEMATIC);
+    expect(listBuckets(result.tally)[0]).toHaveProperty('injected');
+    const shrunk = await onNextMacrotask(() =>
+      shrink({ subject, seed: '1.p1', limits: { maxRuns: 3, explainMs: 0 } }),
+    );
+    expect(shrunk).not.toHaveProperty('injected');
+    const file = join(folder, 'campaign.json');
+    const json = {
+      ...serializeCampaign(result, false),
+      shrunk: [serializeShrinkResult(shrunk, 'shrunk.yaml')],
+    };
+    writeFileSync(file, JSON.stringify(json));
+    Object.assign(PROTOCOLS, subject.protocols);
+    onTestFinished(() => void Reflect.deleteProperty(PROTOCOLS, 'test'));
+    const report = await onNextMacrotask(() => buildCampaignReport(file));
+    expect(report.data.campaign!.buckets[0]).toMatchObject({ run: 0, shrunkFile: 'shrunk.yaml' });
+    expect(report.data.campaign!.buckets[0]).not.toHaveProperty('injected');
+  });
+
+  it('reports non-determinism in the run without faults', async () => {
+    const leaky = await defineOrders({
+      async client({ wait }) {
+        await wait('1ms');
+        readFileSync(import.meta.filename);
+      },
+    });
+    expect((await campaign(leaky, '5', SYSTEMATIC)).tally).toMatchObject({
+      runs: 1,
+      divergenceCount: 1,
+    });
+  });
+
+  it('rejects what it cannot plan', async () => {
+    const tooLate = await defineOrders({ faults: { profile: 'auto', from: '3s' } });
+    for (const [start, phrase] of [
+      [() => campaign(toySubject([]), '5', { plan: { strategy: 'experiments' } }), 'has none'],
+      [() => campaign(orders, '5', { plan: { strategy: 'systematic', swarm: true } }), '--swarm'],
+      [
+        () => campaign(orders, '1', { ...SYSTEMATIC, seeds: listedSeeds(['a'], '@seeds') }),
+        '@seeds',
+      ],
+      [() => campaign(orders, '9000..9001', SYSTEMATIC), `1..${runCount}`],
+      [() => campaign(tooLate, '5', SYSTEMATIC), 'found no call'],
+    ] as const) {
+      const running = start();
+      await expect(running).rejects.toThrow(CampaignError);
+      await expect(running).rejects.toThrow(phrase);
+    }
+  });
+});

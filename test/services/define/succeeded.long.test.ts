@@ -1,0 +1,103 @@
+import { describe, expect, test } from 'vitest';
+
+import { gateway, redis } from '../../../src/api/services.ts';
+import { createService, runServices, sendAll, type Definition } from './service-runs.ts';
+
+const succeeded = (response) => response.body.code === 0;
+const LINE = '`succeeded: (response) => response.body.code === 0`';
+
+const createServices = (STYLE: string, options: object = {}) => ({
+  store: redis(),
+  api: { ...createService('envelope.mjs', { STYLE }), dependsOn: ['store'], ...options },
+});
+
+const write = (path: string, check: string): Definition => ({
+  client: sendAll(`POST ${path}`, 'GET /value'),
+  checks: { [check]: true },
+});
+const RACE = write('/seat', 'requests-linearizable');
+const OUTAGE: Definition = {
+  async client(client) {
+    for (let round = 0; round < 6; round += 1) await sendAll('POST /orders')(client);
+  },
+  faults: [{ at: '300ms', kind: 'kill', target: 'store', for: '200ms' }],
+  checks: { 'requests-recover': true },
+};
+
+describe.for<[string, Definition, string, RegExp]>([
+  ['a write that reports its error', write('/votes', 'requests-atomic'), '1.e1', /^$/],
+  ['a lock that refuses', write('/points', 'requests-linearizable'), '1.e1', /^$/],
+  ['a seat that is confirmed twice', RACE, '1.e1', /^requests-linearizable violated/],
+  ['a lasting outage', OUTAGE, '1', /^requests-recover violated/],
+  ['only refusals', { client: sendAll('POST /private') }, '1', /^coverage vacuous/],
+])('%s', ([, definition, seed, expected]) => {
+  const run = (style: string, options?: object) =>
+    runServices({ ...definition, services: createServices(style, options) }, seed);
+
+  test('is decided by the status', async () => {
+    expect((await run('status')).problems).toMatch(expected);
+  });
+
+  test('is decided by `succeeded`', async () => {
+    expect((await run('code', { succeeded })).problems).toMatch(expected);
+  });
+
+  test('is inconclusive with neither, and prints the line', async () => {
+    const { problems } = await run('code');
+    expect(problems).toMatch(/^\S+ (?:inconclusive|vacuous)/);
+    expect(problems).toContain(LINE);
+  });
+});
+
+test.for([
+  ['code200', 'response.body.code === 200'],
+  ['errno', 'response.body.errno === 0'],
+  ['flag', 'response.body.ok !== false'],
+  ['text', "response.body.code === 'SUCCESS'"],
+  ['foreign', 'response.body.zustand === 0'],
+])('the envelope %s asks for %s', async ([style, condition]) => {
+  const services = createServices(style);
+  expect((await runServices({ ...RACE, services }, '1.e1')).problems).toContain(condition);
+  expect((await runServices({ ...OUTAGE, services })).problems).toContain(condition);
+});
+
+test('the same response to every request is inconclusive, whatever its words', async () => {
+  const client = sendAll('POST /private', 'GET /private');
+  const { problems } = await runServices({ services: createServices('foreign'), client });
+  expect(problems).toContain('response.body.zustand !== 10001');
+});
+
+test('applies to clients and invariants, through a gateway to replicas', async () => {
+  const seen: boolean[] = [];
+  const { problems, summary } = await runServices({
+    services: {
+      ...createServices('foreign', { replicas: 2, succeeded: ({ body }) => body.zustand === 0 }),
+      front: gateway({ to: 'http://api:3000' }),
+    },
+    async client({ http }) {
+      for (const path of ['/health', '/seat', '/seat'])
+        seen.push((await http.post('front', path)).succeeded);
+    },
+    invariants: {
+      once: ({ responses }) => responses('POST /seat').filter(({ ok }) => ok).length === 1,
+    },
+  });
+  expect(seen).toEqual([true, true, false]);
+  expect([problems, summary!.responses]).toEqual(['', { '2xx': 2, rejected: 1 }]);
+});
+
+test.for([
+  ['throws', ({ body }) => body.data.id > 0, '1'],
+  ['throws in an experiment', ({ body }) => body.code === 0 || body.data.id > 0, '1.e1'],
+  ['returns a promise', () => Promise.resolve(true), '1'],
+] as const)('a function that %s is reported', async ([, rule, seed]) => {
+  const services = createServices('code', { succeeded: rule });
+  const { outcome, problems } = await runServices({ ...RACE, services }, seed);
+  expect(problems).toContain('services.api.succeeded failed when POST /seat got 200');
+  expect(outcome).toBe('inconclusive');
+});
+
+test.for([async () => true, 'code'])('rejects %s', async (rule) => {
+  const services = createServices('code', { succeeded: rule });
+  await expect(runServices({ services })).rejects.toThrow('services.api.succeeded');
+});

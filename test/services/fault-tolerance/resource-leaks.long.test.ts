@@ -1,0 +1,101 @@
+import { expect, onTestFinished, test } from 'vitest';
+
+import { postgres, redis } from '../../../src/api/services.ts';
+import { recordCallSites } from '../../../src/scenario/index.ts';
+import { RunRecord } from '../../../src/services/explain-services/run-record.ts';
+import { runScenario } from '../../../src/scenario/index.ts';
+import { onNextMacrotask } from '../../../src/sim/engine/promise-jobs.ts';
+import { setPhaseListener } from '../../../src/util/index.ts';
+import type { Definition } from '../define/service-runs.ts';
+import { createApi, explain, program, resetAt, run, summarize, type Env } from './support.ts';
+
+const NAME = 'no-resource-leaks';
+
+function repeat(request: string, env: Env = {}): Definition {
+  const client: Definition['client'] = async ({ http, wait }) => {
+    for (let round = 0; round < 6; round += 1) {
+      await wait('400ms');
+      await http.get('api', request);
+    }
+  };
+  return { ...createApi(env), client, faults: [] };
+}
+
+function reconnect(env: Env, ...times: string[]): Definition {
+  return { ...createApi(env, 'GET /count'), faults: times.map(resetAt) };
+}
+
+function runSql(STEPS: string): Definition {
+  return {
+    services: { db: postgres(), app: { ...program('transaction', { STEPS }), dependsOn: ['db'] } },
+  };
+}
+
+test.for<[string, Definition, string, RegExp?]>([
+  [
+    'an interval for each request',
+    repeat('/interval'),
+    `${NAME}: api timers`,
+    /requests.*setInterval|requests.*=> undefined/s,
+  ],
+  ['a timeout for each request', repeat('/timeout'), 'passed'],
+  ['a connection for each request', repeat('/connection'), `${NAME}: api connections`, /GET count/],
+  ['a pool that fills up', repeat('/pooled'), 'passed'],
+  [
+    'a heartbeat for each pooled connection',
+    { ...repeat('/pooled', { HEARTBEAT: 'pooled' }), faults: [resetAt('100ms')] },
+    'passed',
+  ],
+  [
+    'a pool that fills up during faults',
+    { ...repeat('/pooled'), faults: [resetAt('100ms')] },
+    'passed',
+  ],
+  [
+    'a heartbeat for each reconnect',
+    reconnect({ HEARTBEAT: 'kept' }, '1s', '1500ms', '2s'),
+    `${NAME}: api timers`,
+    /faults/,
+  ],
+  ['one leftover heartbeat', reconnect({ HEARTBEAT: 'kept' }, '1s'), 'passed'],
+  [
+    'heartbeats that are cleared',
+    reconnect({ HEARTBEAT: 'cleared' }, '1s', '1500ms', '2s'),
+    'passed',
+  ],
+  [
+    'intervals that pile up',
+    { services: { cache: redis(), worker: program('worker', { LEAK: 'time' }) } },
+    `${NAME}: worker timers`,
+    /time/,
+  ],
+  ['an idle transaction', runSql('begin,select 2'), `${NAME}: app idle transaction`, /select 2/],
+  ['a slow transaction', runSql('begin,sleep,commit'), 'passed'],
+  [
+    'a transaction that holds a leader lock',
+    runSql('begin,select pg_advisory_xact_lock(1)'),
+    'passed',
+  ],
+])('%s', async ([, definition, expected, text = /^/]) => {
+  const result = await run(definition);
+  expect(summarize(result, NAME)).toContain(expected);
+  expect(explain(result, NAME)).toMatch(text);
+});
+
+test('a story leaves out the faults that this check repeats after the run', async () => {
+  const { scenario } = await run(reconnect({ HEARTBEAT: 'kept' }, '1s', '1500ms', '2s'));
+  const options = { seed: '1', trace: 'full', prepare: recordCallSites } as const;
+  const result = await onNextMacrotask(() => runScenario(scenario, options));
+  expect(explain(result, NAME)).toContain('repeated the faults');
+  expect(new RunRecord(result).spans.faults.map(({ fault }) => fault.id)).toEqual(
+    result.faults.map(({ id }) => id),
+  );
+});
+
+test('the progress line names the resource under investigation', async () => {
+  const phases = [];
+  setPhaseListener((phase) => phases.push(phase));
+  onTestFinished(() => setPhaseListener(null));
+  await run(repeat('/connection'));
+  expect(phases).toContain('checking whether api leaks connections');
+});
