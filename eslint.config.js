@@ -82,7 +82,7 @@ export default defineConfig(
     // The checks of services, and the code that decodes and counts what they observe.
     files: [
       'src/scenario/checks/**/*.ts',
-'src/services/{activity,lifecycle,checks,invariants,auto,planned-runs,fault-tolerance,experiments}/**/*.ts',
+      'src/services/{activity,lifecycle,checks,invariants,auto,planned-runs,fault-tolerance,experiments}/**/*.ts',
       'src/services/{servers/http,wire/calls,wire/exchanges}/*.ts',
       'src/sim/calls/*.ts',
     ],

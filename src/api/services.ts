@@ -1,12 +1,7 @@
 /** `splitbrain/services`: databases, brokers and HTTP stubs for the services under test. */
 
 import { getMachines } from '../services/runtime/index.ts';
-import {
-  createServerBuilder,
-  registerServer,
-  withTopology,
-  type NodeBuilder,
-} from '../scenario/index.ts';
+import { type NodeBuilder } from '../scenario/index.ts';
 import {
   checkRoutes,
   checkSafeRoutes,
@@ -35,6 +30,7 @@ import {
   type ZookeeperServerOptions,
 } from '../services/servers/index.ts';
 import { SERVER_ALIASES, toStoredOptions } from '../util/index.ts';
+import { createServerBuilder, registerServer, withTopology } from '../services/index.ts';
 
 export type {
   EtcdServerOptions,

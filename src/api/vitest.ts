@@ -7,23 +7,22 @@ import { expect, test } from 'vitest';
 import {
   campaignWith,
   formatRerunCommand,
-  historyMatchers,
   simTestWith,
   type CampaignTest,
-  type MatcherOptions,
   type SimTest,
   type TestRunnerAdapter,
 } from '../services/testing/index.ts';
+import { historyMatchers, type MatcherOptions } from './matchers/history-matchers.ts';
 
 expect.extend(historyMatchers);
 
 export {
   historyMatchers,
-  type HistoryEvent,
-  type HistoryInput,
   type MatcherOptions,
   type MatcherResult,
-} from '../services/testing/index.ts';
+} from './matchers/history-matchers.ts';
+export type { HistoryEvent } from '../history/index.ts';
+export type { HistoryInput } from './matchers/history-input.ts';
 
 interface HistoryAssertions {
   /** Asserts that the history is linearizable. Also fails if the check is inconclusive. */

@@ -309,7 +309,7 @@ Examples:
     )
     .action(async (pattern: string | undefined, options: ListOptions) => {
       const { list } = await import('./commands/list.ts');
-      list(pattern, options);
+      await list(pattern, options);
     });
 }
 
@@ -337,8 +337,8 @@ Examples:
     .description('Print the JSON Schema of scenario files, for editors.')
     .addHelpText('after', '\nExample:\n  $ splitbrain scenario schema > scenario.schema.json')
     .action(async () => {
-      const { printSchema: printSchema } = await import('./commands/scenario.ts');
-      printSchema();
+      const { printSchema } = await import('./commands/scenario.ts');
+      await printSchema();
     });
   for (const command of scenario.commands) command.exitOverride();
 }

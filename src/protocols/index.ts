@@ -10,6 +10,11 @@ export {
   getProtocolOptions,
   type SmallProtocol,
 } from './kit/define-protocol.ts';
+export {
+  withDocumentedNames,
+  withReleasedNames,
+  type ProtocolMembers,
+} from './kit/definition/flat.ts';
 export { applyOperation, keyName } from './kit/key-value.ts';
 export {
   COMMIT_FIELD,

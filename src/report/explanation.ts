@@ -1,5 +1,5 @@
 import type { CausalPast } from './explain-protocols/causal-past.ts';
-import type { FailureStory } from './failure-story.ts';
+import type { FailureStory } from '../scenario/index.ts';
 
 /** A story explains a failure of services, and a causal past one of a protocol. */
 export type Explanation = FailureStory | CausalPast;

@@ -2,11 +2,11 @@ import {
   getOutcome,
   isFaultFreeOutage,
   runScenario,
-  loadServices,
   type PropertyResult,
   type RunOptions,
   type RunResult,
   type Scenario,
+  findStoryteller,
 } from '../scenario/index.ts';
 import { compileDocument, withDocument, type ShrunkRun } from '../search/index.ts';
 import type { Explanation } from './explanation.ts';
@@ -14,8 +14,7 @@ import { RunProbe } from './html/run-probe.ts';
 import { MAX_PAST_EVENTS } from './explain-protocols/causal-past.ts';
 import { findCausalPast } from './explain-protocols/find-past.ts';
 import { selectReportedProperties } from './text/run-text.ts';
-import type { FailureStory } from './failure-story.ts';
-import { loadStories } from './load-stories.ts';
+import type { FailureStory } from '../scenario/index.ts';
 import { describeFirstDifference } from './explain-protocols/first-difference.ts';
 
 /** The full trace of a longer run could exhaust the heap. */
@@ -35,11 +34,10 @@ interface FailedRun {
   readonly violation?: PropertyResult;
 }
 
-/** Returns the story of a run with a full trace and `recordCallSites`, or null if it has none. */
+/** Returns the story of a run with a full trace and its storyteller's `prepare`, or null if it has none. */
 export function findStory(result: RunResult, name?: string): FailureStory | null {
   const property = findViolation(result, name);
-  if (property === undefined || result.scenario.subject.kind !== 'services') return null;
-  const story = loadStories().buildStory(result, property);
+  const story = (property && findStoryteller(result.scenario)?.explain(result, property)) ?? null;
   return (
     story && { ...story, why: [...describeFirstDifference(result, story.property), ...story.why] }
   );
@@ -49,11 +47,7 @@ function findViolation(result: RunResult, name?: string): PropertyResult | undef
   const { properties, scenario, world } = result;
   // An experiment has its own explanation.
   if (result.experiment !== undefined) return undefined;
-  if (
-    scenario.subject.kind === 'services' &&
-    loadServices().ServiceActivity.find(world.simulation) === null
-  )
-    return undefined;
+  if (findStoryteller(scenario)?.canExplain(world) === false) return undefined;
   const reported = selectReportedProperties(properties, getOutcome(properties));
   const property = name === undefined ? reported[0] : reported.find((one) => one.name === name);
   // The faults of this run did not cause it, and the service's log is its evidence.
@@ -86,9 +80,10 @@ export function shrunkToFailedRun(shrunk: ShrunkRun): FailedRun {
 /** Repeats a failed run to explain it. Returns null if it is too long, or if the replay differs. */
 export function replayStory(run: FailedRun | null): Explanation | null {
   if (run === null) return null;
-  const probe = run.scenario.subject.kind === 'services' ? null : new RunProbe();
+  const storyteller = findStoryteller(run.scenario);
+  const probe = storyteller === undefined ? new RunProbe() : null;
   if (run.events > (probe === null ? MAX_STORY_EVENTS : MAX_PAST_EVENTS)) return null;
-  const prepare = probe?.attach ?? loadServices().recordCallSites;
+  const prepare = probe?.attach ?? storyteller!.prepare;
   const checks =
     probe === null
       ? {}

@@ -6,7 +6,6 @@ export { ASSERTION_SITE, describeLines, locateAssertion } from './checks/failed-
 export { UNTESTED_HISTORY } from './checks/history-checks.ts';
 export { INFERRED_MODEL, UNCHECKED_HISTORY } from './checks/infer-model.ts';
 export { checkLevels } from './checks/level-checks.ts';
-export { isServed as isSuccessfulRequest } from '../services/activity/request-kinds.ts';
 export { countInvocations } from './checks/operation-counts.ts';
 export {
   BUILT_IN_DESCRIPTIONS,
@@ -23,34 +22,33 @@ export {
   NO_EXCEPTIONS,
   resolvePropertyName,
   NO_HUNG_REQUESTS,
+  SERVICE_RECOVERS,
+  NO_DUPLICATE_SIDE_EFFECTS,
 } from './model/property-names.ts';
 export { BROKEN_ASSUMPTION } from './monitors/delay-monitor.ts';
 export { LAST_ERROR } from './checks/liveness-verdict.ts';
 export { SERVER_STATE } from './checks/server-states.ts';
 export { RequirementMonitor } from './monitors/requirement-monitor.ts';
-export { SERVICE_OPTION_KEYS } from '../services/define/check-services.ts';
 export { formatClusterTarget } from './compile/cluster-targets.ts';
-export { withTopology } from '../services/lifecycle/clusters.ts';
 export { compileScenario, compileSource, compileStoredDocument } from './compile/compile.ts';
 export { readCompletedDocument } from './compile/complete-document.ts';
 export { CONVERGENCE, listCheckedLevels, SUITE_LEVELS } from './model/consistency-levels.ts';
-export {
-  expandCompose,
-  type ComposeServiceOptions,
-  type Expanded,
-} from '../services/define/expand-compose.ts';
 export { hasProtocolFile, hasServices } from './compile/has-services.ts';
 export { withDeadline, type Deadline, type Stall } from './runner/watchdog.ts';
 export { omitUntolerated } from './compile/nemesis.ts';
 export { compileLatency, compileLink } from './compile/network.ts';
 export { expandNames } from './compile/node-names.ts';
-export { listNodeNames, type NodeBuilder, type NodeSource } from './model/node-source.ts';
+export {
+  listNodeNames,
+  type NodeBuilder,
+  type NodeSource,
+  MAX_CLIENTS,
+} from './model/node-source.ts';
 export {
   computeRecoveryBound,
   createRecoveryContext,
   estimateRoundTripUs,
 } from './compile/recovery-bound.ts';
-export { compileServicesFile } from '../services/define/service-file.ts';
 export { countKeys } from './compile/workload.ts';
 export {
   isStore,
@@ -77,8 +75,6 @@ export {
 export { CLIENT_MOVED, STICKY_ADVICE } from './checks/client-moves.ts';
 export { getClientName, listRecordingNodes, withClientNames } from './run/client-names.ts';
 export { formatQuorumCore } from './run/healing.ts';
-export type { DeferredScans } from '../services/lifecycle/deferred-scans.ts';
-export { PackageCache } from '../services/lifecycle/package-cache.ts';
 export type { RunOptions } from './run/run-options.ts';
 export {
   getOutcome,
@@ -98,59 +94,33 @@ export {
   runToCompletion,
   type BlockingRunner,
 } from './runner/run.ts';
-export {
-  simulate,
-  simulateAsync,
-  toSimulatedRun,
-  type BrokenInvariant,
-  type RunningNodes,
-  type SimulatedRun,
-  type SimulateOptions,
-} from '../services/define/simulate.ts';
 export { UnsupportedFeatureError } from './run/unsupported-feature-error.ts';
 export { OperationSource } from './run/workload.ts';
 export { World } from './run/world.ts';
 export type { Scenario } from './model/scenario.ts';
 export {
-  BASELINE_SEED,
-  observeBaseline,
-  setBaseline,
-  type Baseline,
-} from '../services/auto/baseline.ts';
-export type { RouteCount } from '../services/checks/route-counts.ts';
-export { ServiceActivity } from '../services/activity/service-activity.ts';
-export {
-  SERVICE_INVARIANTS,
-  SERVICE_RECOVERS,
-  type MonitoredNodes,
-} from '../services/checks/service-monitor.ts';
-export { listNotesForSum, quoteLog } from '../services/activity/service-notes.ts';
-export type { RequestCounts } from '../services/checks/service-summary.ts';
+  type RouteCount,
+  listUnsuccessful,
+  serializeRoute,
+  formatStatuses,
+  listUncalledRoutes,
+  mergeRoutes,
+  listFailingRoutes,
+  adviseOnDeclaring,
+  describeFailingRoutes,
+} from './run/route-counts.ts';
 export type { Experiment, ExperimentResult } from './model/experiment.ts';
 export {
   EXPERIMENT_CHECKS,
   isExperimentCheck,
   listExperimentChecks,
 } from './model/experiment-checks.ts';
-export type {
-  ClientResponse,
-  EffectOptions,
-  Invariant,
-  InvariantCheck,
-  InvariantContext,
-  Invariants,
-  StubRequest,
-} from '../services/spec/invariant-options.ts';
-export { findInvariantRun } from '../services/invariants/run-state.ts';
 export {
   formatAcceptance,
   formatAcceptedDifferences,
   REQUESTS_ATOMIC,
 } from './model/experiment.ts';
-export { listExperiments } from '../services/experiments/plan-experiments.ts';
-export { registerServer } from '../services/lifecycle/server-states.ts';
 export { SetupError, SetupHookError } from './run/setup-error.ts';
-export { describeWorker } from '../services/fault-tolerance/describe-worker.ts';
 export {
   adviseOnTurningOff,
   CHECK_NAMES,
@@ -161,12 +131,6 @@ export {
   WORKERS_RECOVER,
   WORKS_WITHOUT_FAULTS,
 } from './model/resilience-checks.ts';
-export { recordCallSites } from '../services/fault-tolerance/observations.ts';
-export type { CheckRead } from '../services/invariants/run-state.ts';
-export { isInForeignTransaction } from '../services/fault-tolerance/leaked-transactions.ts';
-export { getServerName, isSqlStatement } from '../services/fault-tolerance/service-state.ts';
-export { listWorkSources } from '../services/fault-tolerance/work-sources.ts';
-export { getPlan } from '../services/planned-runs/plan.ts';
 export {
   describeInjection,
   type PlannedRun,
@@ -189,23 +153,8 @@ export {
   PLAN_SEED,
 } from './model/run-name.ts';
 export { findNodeSourceLine } from './run/source-lines.ts';
-export {
-  simulation,
-  type SimulationDefinition,
-  type SimulationModule,
-} from '../services/define/define-simulation.ts';
 export { writeNumericSpec, type NumericSpec, type OlderSpec } from './compile/older-spellings.ts';
 export { Problems } from './spec/problems.ts';
-export {
-  compileProgram,
-  createDocument,
-  listWarnings,
-  parseSpec,
-  SIMULATION_DEFAULTS,
-  withProgramDefaults,
-  type EntryPoint,
-  type ParsedSpec,
-} from '../services/define/program-spec.ts';
 export { readRequestWindow } from './spec/request-window.ts';
 export {
   assertSynchronous,
@@ -225,19 +174,8 @@ export type {
   TriggerEntry,
   WrittenScenario,
 } from './spec/schema.ts';
-export type {
-  ReplayOptions,
-  ServiceClient,
-  ServiceOptions,
-  SetupContext,
-} from '../services/spec/service-options.ts';
-export type { LearnedPart } from '../services/define/learned-parts.ts';
-export { limitStartAttempts } from '../services/lifecycle/start-up.ts';
-export type { ServiceFile } from '../services/spec/service-schema.ts';
-export { createServerBuilder, createServiceNodes, type ServiceNodes } from '../services/define/services.ts';
 export type { SimulationSpec } from './spec/simulation-spec.ts';
 export { findStandardWord, SYNONYMS } from './spec/spelling/synonyms.ts';
-export { MAX_CLIENTS } from '../services/spec/service-options.ts';
 export { prepareStoredChange } from './spec/stored-change.ts';
 export { prepareChange, takeFaultId } from './spec/split-faults.ts';
 export {
@@ -249,16 +187,13 @@ export {
 export { listProtocolRoles } from './compile/protocol-roles.ts';
 export { toFaultEntry } from './compile/write-fault.ts';
 export { formatValue } from './compile/write-values.ts';
-export { instantiateRules, RuleMonitor } from '../services/define/rule-monitor.ts';
-export { waitForServices } from '../services/lifecycle/service-runtime.ts';
-export { createServicesSubject, type PlantedNodes } from '../services/define/services-subject.ts';
 export {
   omitSetupNodes,
   isFromSimulation,
   toRunSubject,
   type Protocols,
   type RunSubject,
-  type ServicesSubject,
+  toDefinition,
 } from './model/subject.ts';
 export { extendProtocol, type ProtocolExtension } from './extend/extend-protocol.ts';
 export type {
@@ -276,7 +211,6 @@ export type {
 export type { RaftMessage, RaftMessageFields, RaftRules } from './extend/raft-rules.ts';
 export { listMetricDefinitions } from './metrics/metric-definitions.ts';
 export type { NextStep } from './run/follow-up.ts';
-export { followUpServices } from '../services/define/service-checks.ts';
 export {
   ACCEPTANCE,
   DIFFERENCE,
@@ -288,37 +222,7 @@ export {
   type RaceSteps,
   type FailedAssertion,
 } from './run/evidence.ts';
-export { replayFile } from '../services/lifecycle/replay.ts';
 export { SUITE_TAG } from './model/scenario.ts';
-export type { Assumption } from '../services/adapters/assumptions.ts';
-export type { MessageReceiver, ReplicaContext } from '../services/adapters/leaders.ts';
-export type { ElectionServer } from '../services/adapters/lock/election-server.ts';
-export type { LockClient, LockHold } from '../services/adapters/lock/lock-client.ts';
-export type { AdminOperations } from '../services/adapters/admin.ts';
-export type { LogContext, LogServer } from '../services/adapters/log/log-server.ts';
-export type {
-  AdapterContext,
-  AdapterOptions,
-  AdapterTransport,
-  ContractName,
-  Isolation,
-  MaelstromOptions,
-  MaelstromWorkload,
-} from '../services/adapters/options.ts';
-export type { StoreOperations, StoreRequest } from '../services/adapters/store/store-contract.ts';
-export { CONTRACTS } from '../services/adapters/catalogue.ts';
-export type { OperationAttempt } from '../services/adapters/store/operations.ts';
-export type {
-  Balances,
-  BankContext,
-  BankOperations,
-  CoordinatorContext,
-  Participants,
-  TransactionCoordinator,
-  Transfer,
-  TransferBranch,
-  TransferRequest,
-} from '../services/adapters/transactions/types.ts';
 export { listUserFrames, RESTART_ADVICE } from './checks/exceptions.ts';
 export { formatMarkWords } from './monitors/key-events.ts';
 export {
@@ -335,7 +239,6 @@ export {
   isFaultFreeOutage,
 } from './run/service-results.ts';
 export { findOriginalProtocol } from './model/changed-copy.ts';
-export { findServices, loadServices } from './seam/load-services.ts';
 export {
   describeEnvironmentChange,
   formatEnvironment,
@@ -343,9 +246,8 @@ export {
   type RunEnvironment,
 } from './run/run-environment.ts';
 export { explainMissedFault, listMandatoryFaults } from './checks/scheduled-faults.ts';
-export {
-  HISTORY_OPTION_KEYS,
-  toStoredDefinition,
-  type HistoryOptions,
-} from '../services/define/history-options.ts';
-export { checkOptions } from '../services/spec/program-options.ts';
+export type { BrokenInvariant, SimulatedRun } from './run/simulated-run.ts';
+export { findStoryteller, summarizeServices, countRoutes } from './checks/service-checks.ts';
+export { formatRequestCounts, type RequestCounts } from './run/request-counts.ts';
+export type { Planner } from './model/planner.ts';
+export type { FailureStory, StoryStep } from './run/failure-story.ts';

@@ -103,6 +103,8 @@ export {
   type RecordedSubject,
   type ScenarioDocument,
   type Subject,
+  findRunSubject,
+  hasSmallRuns,
 } from './documents/document.ts';
 export { withExplicitExperiment, withExplicitFaults } from './documents/explicit.ts';
 export { withPlannedFaults } from './documents/planned-faults.ts';
@@ -180,7 +182,6 @@ export {
 } from './claims/claim.ts';
 export { searchClaims } from './claims/search-claims.ts';
 export { listAssumptions } from './mutants/assumptions.ts';
-export { hasSmallRuns } from './campaign/small-run-batches.ts';
 export {
   listIncompleteSearches,
   listSmallRunCoverage,
@@ -195,3 +196,4 @@ export {
   type MissedFaultTally,
 } from './campaign/missed-fault-tally.ts';
 export { listEntryFiles, listIncompleteEntries, type CorpusFile } from './corpus/files.ts';
+export { getTallies } from './campaign/campaign-subject.ts';

@@ -118,6 +118,6 @@ export { MARK_FACT, markSummary, markText } from './text/mark-text.ts';
 export { HostProgramError } from './host-program-error.ts';
 
 export { getRequestFailure, tagRequestFailure, type RequestFailure } from './request-failure.ts';
-export { toOneLine } from './text/one-line.ts';
+export { toOneLine, cutToLine } from './text/one-line.ts';
 export { formatWithVariables, quoteShellArgument } from './text/shell.ts';
 export { parseFramePlace } from './frame-place.ts';

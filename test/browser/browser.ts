@@ -9,6 +9,8 @@ import {
   type Page,
 } from 'playwright-core';
 
+import { injectHooks } from './inject-hooks.mjs';
+
 const CHROMIUM = process.env['CHROMIUM'] ?? '/usr/bin/chromium';
 const FLAGS = [
   '--no-sandbox',
@@ -73,6 +75,7 @@ export class Browser {
     page.on('request', (request) => {
       if (!request.url().startsWith(url)) requests.push(request.url());
     });
+    await injectHooks(page);
     if (options.clock === true) await page.clock.install();
     if (options.init !== undefined) await page.addInitScript(options.init);
     await page.goto(`${url}${options.hash ?? ''}`);

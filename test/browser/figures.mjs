@@ -9,6 +9,8 @@ import { fileURLToPath, pathToFileURL } from 'node:url';
 
 import { chromium } from 'playwright-core';
 
+import { injectHooks } from './inject-hooks.mjs';
+
 const BIN = fileURLToPath(new URL('../../bin/splitbrain.js', import.meta.url));
 const FLAGS = ['--no-sandbox', '--disable-gpu', '--disable-quic', '--no-first-run'];
 const FRAMES = 60;
@@ -53,6 +55,7 @@ async function measure(events) {
     viewport: { width: 1280, height: 800 },
   });
   const page = await context.newPage();
+  await injectHooks(page);
   const opened = performance.now();
   await page.goto(pathToFileURL(html).href);
   await page.waitForFunction(() => '__r' in window, null, { timeout: MANY_MS });

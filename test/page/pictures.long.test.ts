@@ -1,10 +1,7 @@
 import { Cluster } from '../../src/page/pictures/consensus/cluster.ts';
 import { describe, expect, it } from 'vitest';
 
-import {
-  groupByLock,
-  omitFinalReads,
-} from '../../src/page/pictures/locks/lock-activity.ts';
+import { groupByLock, omitFinalReads } from '../../src/page/pictures/locks/lock-activity.ts';
 import { chooseMoments } from '../../src/page/pictures/consensus/choose-moments.ts';
 import { chooseColumns } from '../../src/page/pictures/consensus/snapshot.ts';
 import { PAXOS, RAFT } from '../../src/page/pictures/consensus/vocabulary.ts';

@@ -1,11 +1,6 @@
 import { expect, test } from 'vitest';
 
-import {
-  findRowAt,
-  listCuts,
-  listFlights,
-  listHolds,
-} from '../../src/page/model/moment.ts';
+import { findRowAt, listCuts, listFlights, listHolds } from '../../src/page/model/moment.ts';
 import { listScenarioFiles } from '../../src/search/index.ts';
 import { expectSoundActions, OVER_LIMIT } from './sound-actions.ts';
 import { act, open, openBundled } from './playground/random-actions.ts';

@@ -5,11 +5,7 @@ import { findOutages } from '../../src/page/model/outages.ts';
 import { filterRows } from '../../src/page/model/filter-rows.ts';
 import { computeMetrics, findUnavailablePeriods } from '../../src/page/model/metrics.ts';
 import { OpenRun } from '../../src/page/app/open-run.ts';
-import {
-  nextEvent,
-  nextViolation,
-  findViolationRows,
-} from '../../src/page/app/cursor-moves.ts';
+import { nextEvent, nextViolation, findViolationRows } from '../../src/page/app/cursor-moves.ts';
 import { findViolationWindow } from '../../src/page/app/store.ts';
 import * as Kind from '../../src/sim/engine/event-kind.ts';
 import type { OperationData } from '../../src/report/html/report-data.ts';

@@ -14,16 +14,15 @@ import {
 } from '../../src/protocols/locks/redlock/bugs/storage.ts';
 import { AppendOnlyFile } from '../../src/redis/persistence/append-only-file.ts';
 import { Snapshots } from '../../src/redis/persistence/snapshots.ts';
+import type { Disk } from '../../src/sim/index.ts';
 import {
-  PartitionLog,
-  type Batch,
-} from '../../src/services/servers/kafka/replication/partition-log.ts';
-import { Scheduler } from '../../src/services/servers/kafka/scheduler.ts';
-import { Journal as MongoJournal } from '../../src/services/servers/mongodb/journal.ts';
-import type { OplogEntry } from '../../src/services/servers/mongodb/oplog.ts';
-import { Journal as RabbitJournal } from '../../src/services/servers/rabbitmq/journal.ts';
-import { dropTornTail, ProcessExit, type Disk, type NodeEnv } from '../../src/sim/index.ts';
-import { enumerateCrashes, type Subject } from '../support/crash-enumeration.ts';
+  checkNumbers,
+  createEnv,
+  expectDurable,
+  withoutRewrite,
+  type Counter,
+} from '../support/counter-subject.ts';
+import { enumerateCrashes } from '../support/crash-enumeration.ts';
 import { createStoreSubject } from './consensus/raft/store-subject.ts';
 
 const SYNC = 'all fsyncs end';
@@ -60,30 +59,6 @@ describe("Raft's store", () => {
     expect(enumerateCrashes(createStoreSubject(RaftStore), bounds)).toBeGreaterThan(100);
   });
 });
-
-/** The other subjects store the numbers 1, 2, 3 and so on. */
-type Counter = Subject<{ acknowledged: number }>;
-
-function checkNumbers(numbers: readonly number[], { acknowledged }: Counter['model']): number {
-  if (numbers.some((number, index) => number !== index + 1))
-    throw new Error('a gap or a duplicate');
-  if (numbers.length < acknowledged) throw new Error('lost a write');
-  return numbers.length;
-}
-
-function createEnv(disk: Disk): NodeEnv {
-  const exit = (reason: string): never => {
-    throw new ProcessExit(reason);
-  };
-  return {
-    disk,
-    exit,
-    random: () => null,
-    wallUs: () => 0,
-    setTimer: () => 0,
-    cancelTimer: () => 0,
-  } as unknown as NodeEnv;
-}
 
 const createLogSubject = (ignoresErrors: boolean, compacts = false): Counter => ({
   model: { acknowledged: 0 },
@@ -186,98 +161,6 @@ const resourceSubject: Counter = {
   },
 };
 
-const rabbitSubject: Counter = {
-  model: { acknowledged: 0 },
-  start(disk, model) {
-    const journal = new RabbitJournal(createEnv(disk), () => []);
-    let count = checkNumbers(
-      journal.load().map((entry) => entry[2]!),
-      model,
-    );
-    const write = (): void => {
-      const number = (count += 1);
-      journal.write(['gone', 'queue', number]);
-      journal.whenSafe(() => (model.acknowledged = number));
-      journal.flush();
-    };
-    return { steps: { write }, onSynced: journal.onSynced.bind(journal) };
-  },
-};
-
-/** A replica also removes entries. These are negative, and may be recovered until they are replaced. */
-function checkReplica(numbers: readonly number[], model: Counter['model']): number {
-  return checkNumbers(numbers.at(-1) === -numbers.length ? numbers.slice(0, -1) : numbers, model);
-}
-
-const kafkaSubject: Counter = {
-  model: { acknowledged: 0 },
-  start(disk, model) {
-    const scheduler = new Scheduler(createEnv(disk));
-    const log = new PartitionLog(disk, 'log');
-    let count = checkReplica(
-      log.batches.map(({ entry }) => entry as number),
-      model,
-    );
-    const append = (entry: number): void => {
-      log.truncate(count);
-      log.append([
-        { firstOffset: count, count: 1, leaderEpoch: 0, producerId: -1, entry } as Batch,
-      ]);
-    };
-    const write = (): void => {
-      append(count + 1);
-      const number = (count += 1);
-      scheduler.whenSynced(() => (model.acknowledged = number));
-    };
-    const diverge = (): void => {
-      append(-(count + 1));
-    };
-    return { steps: { write, diverge }, onSynced: scheduler.onSynced.bind(scheduler) };
-  },
-};
-
-const mongoSubject: Counter = {
-  model: { acknowledged: 0 },
-  start(disk, model) {
-    const journal = new MongoJournal(createEnv(disk));
-    const terms = journal.load().map(({ term }) => term);
-    let count = checkReplica(terms, model);
-    let { length } = terms;
-    const append = (term: number): void => {
-      if (length > count) journal.truncate(count);
-      length = count + 1;
-      journal.write({ index: length, term } as OplogEntry);
-      journal.flush();
-    };
-    return {
-      steps: {
-        write() {
-          append(count + 1);
-          count += 1;
-        },
-        diverge() {
-          append(-(count + 1));
-        },
-      },
-      onSynced(_token, error) {
-        journal.onSynced(error);
-        model.acknowledged = Math.max(model.acknowledged, Math.min(count, journal.durableIndex));
-      },
-    };
-  },
-};
-
-/** Turns the rewrite of `recoverLog` into a truncation, which leaves the hole of a failed fsync. */
-const withoutRewrite = (subject: Counter): Counter => ({
-  model: subject.model,
-  start(disk, model) {
-    const put = (file: string): void => {
-      disk.truncate(file, dropTornTail(disk.read(file)).length);
-    };
-    return subject.start({ ...disk, put }, model);
-  },
-});
-
 const LONG_LOG = Array.from({ length: 200 }, (_, index) => index + 1);
 
 it.each([
@@ -291,13 +174,8 @@ it.each([
   ],
   ["Redis' snapshot", [3, 2, 2], createSnapshotSubject(false), [createSnapshotSubject(true)]],
   ["the lock resource's log", [3, 2, 1], resourceSubject, [withoutRewrite(resourceSubject)]],
-  ["RabbitMQ's journal", [3, 2, 1], rabbitSubject, [withoutRewrite(rabbitSubject)]],
-  ["Kafka's partition log", [2, 2, 0], kafkaSubject, [withoutRewrite(kafkaSubject)]],
-  ["MongoDB's journal", [2, 2, 0], mongoSubject, [withoutRewrite(mongoSubject)]],
 ])('%s keeps acknowledged writes over three restarts', (_name, processes, correct, bugs) => {
-  expect(enumerateCrashes(correct, { processes })).toBeGreaterThan(50);
-  for (const bug of bugs)
-    expect(() => enumerateCrashes(bug, { processes })).toThrow('lost a write');
+  expectDurable(correct, bugs, processes);
 });
 
 it('Redis compacts a long file at a restart', () => {

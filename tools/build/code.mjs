@@ -18,7 +18,7 @@ import {
  */
 const CHUNKS = [
   ['util', /src[\\/]util[\\/](?!yaml)/],
-  ['manifest', /src[\\/]project[\\/]files[\\/]manifest\.ts$/],
+  ['manifest', /services[\\/]project[\\/]files[\\/]manifest\.ts$/],
   ['sucrase', /node_modules[\\/]sucrase[\\/]/],
   ['typescript', /modules[\\/].*[\\/](?:transpiler|compilations|source-map)\.ts$/],
   ['cli-start', /src[\\/](?:cli[\\/]io[\\/](?:output|exit-codes)|report[\\/]package-version)\.ts$/],
@@ -39,14 +39,11 @@ const CHUNKS = [
   ['wire', /src[\\/]services[\\/](?:wire[\\/]|servers[\\/]disk-cache\.ts$)/],
   [
     'scenarios',
-    /src[\\/](?:scenario[\\/](?:compile|run|runner|seam)[\\/]|search[\\/]documents[\\/]|report[\\/](?:text[\\/]|run-files))|[\\/](?:stored-change|run-json)\.ts$/,
+    /src[\\/](?:scenario[\\/](?:compile|run|runner)[\\/]|search[\\/]documents[\\/]|report[\\/](?:text[\\/]|run-files))|[\\/](?:stored-change|run-json)\.ts$/,
   ],
   ['cli-run', /src[\\/]cli[\\/]commands[\\/]run\.ts$/],
-  [
-    'campaigns',
-    /src[\\/](?:search[\\/](?:campaign|shrink)[\\/](?!services)|report[\\/]replay-story)/,
-  ],
-  ['definitions', /src[\\/]scenario[\\/]define[\\/]/],
+  ['campaigns', /src[\\/](?:search[\\/](?:campaign|shrink)[\\/]|report[\\/]replay-story)/],
+  ['definitions', /src[\\/]services[\\/]define[\\/]/],
   ['services', /src[\\/]services[\\/]runtime[\\/]processes\.ts$/],
 ];
 

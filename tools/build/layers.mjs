@@ -1,83 +1,70 @@
-/** The folders of `src`, lowest first. Each may import only the folders before it. */
-export const LAYERS = [
+/** The folders of `src` that simulate, check, search and report, lowest first. */
+export const CORE = [
   'util',
-  'node-internals/host',
+  'sim/host',
   'sim',
   'history',
   'checker',
   'resilience',
   'redis',
   'protocols',
-  'project/files',
-  'services/wire',
-  'services/threads',
-  'node-internals',
-  'services/runtime',
-  'services/servers',
-  'services/queries',
-  'project',
   'scenario',
   'search',
   'report',
-  'testing',
-  'discovery',
+];
+
+/** The folders of `src/services` that have an `index.ts`, and do not need a scenario. */
+const SERVICE_PARTS = [
+  'project/files',
+  'wire',
+  'threads',
+  'node-internals',
+  'runtime',
+  'servers',
+  'queries',
+  'project',
+];
+
+/** All layers of `src`, lowest first. Each may import only the layers before it. */
+export const LAYERS = [
+  ...CORE,
+  'page',
+  ...SERVICE_PARTS.map((folder) => `services/${folder}`),
+  'services',
+  'services/testing',
+  'services/discovery',
   'api',
   'bench',
   'cli',
 ];
 
-/** The folders of `src/scenario`, in the same way. They have no `index.ts` of their own. */
-export const SCENARIO_LAYERS = [
-  'model',
-  'extend',
-  'metrics',
-  'spec',
-  'compile',
-  'monitors',
-  'run',
-  'checks',
-  'runner',
-  'services/activity',
-  'services/lifecycle',
-  'services/checks',
-  'services/invariants',
-  'services/auto',
-  'services/systematic',
-  'services/resilience',
-  'services/experiments',
-  'adapters',
-  'define',
-  'seam',
-].map((folder) => `scenario/${folder}`);
-
-/** The folders and files of `src` that a protocol's run must not load. The rest is the core. */
-const SERVICES_HALF = [
-  'node-internals',
-  'services',
-  'project',
-  'scenario/spec/json-schema.ts',
-  'scenario/spec/service-schema.ts',
-  'scenario/services',
-  'scenario/adapters',
-  'scenario/define',
-  'search/shrink/services',
-  'report/story',
-  'testing',
-  'discovery',
-  'api',
-  'bench/speed/services-bench.ts',
-  'bench/speed/topology-bench.ts',
-  ...['doctor', 'init', 'selfcheck'].flatMap((name) => [`cli/${name}`, `cli/commands/${name}.ts`]),
-];
-
-/** @param file A path from `src`, with forward slashes. */
-export const isForServices = (file) =>
-  !file.startsWith('node-internals/host/') &&
-  SERVICES_HALF.some((path) => file === path || file.startsWith(`${path}/`));
-
-/** The only files of the core that may import the other half. The build defers their `import *`. */
-export const SEAMS = [
-  'scenario/seam/load-services.ts',
-  'search/shrink/load-service-shrinker.ts',
-  'report/load-stories.ts',
-];
+/** The folders of a layer, in the same way. They import each other's files directly. */
+export const INNER_LAYERS = {
+  scenario: [
+    'model',
+    'extend',
+    'metrics',
+    'spec',
+    'compile',
+    'monitors',
+    'run',
+    'checks',
+    'runner',
+  ],
+  services: [
+    'spec',
+    'activity',
+    'lifecycle',
+    'checks',
+    'invariants',
+    'auto',
+    'planned-runs',
+    'fault-tolerance',
+    'experiments',
+    'campaign',
+    'shrink',
+    'explain-services',
+    'adapters',
+    'define',
+  ],
+};

@@ -1,46 +1,37 @@
-// Makes the package load each built-in protocol, and the code for services, on first use: in the
-// catalogue and the seams, `import * as module` is dropped and each `=> module` loads it. The
-// library's API is synchronous, so they load with `require`. Tests use the source, which imports all.
+// Makes the package load each built-in protocol on first use: in the catalogue, `import * as module`
+// is dropped and each `=> module` loads it. The library's API is synchronous, so they load with
+// `require`. Tests use the source, which imports all.
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
-
-import { SEAMS } from './layers.mjs';
 
 const CATALOGUE = 'protocols/catalogue.ts';
 const LAZY_IMPORT = /^import \* as (\w+) from '(.+)';$/gm;
 const LOADER = `export const modules = {};
   export const loadModule = (name) => (modules[name] ??= require('./lazy-' + name + '.js'));`;
 
-/** The CommonJS copy is only a library, which always needs the code for services. */
-const listLazyFiles = (root, isCommonJs) =>
-  [CATALOGUE, ...(isCommonJs ? [] : SEAMS)].map((file) => join(root, 'src', file));
-
-const listLazyImports = (root, isCommonJs) =>
-  listLazyFiles(root, isCommonJs).flatMap((file) =>
-    Array.from(readFileSync(file, 'utf8').matchAll(LAZY_IMPORT), ([, name, path]) => ({
-      name,
-      file: join(dirname(file), path),
-    })),
-  );
+function listLazyImports(root) {
+  const file = join(root, 'src', CATALOGUE);
+  return Array.from(readFileSync(file, 'utf8').matchAll(LAZY_IMPORT), ([, name, path]) => ({
+    name,
+    file: join(dirname(file), path),
+  }));
+}
 
 /** Returns an entry for the catalogue and for each lazy module, in the folder of the chunks. */
 export function listLazyEntries(root, { isCommonJs }) {
   const prefix = isCommonJs ? '' : 'chunks/';
   return [
     [`${prefix}catalogue`, join(root, 'src', CATALOGUE)],
-    ...listLazyImports(root, isCommonJs).map(({ name, file }) => [`${prefix}lazy-${name}`, file]),
+    ...listLazyImports(root).map(({ name, file }) => [`${prefix}lazy-${name}`, file]),
   ];
 }
 
 /** A plugin that replaces each `=> module` with a `require` of its entry. */
 export function lazyModules(root, { isCommonJs }) {
-  const [catalogue, ...seams] = listLazyFiles(root, isCommonJs);
   return {
     name: 'lazy-modules',
     transform(code, id) {
-      if (join(id) === catalogue) return makeLazy(code, LOADER);
-      if (seams.includes(join(id)))
-        return makeLazy(code, `import { loadModule } from ${JSON.stringify(catalogue)};`);
+      if (join(id) === join(root, 'src', CATALOGUE)) return makeLazy(code);
       // Jest uses the CommonJS copy. After its `resetModules`, `require` would load a second engine.
       if (isCommonJs && join(id) === join(root, 'src/api/index.ts'))
         return `${code}import { loadAllProtocols } from '../protocols/catalogue.ts';\nloadAllProtocols();`;
@@ -49,26 +40,11 @@ export function lazyModules(root, { isCommonJs }) {
   };
 }
 
-/** A plugin that leaves the code for services out of a page, which runs only built-in protocols. */
-export function withoutServices(root) {
-  const seams = SEAMS.map((file) => join(root, 'src', file));
-  const loader = "const loadModule = (name) => { throw new Error('a page cannot load ' + name); };";
-  return {
-    name: 'without-services',
-    enforce: 'pre',
-    transform: {
-      filter: { code: 'import * as' },
-      handler: (code, id) => (seams.includes(join(id)) ? makeLazy(code, loader) : null),
-    },
-  };
-}
-
-/** @param loader Code that defines `loadModule`. */
-function makeLazy(code, loader) {
+function makeLazy(code) {
   const names = Array.from(code.matchAll(LAZY_IMPORT), ([, name]) => name);
   const use = new RegExp(`=> (${names.join('|')})\\b`, 'g');
   const lazy = code.replaceAll(LAZY_IMPORT, '').replaceAll(use, "=> loadModule('$1')");
-  return { code: `${lazy}\n${loader}`, map: { mappings: '' } };
+  return { code: `${lazy}\n${LOADER}`, map: { mappings: '' } };
 }
 
 /** Only Node's own `require` shares its ES modules with `import`. Vite's and Jest's do not. */
@@ -90,7 +66,7 @@ const EAGER_ENTRIES = ['index', 'jest'];
  */
 export function writeEntryWrappers(root, names) {
   const write = (file, ...lines) => writeModule(root, file, lines);
-  const modules = listLazyImports(root, false).map(({ name }) => name);
+  const modules = listLazyImports(root).map(({ name }) => name);
   write(
     'chunks/import-all.js',
     "import { modules } from './catalogue.js';",

@@ -5,7 +5,6 @@ import { join } from 'node:path';
 import { deflateRawSync } from 'node:zlib';
 
 import { SKIP_LAYER_INDEXES } from './bundle.mjs';
-import { withoutServices } from './lazy-modules.mjs';
 import { collectNotices } from './licences.mjs';
 
 const PAGE = 'report.html';
@@ -42,13 +41,12 @@ export async function buildPages(root) {
       logLevel: 'warn',
       plugins: [
         WITHOUT_MODULE_URL,
-        withoutServices(root),
         startingWith(entry),
         recordModules(moduleIds),
         viteSingleFile({ removeViteModuleLoader: true }),
       ],
       worker: {
-        plugins: () => [WITHOUT_MODULE_URL, withoutServices(root), recordModules(moduleIds)],
+        plugins: () => [WITHOUT_MODULE_URL, recordModules(moduleIds)],
         rolldownOptions: BUNDLER_OPTIONS,
       },
       build: {

@@ -1,5 +1,6 @@
 import { formatDuration } from '../../src/scenario/spec/units.ts';
-import { measureBounds, type LockBound } from '../../src/bench/locks/bounds.ts';
+import type { LockBound } from '../../src/bench/locks/bounds.ts';
+import { measureBounds } from '../../test/bench/locks/measure-bounds.ts';
 import { measureLockCost, type LockCost } from '../../src/bench/locks/cost.ts';
 import { checkFault, NOTIONS, type Cell } from '../../src/bench/locks/check-fault.ts';
 import { LOCK_FAULTS, type LockFault } from '../../src/bench/locks/lock-fault.ts';

@@ -1,38 +1,58 @@
 // Fails on an import against the layer order of ARCHITECTURE.md or past the index.ts of a layer or
-// a protocol, on an import cycle, and if the core imports code for services. `npm run lint` runs it.
-import { readdirSync, readFileSync } from 'node:fs';
+// a protocol, on an import cycle, and if a protocol's run or a test of the core needs `src/services`.
+// `npm run lint` runs it.
+import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { posix, sep } from 'node:path';
 
-import { isForServices, LAYERS, SCENARIO_LAYERS, SEAMS } from '../build/layers.mjs';
+import { CORE, INNER_LAYERS, LAYERS } from '../build/layers.mjs';
 
 /** Imports that the order would allow, but the design does not. */
 const INDEPENDENT = {
   // The checker also runs on histories of real systems, without a simulator.
-  history: ['node-internals/host', 'sim'],
-  checker: ['node-internals/host', 'sim'],
+  history: ['sim/host', 'sim'],
+  checker: ['sim/host', 'sim'],
   // Simulated processes and servers communicate only through simulated TCP.
-  'services/runtime': ['history', 'checker', 'redis', 'protocols'],
-  'services/servers': ['services/runtime'],
+  'services/runtime': ['history', 'checker', 'redis', 'protocols', 'scenario', 'search', 'report'],
+  'services/servers': ['services/runtime', 'scenario', 'search', 'report'],
 };
 
 /** Folders of `protocols` that other protocols may import file by file. */
 const SHARED = ['protocols/kit', 'protocols/transactions/common'];
 
-const isInside = (file, folder) => file.startsWith(`${folder}/`);
-const findLayer = (file, layers = LAYERS) => layers.find((layer) => isInside(file, layer));
+/** These layers build on the details of a run, so they may import these past their `index.ts`. */
+const OPEN_TO = {
+  services: ['scenario', 'search', 'report'],
+  'services/testing': ['services'],
+  'services/discovery': ['services'],
+  page: ['report'],
+};
 
-/** The index of `scenario` is above all its folders. */
-const SCENARIO_INDEX = 'scenario/index.ts';
-const SCENARIO_ORDER = [...SCENARIO_LAYERS, SCENARIO_INDEX];
-const findScenarioLayer = (file) =>
-  file === SCENARIO_INDEX ? file : findLayer(file, SCENARIO_LAYERS);
+/** Only these load `services` as soon as they are imported. Other files use `import()`. */
+const WITH_SERVICES = [
+  'services',
+  'api',
+  'bench/speed/services-bench.ts',
+  'bench/speed/topology-bench.ts',
+  ...['doctor', 'init', 'selfcheck'].flatMap((name) => [`cli/${name}`, `cli/commands/${name}.ts`]),
+];
+
+const isInside = (file, folder) => file === folder || file.startsWith(`${folder}/`);
+const findLayer = (file) =>
+  LAYERS.filter((layer) => isInside(file, layer)).sort((a, b) => b.length - a.length)[0];
+
+/** Lists the parts of the file's layer in their order. The index is above all its folders. */
+const listParts = (layer) =>
+  INNER_LAYERS[layer] && [...INNER_LAYERS[layer], 'index.ts'].map((part) => `${layer}/${part}`);
+const findPart = (file) => listParts(findLayer(file))?.find((part) => isInside(file, part));
 const isPlaced = (file) =>
-  (isInside(file, 'scenario') ? findScenarioLayer(file) : findLayer(file)) !== undefined;
+  (findLayer(file) in INNER_LAYERS ? findPart(file) : findLayer(file)) !== undefined;
 
 const root = process.argv[2] ?? 'src';
-const files = readdirSync(root, { recursive: true })
-  .map((file) => String(file).replaceAll(sep, '/'))
-  .filter((file) => file.endsWith('.ts'));
+const listSources = (folder) =>
+  readdirSync(posix.join(root, folder), { recursive: true })
+    .map((file) => String(file).replaceAll(sep, '/'))
+    .filter((file) => file.endsWith('.ts'));
+const files = listSources('.');
 
 /** A protocol is the outermost folder under `protocols` that has an `index.ts`. */
 const protocols = files
@@ -50,10 +70,11 @@ function checkImport({ file, target, isDynamic }) {
   const isUpward = LAYERS.indexOf(to) > LAYERS.indexOf(from);
   if (isUpward || INDEPENDENT[from]?.includes(to))
     return `src/${file} imports src/${target}, but ${from} may not import ${to}`;
-  if (from !== to && to !== undefined && !isDynamic && isBehindIndex(target, to))
+  const isOpen = from === to || to === undefined || isDynamic || OPEN_TO[from]?.includes(to);
+  if (!isOpen && isBehindIndex(target, to))
     return `src/${file} imports src/${target}: export it from src/${to}/index.ts and import that`;
-  const [inner, other] = [findScenarioLayer(file), findScenarioLayer(target)];
-  if (inner !== undefined && SCENARIO_ORDER.indexOf(other) > SCENARIO_ORDER.indexOf(inner))
+  const [inner, other] = [findPart(file), findPart(target)];
+  if (inner !== undefined && listParts(from).indexOf(other) > listParts(from).indexOf(inner))
     return `src/${file} imports src/${target}, but ${inner} may not import ${other}`;
   const protocol = findProtocol(target);
   if (
@@ -68,52 +89,48 @@ function checkImport({ file, target, isDynamic }) {
 }
 
 const IMPORT =
-  /\b(?:(?:import|export) (type )?(\{[^}]*\}|\*(?: as \w+)?|\w+) from|from|import\s*(\()?)\s*['"](\.[^'"]+)['"]/g;
+  /\b(?:(?:import|export) (type )?(?:\{[^}]*\}|\*(?: as \w+)?|\w+) from|from|import\s*(\()?)\s*['"](\.[^'"]+)['"]/g;
 
 function listImports(file) {
   const text = readFileSync(posix.join(root, file), 'utf8');
-  return Array.from(text.matchAll(IMPORT), ([, type, clause, parenthesis, path]) => ({
+  return Array.from(text.matchAll(IMPORT), ([, type, parenthesis, path]) => ({
     file,
     target: posix.join(posix.dirname(file), path),
-    names: listValueNames(clause),
     isType: type !== undefined,
     isDynamic: parenthesis !== undefined,
   }));
 }
 
-/** Returns each value in `{ a, b as c }` with both of its names, or null for a whole module. */
-function listValueNames(clause) {
-  if (!clause?.startsWith('{')) return null;
-  return Array.from(clause.matchAll(/(type )?([\w$]+)(?: as ([\w$]+))?/g))
-    .filter(([, type]) => type === undefined)
-    .map(([, , name, alias = name]) => ({ name, alias }));
+const loadsServices = (file) => WITH_SERVICES.some((path) => isInside(file, path));
+
+function checkEagerImport({ file, target, isType, isDynamic }) {
+  return isType || isDynamic || loadsServices(file) || !loadsServices(target)
+    ? null
+    : `src/${file} imports src/${target}, which a protocol's run must not load: use import()`;
 }
 
-const isLayerIndex = (file) => file === `${findLayer(file)}/index.ts`;
-
-/** The build skips the index of a layer, so an import loads only the files that define its names. */
-function listLoadedFiles({ target, names }, indexExports) {
-  if (!isLayerIndex(target) || isForServices(target)) return [target];
-  const isImported = ({ alias }) => names?.some(({ name }) => name === alias) ?? true;
-  return indexExports
-    .filter((one) => one.file === target && (one.names?.some(isImported) ?? true))
-    .flatMap((one) => listLoadedFiles(one, indexExports));
-}
-
-function checkCore(imports) {
-  const eager = imports.filter(({ isType, isDynamic }) => !isType && !isDynamic);
-  const indexExports = eager.filter(({ file }) => isLayerIndex(file));
-  return eager
-    .filter(({ file }) => !isForServices(file) && !isLayerIndex(file))
-    .filter(({ file, names }) => !SEAMS.includes(file) || names !== null)
-    .flatMap((one) =>
-      listLoadedFiles(one, indexExports)
-        .filter(isForServices)
-        .map(
-          (loaded) =>
-            `src/${one.file} imports src/${loaded}, which a protocol's run must not load: use loadServices() or import()`,
-        ),
-    );
+/** Follows the imports of the core's tests, which must run without `src/services`. */
+function checkCoreTests() {
+  const tests = CORE.map((layer) => `../test/${layer}`)
+    .filter((folder) => existsSync(posix.join(root, folder)))
+    .flatMap((folder) => listSources(folder).map((file) => `${folder}/${file}`));
+  const origins = new Map(tests.map((test) => [test, test]));
+  const found = [];
+  for (const [file, test] of origins)
+    for (const { target: path } of listImports(file)) {
+      const target = posix.relative(root, posix.join(root, path));
+      if (isInside(target, 'services'))
+        found.push(
+          `${test.slice(3)} needs src/${target}: move the test to test/services or test/cli`,
+        );
+      else if (
+        !origins.has(target) &&
+        target.endsWith('.ts') &&
+        existsSync(posix.join(root, target))
+      )
+        origins.set(target, test);
+    }
+  return found;
 }
 
 /** Returns the groups of files that import each other, with Tarjan's algorithm. */
@@ -142,8 +159,8 @@ const problems = [
   ...files
     .filter((file) => !isPlaced(file))
     .map((file) => `src/${file} is in no layer: see ARCHITECTURE.md`),
-  ...imports.flatMap((one) => checkImport(one) ?? []),
-  ...checkCore(imports),
+  ...imports.flatMap((one) => checkImport(one) ?? checkEagerImport(one) ?? []),
+  ...checkCoreTests(),
   ...findCycles(imports.filter(({ isType }) => !isType)).map(
     (group) => `these files import each other at run time: ${group.join(', ')}`,
   ),

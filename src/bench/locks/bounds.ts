@@ -1,6 +1,5 @@
 import { PROTOCOLS, runScenario, type RunResult } from '../../scenario/index.ts';
 import { compileDocument, type ScenarioDocument } from '../../search/index.ts';
-import { getMetric } from './check-fault.ts';
 import type { LockScheme } from './scheme.ts';
 
 /** A time bound derived from a scheme's parameters, and the measured value. */
@@ -25,11 +24,16 @@ function crashMs(scheme: LockScheme, run: number): number {
   return Math.floor((scheme.periodUs * run) / RUNS / 1_000);
 }
 
+export function runHolderCrashes(scheme: LockScheme): RunResult[] {
+  return Array.from({ length: RUNS }, (_, run) =>
+    runDocument(crashDocument(scheme, crashMs(scheme, run)), run),
+  );
+}
+
 /** Measures the time from a holder's crash to the next grant. */
 export function measureNextGrantBound(scheme: LockScheme): LockBound {
   let measuredUs = 0;
-  for (let run = 0; run < RUNS; run += 1) {
-    const result = runDocument(crashDocument(scheme, crashMs(scheme, run)), run);
+  for (const result of runHolderCrashes(scheme)) {
     const [held, next] = result.world.lockTimeline()!.holds;
     const crashUs = result.faults.find(({ id }) => id === 'dies')!.startUs!;
     if (held === undefined || next === undefined || next.fromUs < crashUs)
@@ -43,33 +47,6 @@ export function measureNextGrantBound(scheme: LockScheme): LockBound {
     boundUs: scheme.nextGrantUs,
     measuredUs,
   };
-}
-
-/**
- * Measures how long a crashed client's keys stay in Redis, and how late Redis removes an expired
- * key.
- */
-function measureRedisBounds(scheme: LockScheme): LockBound[] {
-  const runs = Array.from({ length: RUNS }, (_, run) =>
-    runDocument(crashDocument(scheme, crashMs(scheme, run)), run),
-  );
-  const maxMetric = (name: string): number => Math.max(...runs.map((run) => getMetric(run, name)));
-  return [
-    {
-      scheme,
-      what: 'lifetime of an orphaned lock key',
-      rule: 'ttl + active expiry',
-      boundUs: 10_100_000,
-      measuredUs: maxMetric('orphan-life-max'),
-    },
-    {
-      scheme,
-      what: 'delay in removing an expired key',
-      rule: 'active expiry',
-      boundUs: 100_000,
-      measuredUs: maxMetric('late-expiry-max'),
-    },
-  ];
 }
 
 function runDocument(document: ScenarioDocument, run: number): RunResult {
@@ -102,13 +79,4 @@ function crashDocument(scheme: LockScheme, afterMs: number): ScenarioDocument {
       },
     ],
   };
-}
-
-/** Measures every known bound of a scheme. */
-export function measureBounds(scheme: LockScheme): LockBound[] {
-  // Subscribed waiters retry as soon as the lock expires, so Redis removes the key before its
-  // active expiry cycle does.
-  const expires = scheme.protocol === 'redlock' && scheme.config['wait'] !== 'notify';
-  const expiryBounds = expires ? measureRedisBounds(scheme) : [];
-  return [measureNextGrantBound(scheme), ...expiryBounds];
 }

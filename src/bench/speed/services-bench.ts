@@ -3,17 +3,15 @@ import { once } from 'node:events';
 import { createServer, type AddressInfo } from 'node:net';
 import { fileURLToPath } from 'node:url';
 
-import {
-  compileSource,
-  PackageCache,
-  runScenarioAsync,
-  simulation,
-  waitForServices,
-  type Scenario,
-  type ServiceOptions,
-} from '../../scenario/index.ts';
+import { compileSource, runScenarioAsync, type Scenario } from '../../scenario/index.ts';
 import { median, packageUrl, processCpuSeconds } from '../../util/index.ts';
 import { type Metrics } from './engine-bench.ts';
+import {
+  PackageCache,
+  simulation,
+  waitForServices,
+  type ServiceOptions,
+} from '../../services/index.ts';
 
 const PROGRAMS = packageUrl('examples/greetings/');
 const ROUNDS = 5;

@@ -1,17 +1,15 @@
-import {
-  compileSource,
-  createServerBuilder,
-  PackageCache,
-  runScenarioAsync,
-  simulation,
-  waitForServices,
-  type Scenario,
-  type ServiceClient,
-  type ServiceOptions,
-} from '../../scenario/index.ts';
+import { compileSource, runScenarioAsync, type Scenario } from '../../scenario/index.ts';
 import { hasPostgres } from '../../services/servers/index.ts';
 import { median, packageUrl } from '../../util/index.ts';
 import { type Metrics } from './engine-bench.ts';
+import {
+  createServerBuilder,
+  PackageCache,
+  simulation,
+  waitForServices,
+  type ServiceClient,
+  type ServiceOptions,
+} from '../../services/index.ts';
 
 /** A server with one node and with three, under the same load. */
 interface Comparison {

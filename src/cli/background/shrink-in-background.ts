@@ -60,7 +60,7 @@ export async function shrinkInBackground(
   onProgress: (line: string) => void,
 ): Promise<ShrinkEnd> {
   // The first result of services can take seconds, so a log names the phase at once.
-  const announce = getRunSubject(job.subject).kind === 'services' ? reportPhase : onProgress;
+  const announce = getRunSubject(job.subject).isSlow === true ? reportPhase : onProgress;
   announce(`shrinking ${job.subject.document.name} seed ${job.seed}`);
   const limits = resolveLimits(job);
   const deadlineMs = performance.now() + (limits.maxMs ?? Infinity);

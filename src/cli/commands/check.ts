@@ -228,7 +228,8 @@ function isAll(options: Pick<CheckCommandOptions, 'consistency'>): boolean {
 async function resolveModel(argument: string | undefined): Promise<string | Model | undefined> {
   const [, file, name] = MODULE_ARGUMENT.exec(argument ?? '') ?? [];
   if (file === undefined) return argument;
-  const { loadSpecification } = await import('../../services/testing/modules/user-specification.ts');
+  const { loadSpecification } =
+    await import('../../services/testing/modules/user-specification.ts');
   return loadSpecification(file, name);
 }
 

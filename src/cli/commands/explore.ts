@@ -131,7 +131,7 @@ function createWorld(name: string, options: ExploreCommandOptions): SmallWorld {
     throw new CommandError(`"${name}" matches ${entries.length} scenarios; name one of them`);
   const { file } = withChanges(entries)[0]!;
   const loaded = loadScenario(file);
-  if (loaded.subject.adapter !== undefined)
+  if (loaded.subject.isOpaque === true)
     throw new CommandError(
       `cannot explore ${loaded.name}: an adapter runs in Node.js processes, whose states cannot be compared. Use \`splitbrain fuzz ${entries[0]!.file}\``,
     );
@@ -151,7 +151,7 @@ function createWorld(name: string, options: ExploreCommandOptions): SmallWorld {
   if (
     options.servers !== undefined &&
     options.servers !== servers.length &&
-    scenario.subject.kind !== 'protocol'
+    scenario.subject.selfDriven
   )
     printStderr(
       `warning: --servers has no effect on ${read.document.name}, which defines its own nodes: remove it`,
@@ -162,7 +162,7 @@ function createWorld(name: string, options: ExploreCommandOptions): SmallWorld {
     );
   if (servers.length > MAX_SERVERS)
     throw new CommandError(
-      `${read.document.name} has ${servers.length} servers, which is too many to explore. ${scenario.subject.kind === 'protocol' ? 'Pass --servers 3' : `Use at most ${MAX_SERVERS}`}`,
+      `${read.document.name} has ${servers.length} servers, which is too many to explore. ${scenario.subject.selfDriven ? `Use at most ${MAX_SERVERS}` : 'Pass --servers 3'}`,
     );
   return world;
 }

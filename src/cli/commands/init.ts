@@ -2,7 +2,6 @@ import { existsSync, readdirSync, statSync } from 'node:fs';
 import { basename, dirname, join, relative, resolve } from 'node:path';
 
 import { PACKAGE_RUNNER, packageVersion } from '../../report/index.ts';
-import { CONTRACTS, type ContractName } from '../../scenario/index.ts';
 import { CommandError, EXIT } from '../io/exit-codes.ts';
 import { readText } from '../inputs/find-scenarios.ts';
 import { readProject, type Project, type Runner } from '../init/project.ts';
@@ -29,6 +28,7 @@ import {
   packagePath,
   visible,
 } from '../../util/index.ts';
+import { CONTRACTS, type ContractName } from '../../services/index.ts';
 
 export interface InitOptions extends ChosenFiles {
   readonly example?: boolean;

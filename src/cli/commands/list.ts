@@ -13,6 +13,7 @@ import {
   listServerMetrics,
   PROTOCOLS,
   STORE_METRICS,
+  toRunSubject,
 } from '../../scenario/index.ts';
 import { formatMetricUnit, formatProtocol, formatProtocolList } from '../../report/index.ts';
 import { AUTO_PROFILE, NEMESIS_GENERATORS, NEMESIS_PROFILES } from '../../sim/index.ts';
@@ -42,12 +43,12 @@ const LISTS = [
 ] as const;
 
 /** Implements `splitbrain list`. */
-export function list(pattern: string | undefined, options: ListOptions): void {
+export async function list(pattern: string | undefined, options: ListOptions): Promise<void> {
   const json = options.json ?? false;
   const byOption = LISTS.find(({ option }) => options[option] === true);
   const byWord = LISTS.find(({ word }) => word === pattern);
-  if (byOption !== undefined) byOption.show(pattern, json);
-  else if (byWord !== undefined) byWord.show(undefined, json);
+  if (byOption !== undefined) await byOption.show(pattern, json);
+  else if (byWord !== undefined) await byWord.show(undefined, json);
   // A folder with that name selects only its own scenarios.
   else listScenarios(pattern === 'scenarios' && !existsSync(pattern) ? undefined : pattern, json);
 }
@@ -77,20 +78,13 @@ function createFilter(
 
 function listProtocols(pattern: string | undefined, json: boolean): void {
   const filter = createFilter(pattern, 'protocol', Object.keys(PROTOCOLS));
-  const protocols = filter(Object.values(PROTOCOLS).map((one) => [one, [one.name]]));
+  const protocols = filter(Object.values(PROTOCOLS).map((one) => [toRunSubject(one), [one.name]]));
   if (json) {
     print(
       JSON.stringify(
         {
           protocols: protocols.map((protocol) => {
-            const {
-              name,
-              operations,
-              messageTypes,
-              marks,
-              configKeys,
-              configTable = {},
-            } = protocol;
+            const { name, operations, messageTypes, marks, configKeys, options = {} } = protocol;
             return {
               name,
               model: getModelName(protocol),
@@ -98,7 +92,7 @@ function listProtocols(pattern: string | undefined, json: boolean): void {
               messageTypes,
               marks,
               configKeys,
-              config: Object.entries(configTable).map(
+              config: Object.entries(options).map(
                 ([key, { type, preset, sentence, example, needs }]) => ({
                   key,
                   type,
@@ -143,8 +137,8 @@ function listBugs(pattern: string | undefined, json: boolean): void {
   printLines(formatTable(rows, { minWidths: [0, 0, 6] }));
 }
 
-function listPresets(pattern: string | undefined, json: boolean): void {
-  const all = listPresetGroups().flatMap(({ title, presets }) =>
+async function listPresets(pattern: string | undefined, json: boolean): Promise<void> {
+  const all = (await listPresetGroups()).flatMap(({ title, presets }) =>
     presets.map((preset) => ({ kind: title, ...preset })),
   );
   const filter = createFilter(

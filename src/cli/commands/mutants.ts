@@ -56,7 +56,7 @@ export async function mutantsCommand(
     throw new CommandError('--budget and --repeats: expected at least 1');
   const protocolNames = names.flatMap((name) => resolveProtocolNames(name));
   const hasAdapter = (name: string): boolean =>
-    Object.hasOwn(PROTOCOLS, name) && toRunSubject(PROTOCOLS[name]!).adapter !== undefined;
+    Object.hasOwn(PROTOCOLS, name) && toRunSubject(PROTOCOLS[name]!).contract !== undefined;
   if (names.length > 0 && protocolNames.every(hasAdapter))
     throw new CommandError(
       `${protocolNames[0]!} has an adapter, so it cannot declare planted bugs. Select a bug in your code with \`adapter.env\`, and use \`splitbrain fuzz\``,

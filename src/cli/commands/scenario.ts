@@ -2,7 +2,6 @@ import { formatProblem, ScenarioError } from '../../util/index.ts';
 import { EXIT } from '../io/exit-codes.ts';
 import { loadScenario, selectScenarios } from '../inputs/find-scenarios.ts';
 import { print, printStderr } from '../io/output.ts';
-import { loadServices } from '../../scenario/index.ts';
 
 /**
  * Implements `splitbrain scenario validate`, which reports the problems in every file. Returns the
@@ -27,6 +26,7 @@ export function validate(names: readonly string[]): number {
 }
 
 /** Implements `splitbrain scenario schema`. */
-export function printSchema(): void {
-  print(JSON.stringify(loadServices().createScenarioJsonSchema(), null, 2));
+export async function printSchema(): Promise<void> {
+  const { createScenarioJsonSchema } = await import('../../services/spec/json-schema.ts');
+  print(JSON.stringify(createScenarioJsonSchema(), null, 2));
 }

@@ -45,7 +45,7 @@ export async function explainBucket(
 ): Promise<Explanation | null> {
   const found = subjects.find(({ document }) => document.name === bucket.scenario)!;
   // Setting up services in another thread takes the time that `--no-shrink` is meant to save.
-  if (listBuckets(tally).indexOf(bucket) >= MAX_BUCKETS || getRunSubject(found).kind === 'services')
+  if (listBuckets(tally).indexOf(bucket) >= MAX_BUCKETS || getRunSubject(found).isSlow === true)
     return null;
   const subject = toSubjectData(found);
   try {

@@ -1,8 +1,8 @@
 // The child process of `runSelfTest`. If the self-test fails, it prints why and exits with 1.
 
 import { skipSelfTest, type ServiceProcess } from '../../services/runtime/index.ts';
-import { simulateAsync } from '../../scenario/index.ts';
 import { programPath } from '../../util/index.ts';
+import { simulateAsync } from '../../services/index.ts';
 
 const entry = programPath('self-test');
 

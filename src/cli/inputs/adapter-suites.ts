@@ -57,9 +57,9 @@ function selectLevel({ file, suites }: AdapterSimulation, selected: readonly Sce
 
 function listAdapterSimulations(path: string): AdapterSimulation[] {
   const { protocols } = getUserModule(resolveCodeFile(path) ?? path)!;
-  if (protocols.every((name) => toRunSubject(PROTOCOLS[name]!).adapter === undefined)) return [];
+  if (protocols.every((name) => toRunSubject(PROTOCOLS[name]!).contract === undefined)) return [];
   return selectModuleScenarios(path)!.flatMap(({ file }) => {
-    const { adapter } = loadScenario(file).subject;
-    return adapter === undefined ? [] : { file, ...adapter };
+    const { contract } = loadScenario(file).subject;
+    return contract === undefined ? [] : { file, contract: contract.name, suites: contract.suites };
   });
 }

@@ -6,6 +6,7 @@ import {
   type Changes,
   type Strategy,
   type Subject,
+  hasSmallRuns,
 } from '../../search/index.ts';
 import { CommandError } from '../io/exit-codes.ts';
 import { readGitChanges } from './git-changes.ts';
@@ -46,10 +47,10 @@ export function findChanges(
   subjects: readonly Subject[],
 ): Changes | null {
   if (changed === undefined) return null;
-  const other = subjects.find((subject) => getRunSubject(subject).kind !== 'services');
+  const other = subjects.find(hasSmallRuns);
   if (other !== undefined)
     throw new CommandError(
-      `--changed selects the call sites of Node.js services, but ${other.document.name} has ${getRunSubject(other).adapter === undefined ? 'no services' : 'an adapter'}. Fuzz it without --changed`,
+      `--changed selects the call sites of Node.js services, but ${other.document.name} has ${getRunSubject(other).contract === undefined ? 'no services' : 'an adapter'}. Fuzz it without --changed`,
     );
   return readGitChanges(changed === true ? null : changed, listCodeFiles(subjects));
 }

@@ -7,7 +7,6 @@ import {
   findStandardWord,
   isFromSimulation,
   listKeysAt,
-  MAX_CLIENTS,
   prepareChange,
   prepareStoredChange,
   PROTOCOLS,
@@ -15,7 +14,7 @@ import {
   SYNONYMS,
   takeFaultId,
   toRunSubject,
-  loadServices,
+  MAX_CLIENTS,
 } from '../../scenario/index.ts';
 import { isMapping, readTextFile } from '../../util/index.ts';
 import { recordOrigin } from '../../report/index.ts';
@@ -25,6 +24,7 @@ import { listProtocolOverrides } from './protocol-option.ts';
 import { writeScenarioFile } from '../runs/scenario-files.ts';
 import { listServiceFiles } from '../runs/service-files.ts';
 import { prepareOutputPath } from '../io/output-path.ts';
+import { getServicesFiles } from './module-loader.ts';
 
 export const RUN_TO_END = 'runToEnd=true';
 const SERVICE_KEYS: readonly string[] = ['compose', 'services', 'hosts'];
@@ -108,7 +108,7 @@ export function writeChanged(file: string, written: readonly string[], swarm = f
   const isStored =
     !hasServicesKey &&
     typeof readSource(file) !== 'string' &&
-    isFromSimulation(PROTOCOLS[document.protocol]!);
+    isFromSimulation(toRunSubject(PROTOCOLS[document.protocol]!));
   const changes = written
     .map(parseChange)
     .map((change) => resolveClientCount(change, hasServicesKey ? null : document))
@@ -170,8 +170,8 @@ function resolveClientCount(change: Change, document: ScenarioDocument | null): 
   if (document === null)
     return isMapping(value) ? change : { ...change, path: ['clients', 'count'] };
   const inTopology = { ...change, path: ['topology', 'clients'] };
-  const { kind, definition, listClients } = toRunSubject(PROTOCOLS[document.protocol]!);
-  if (kind === 'protocol' || definition !== undefined) return inTopology;
+  const { selfDriven, definition, listClients } = toRunSubject(PROTOCOLS[document.protocol]!);
+  if (!selfDriven || definition !== undefined) return inTopology;
   if (listClients === undefined)
     throw new CommandError(
       `--set ${text}: ${document.name} runs no \`client\` function with a count. Change \`clients\` or \`nodes\` in its file`,
@@ -203,8 +203,12 @@ function withServices(
   file: string,
 ): Partial<ScenarioDocument> {
   if (changes.some(({ path }) => PROGRAM_KEYS.includes(path[0]!)))
-    return loadServices().relocateServices(document, dirname(file), prepareOutputPath('resolved'));
-  return loadServices().compileServicesFile(document, file).scenario;
+    return getServicesFiles().relocateServices(
+      document,
+      dirname(file),
+      prepareOutputPath('resolved'),
+    );
+  return getServicesFiles().compileServicesFile(document, file).scenario;
 }
 
 /** @throws CommandError unless the text is `key=value`. */

@@ -18,7 +18,6 @@ import {
   compileSource,
   hasServices,
   PROTOCOLS,
-  loadServices,
   type Scenario,
   type ScenarioSource,
 } from '../../scenario/index.ts';
@@ -35,6 +34,7 @@ import {
 import { suiteReplacements } from './protocol-option.ts';
 import { rejectResultFile } from './result-file.ts';
 import { listYamlFiles } from '../runs/service-files.ts';
+import { getServicesFiles } from './module-loader.ts';
 
 export type { ScenarioEntry };
 
@@ -101,7 +101,7 @@ export function loadScenario(file: string): Scenario {
   const source = readSource(file);
   // A file with services should already be loaded as a module. If it is not, report why.
   if (typeof source === 'string' && hasServices(source)) {
-    const { name } = loadServices().compileServicesFile(source, file).scenario;
+    const { name } = getServicesFiles().compileServicesFile(source, file).scenario;
     const fix = 'rename this scenario';
     const message = `another file in this project already uses the name "${name}"`;
     throw new ScenarioError(file, [{ line: 1, column: 1, path: 'name', message, fix }]);

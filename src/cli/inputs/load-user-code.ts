@@ -43,7 +43,8 @@ export async function loadUserCode(
   for (const argument of [...args, PROJECT_SCENARIOS]) {
     for (const file of listScenariosWithProtocolFile(argument))
       try {
-        const { loadProtocolFile } = await import('../../services/testing/modules/protocol-file.ts');
+        const { loadProtocolFile } =
+          await import('../../services/testing/modules/protocol-file.ts');
         await loadProtocolFile(file, overrides);
       } catch (error) {
         if (!isFileError(error)) throw error;

@@ -8,6 +8,7 @@ import {
   PROTOCOLS,
   readCompletedDocument,
   type ScenarioSource,
+  toRunSubject,
 } from '../../scenario/index.ts';
 import {
   getUserModule,
@@ -64,7 +65,7 @@ function describeFile(file: string): ProtocolFile {
 }
 
 function isSimulation(name: string): boolean {
-  return Object.hasOwn(PROTOCOLS, name) && isFromSimulation(PROTOCOLS[name]!);
+  return Object.hasOwn(PROTOCOLS, name) && isFromSimulation(toRunSubject(PROTOCOLS[name]!));
 }
 
 function findUse({ command, args, options }: CommandLine): ProtocolUse {

@@ -25,9 +25,9 @@ import {
 import {
   getOutcome,
   runScenario,
-  findServices,
   type RunResult,
   type World,
+  findStoryteller,
 } from '../../scenario/index.ts';
 import { firstDivergence } from '../../sim/index.ts';
 import { Background } from '../background/background.ts';
@@ -89,7 +89,7 @@ function probeRun(opened: OpenedRun, prepare: (world: World) => void = () => und
     trace: 'full',
     prepare: (world) => {
       probe.attach(world);
-      findServices(world.scenario)?.recordCallSites(world);
+      findStoryteller(world.scenario)?.prepare(world);
       prepare(world);
     },
   });

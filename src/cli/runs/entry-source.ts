@@ -3,7 +3,7 @@
 import { dirname, resolve } from 'node:path';
 import { parse } from 'yaml';
 
-import { getProtocolFile, loadServices, type RunSource } from '../../scenario/index.ts';
+import { getProtocolFile, type RunSource } from '../../scenario/index.ts';
 import {
   listSettingDifferences,
   ModuleError,
@@ -22,6 +22,7 @@ import { loadScenario } from '../inputs/find-scenarios.ts';
 import { loadUserCode } from '../inputs/load-user-code.ts';
 import { CommandError } from '../io/exit-codes.ts';
 import { locateSource, readSettings } from './run-source.ts';
+import { getServicesFiles } from '../inputs/module-loader.ts';
 
 export interface EntrySource {
   readonly source?: RunSource;
@@ -86,7 +87,11 @@ async function loadChangedServices(
   if (!definesServices(current)) return null;
   const keys = listSettingDifferences(
     [current, copy].map((path) =>
-      loadServices().relocateServices(parse(readTextFile(path)) as Snapshot, dirname(path), '.'),
+      getServicesFiles().relocateServices(
+        parse(readTextFile(path)) as Snapshot,
+        dirname(path),
+        '.',
+      ),
     ),
   ).flatMap(({ path }) => (PROGRAM_KEYS.includes(path[0]!) ? path.join('.') : []));
   if (keys.length === 0) return null;

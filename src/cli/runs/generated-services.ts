@@ -4,7 +4,7 @@ import { parse } from 'yaml';
 import { writeScenario } from '../../search/index.ts';
 import { readTextFile } from '../../util/index.ts';
 import { RESOLVED_FOLDER } from './service-files.ts';
-import { loadServices } from '../../scenario/index.ts';
+import { getServicesFiles } from '../inputs/module-loader.ts';
 
 /**
  * A services file that `--set` generated is not in version control, so a corpus entry or an export
@@ -19,6 +19,6 @@ export function copyGeneratedServices(
   return {
     // The file name must not change, because it determines the protocol's name.
     file: join(directory, basename(code)),
-    text: writeScenario(loadServices().relocateServices(services, dirname(code), directory)),
+    text: writeScenario(getServicesFiles().relocateServices(services, dirname(code), directory)),
   };
 }

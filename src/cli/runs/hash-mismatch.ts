@@ -53,14 +53,12 @@ export function describeUnexpectedHash(opened: OpenedRun, result: RunResult): st
   const causes =
     describeEnvironmentChange(opened.environment, environment) ??
     `If the hash is from another host, compare that host with this one: ${here}.`;
-  return `The run is deterministic, but it is not the expected one. ${causes}${describeFolderCauses(opened)} If the code or the scenario has changed, omit --expect. Otherwise check the hash, the seed and the file for a typo.`;
+  return `The run is deterministic, but it is not the expected one. ${causes}${describeOwnCause(opened)} If the code or the scenario has changed, omit --expect. Otherwise check the hash, the seed and the file for a typo.`;
 }
 
-/** The two ways in which a folder can still reach a trace. */
-function describeFolderCauses({ scenario }: OpenedRun): string {
-  return scenario.subject.kind === 'services'
-    ? ' A run can also differ if you start it in another folder of the project, or if its client sends an absolute path.'
-    : '';
+function describeOwnCause({ scenario }: OpenedRun): string {
+  const { changedHash } = scenario.subject.advice ?? {};
+  return changedHash === undefined ? '' : ` ${changedHash}`;
 }
 
 function describeLikelyChange(opened: OpenedRun, result: RunResult): string {
@@ -78,5 +76,5 @@ function describeLikelyChange(opened: OpenedRun, result: RunResult): string {
     getUsedHostVariables() === undefined
       ? 'your code or its scenario'
       : 'your code, its scenario or a variable that it reads from the shell';
-  return `The run is deterministic, so ${inputs} has probably changed.${describeFolderCauses(opened)}`;
+  return `The run is deterministic, so ${inputs} has probably changed.${describeOwnCause(opened)}`;
 }

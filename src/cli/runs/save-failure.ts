@@ -48,7 +48,7 @@ export async function saveFailure(
   }
   const loaded = loadScenario(file);
   const repeat = async (): Promise<SavedRun | null> => {
-    if (loaded.subject.kind !== 'services') {
+    if (loaded.subject.isSlow !== true) {
       const run = await runScenarioAsync(loaded, { seed }, shouldContinue, hold);
       return run && toSavedRun(run);
     }

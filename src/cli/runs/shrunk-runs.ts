@@ -17,11 +17,7 @@ interface ShrunkLink {
 }
 
 export function rememberShrunkRun({ subject, originalHash, hash }: ShrunkRun, file: string): void {
-  if (
-    originalHash === undefined ||
-    originalHash === hash ||
-    getRunSubject(subject).kind === 'services'
-  )
+  if (originalHash === undefined || originalHash === hash || getRunSubject(subject).isSlow === true)
     return;
   try {
     mkdirSync(outputPath(LINKS_FOLDER), { recursive: true });
@@ -55,7 +51,7 @@ export function preferShrunkRun(
   const { scenario, seed, schedule } = opened;
   if (
     options.original === true ||
-    scenario.subject.kind === 'services' ||
+    scenario.subject.isSlow === true ||
     !existsSync(outputPath(LINKS_FOLDER))
   )
     return opened;

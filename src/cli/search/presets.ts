@@ -6,7 +6,7 @@ import {
   type PresetNote,
 } from '../../resilience/index.ts';
 import { SYSTEMS } from '../../protocols/replication/systems.ts';
-import { PROTOCOLS, loadServices } from '../../scenario/index.ts';
+import { PROTOCOLS } from '../../scenario/index.ts';
 
 /** A simulated version of a real system, and its limitations. */
 interface Preset {
@@ -28,16 +28,18 @@ const toPresets = (notes: Readonly<Record<string, PresetNote>>): Preset[] =>
   Object.entries(notes).map(([name, note]) => ({ name, ...note }));
 
 /** Every preset and simulated server, for `list --presets` and docs/reference/presets.md. */
-export const listPresetGroups = (): readonly PresetGroup[] => [
+export const listPresetGroups = async (): Promise<readonly PresetGroup[]> => [
   {
     title: 'Backing services',
     where:
       'under `services:` in a scenario file (`cache: redis`), or imported from `splitbrain/services`',
-    presets: Object.entries(loadServices().SERVERS).map(([name, { description, lacks }]) => ({
-      name,
-      description,
-      lacks,
-    })),
+    presets: Object.entries((await import('../../services/servers/index.ts')).SERVERS).map(
+      ([name, { description, lacks }]) => ({
+        name,
+        description,
+        lacks,
+      }),
+    ),
   },
   {
     title: 'Replicated stores',

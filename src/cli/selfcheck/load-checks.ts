@@ -7,9 +7,10 @@ import {
   Popularity,
   type BalancerPolicy,
 } from '../../resilience/index.ts';
-import { simulate, writeDuration } from '../../scenario/index.ts';
+import { writeDuration } from '../../scenario/index.ts';
 import { RandomStream, type Message, type NodeEnv, type NodeProgram } from '../../sim/index.ts';
 import type { TheoryCheck } from './theory-check.ts';
+import { simulate } from '../../services/index.ts';
 
 const SERVERS = 200;
 const REQUESTS = 60_000;

@@ -30,7 +30,6 @@ import { PlaybackToolbar } from '../view/playback-toolbar.ts';
 import { listenToKeys } from './keys.ts';
 import type { Tab } from './state.ts';
 import { Store } from './store.ts';
-import { TestHooks } from './test-hooks.ts';
 import { Theme } from './theme.ts';
 
 const FLASH_MS = 4_000;
@@ -97,7 +96,8 @@ export function mountViews(
   store.flush();
   byId('page').hidden = false;
   store.flush();
-  new TestHooks(store, diagram, metrics).open();
+  // For browser tests and the console.
+  Object.assign(window, { __report: { store, diagram, metrics } });
 }
 
 /** Returns the tabs to hide because the report has no data for them. */

@@ -9,7 +9,7 @@ export function mountLive({ live }: ReportData, store: Store): void {
   if (live === null) return;
   const controls = new LiveControls(live, store);
   controls.mount(byId('live-controls'));
-  // For browser tests and the console, like `window.__r`.
+  // For browser tests and the console.
   Object.assign(window, { __live: controls });
 }
 

@@ -1,9 +1,4 @@
-import {
-  canonicalJson,
-  formatOutcome,
-  formatRequest,
-  type Dialect,
-} from '../../history/index.ts';
+import { canonicalJson, formatOutcome, formatRequest, type Dialect } from '../../history/index.ts';
 import {
   appendStore,
   findModel,

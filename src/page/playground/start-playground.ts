@@ -54,7 +54,7 @@ export function startPlayground(data: PlaygroundData): void {
   };
   addEventListener('hashchange', follow);
   follow();
-  // For browser tests and the console, like `window.__r`.
+  // For browser tests and the console.
   Object.assign(window, { __playground: bench });
 }
 

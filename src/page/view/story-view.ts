@@ -1,5 +1,5 @@
 import type { RunHead } from '../../report/html/report-data.ts';
-import type { FailureStory, StoryStep } from '../../report/failure-story.ts';
+import type { FailureStory, StoryStep } from '../../scenario/index.ts';
 import { excerpt, shortenIds } from '../../report/text/excerpt.ts';
 import type { Store } from '../app/store.ts';
 import { buildHeadline } from '../model/headline.ts';

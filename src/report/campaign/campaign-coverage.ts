@@ -5,8 +5,10 @@ import {
   isCheckName,
   isExperimentCheck,
   NO_EXCEPTIONS,
-  loadServices,
   NO_HUNG_REQUESTS,
+  listUnsuccessful,
+  SERVICE_RECOVERS,
+  NO_DUPLICATE_SIDE_EFFECTS,
 } from '../../scenario/index.ts';
 import {
   countRuns,
@@ -266,9 +268,7 @@ function describeUncalled({ tally, subjects }: CampaignResult): string[] {
 
 function describeFailingRoutes({ tally, subjects }: CampaignResult): string[] {
   return listRoutes(tally).flatMap(([scenario, { counts }]) => {
-    const routes = loadServices()
-      .listUnsuccessful(counts)
-      .map(({ service, route }) => `${service} ${route}`);
+    const routes = listUnsuccessful(counts).map(({ service, route }) => `${service} ${route}`);
     const place = subjects.length === 1 ? '' : ` in ${scenario}`;
     return routes.length === 0 ? [] : `${routes.join(', ')}${place}: never succeeded`;
   });
@@ -295,7 +295,9 @@ function isOnlyServices(properties: readonly string[]): boolean {
   const known = [
     NO_EXCEPTIONS,
     COVERAGE,
-    ...loadServices().SERVICE_INVARIANTS.map(({ name }) => name),
+    NO_HUNG_REQUESTS,
+    SERVICE_RECOVERS,
+    NO_DUPLICATE_SIDE_EFFECTS,
   ];
   const others = properties.filter((name) => !isCheckName(name) && !isExperimentCheck(name));
   return others.length === known.length && known.every((name) => others.includes(name));

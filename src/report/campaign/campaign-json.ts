@@ -15,7 +15,7 @@ import {
   type RecordedSubject,
   type Subject,
 } from '../../search/index.ts';
-import { getProtocolFile, toRunSubject, loadServices } from '../../scenario/index.ts';
+import { getProtocolFile, toRunSubject, serializeRoute } from '../../scenario/index.ts';
 import { summarizeMetrics } from './metric-summary.ts';
 import { ANY_NAME } from '../../protocols/index.ts';
 import { formatBucketCommand } from './bucket-text.ts';
@@ -39,7 +39,7 @@ function recordSubject({ document, file: copy, protocols, recorded }: Subject): 
     protocol: {
       ...(isInFile(code, file ?? copy) ? {} : { file: projectPath(code) }),
       ...(protocol.marks === ANY_NAME ? {} : { marks: protocol.marks }),
-      asksItself: toRunSubject(protocol).kind !== 'protocol',
+      asksItself: toRunSubject(protocol).selfDriven,
     },
   };
 }
@@ -112,7 +112,7 @@ export function serializeCampaign(
       ...(tally.requests === undefined ? {} : { requests: tally.requests }),
       ...(tally.routes !== undefined && {
         routes: listRoutes(tally).flatMap(([scenario, { counts }]) =>
-          counts.map((count) => ({ scenario, ...loadServices().serializeRoute(count) })),
+          counts.map((count) => ({ scenario, ...serializeRoute(count) })),
         ),
       }),
       ...(tally.plans !== undefined && { systematic: listPlanCoverage(tally, result.selection) }),

@@ -4,8 +4,9 @@ import {
   listUnchecked,
   type CampaignResult,
   type Omission,
+  findRunSubject,
 } from '../../search/index.ts';
-import { toRunSubject, UNTESTED_HISTORY } from '../../scenario/index.ts';
+import { UNTESTED_HISTORY } from '../../scenario/index.ts';
 import { displayName } from '../../util/index.ts';
 import { listCampaignNotes } from '../text/note-lines.ts';
 
@@ -40,12 +41,9 @@ export function describeReplacedWorkers(count: number): string {
 
 /** Returns a hint for a campaign that passed, if `--swarm` would widen its search of a protocol. */
 export function suggestSwarm({ plan, subjects, tally }: CampaignResult): string[] {
-  const hasProtocol = subjects.some(({ document, protocols }) => {
-    const protocol = protocols[document.protocol];
-    return (
-      !isSuite(document) && protocol !== undefined && toRunSubject(protocol).kind === 'protocol'
-    );
-  });
+  const hasProtocol = subjects.some(
+    (one) => !isSuite(one.document) && findRunSubject(one)?.selfDriven === false,
+  );
   if (plan.swarm || !hasProtocol || tally.runs === 0) return [];
   if (plan.strategy === 'systematic')
     return [

@@ -9,7 +9,7 @@ import { describeTotalEffect } from '../text/describe-fault.ts';
 import { formatCount, formatDuration, formatNumber, paint, type Style } from '../text/format.ts';
 import { formatRoutes } from '../text/route-lines.ts';
 import { isNeverChecked } from './campaign-coverage.ts';
-import { loadServices } from '../../scenario/index.ts';
+import { formatRequestCounts } from '../../scenario/index.ts';
 
 /** Formats the counts of a campaign, which `--verbose` adds to its summary. */
 export function formatCampaignTables(result: CampaignResult, style: Style): string[] {
@@ -25,8 +25,7 @@ export function formatCampaignTables(result: CampaignResult, style: Style): stri
     `  last new behaviour ${(result.sinceNewMs / 1_000).toFixed(1)} s before the end (${pairs} distinct pairs of marks, faults, outcomes and verdicts)`,
     ...formatPropertyCounts(result),
   );
-  const requests =
-    tally.requests === undefined ? '' : loadServices().formatRequestCounts(tally.requests);
+  const requests = tally.requests === undefined ? '' : formatRequestCounts(tally.requests);
   if (requests !== '') lines.push('', `  responses      ${requests}`);
   for (const [scenario, { counts }] of listRoutes(tally))
     lines.push(

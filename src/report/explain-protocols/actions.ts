@@ -64,7 +64,7 @@ export function listActions(result: RunResult, probe: RunProbe, causes: Causes):
         data: act.text.parameters,
       });
   // The state of an adapter's node only repeats its marks.
-  if (result.scenario.subject.adapter === undefined)
+  if (result.scenario.subject.isOpaque !== true)
     visitStateChanges(probe.states(), (row, node, changes) =>
       find(row, node)?.changes.push(...changes),
     );
@@ -142,7 +142,7 @@ export function isRuntimeDetail({ kind, payload }: TraceRow, { scenario }: RunRe
     return true;
   const isWakeUp =
     kind === Kind.TIMER || kind === Kind.WAKE || (kind === Kind.SYNCED && payload === null);
-  return isWakeUp && scenario.subject.adapter !== undefined;
+  return isWakeUp && scenario.subject.isOpaque === true;
 }
 
 export function isEmpty({ marks, notes, changes, effects }: Action): boolean {

@@ -10,7 +10,7 @@ import { Kind } from '../../sim/index.ts';
 
 const MAX_STEPS = 12;
 /** An adapter's library has no marks and no correct version, so its messages must show the cause. */
-const MAX_ADAPTER_STEPS = 18;
+const MAX_OPAQUE_STEPS = 18;
 /** A run that is not shrunk has enough faults to fill every step. */
 const MAX_FAULT_STEPS = 5;
 const MAX_CANDIDATES = 300;
@@ -35,7 +35,7 @@ export function createSteps(
   result: RunResult,
 ): PastStep[] {
   const { scenario, world } = result;
-  const maxSteps = scenario.subject.adapter === undefined ? MAX_STEPS : MAX_ADAPTER_STEPS;
+  const maxSteps = scenario.subject.isOpaque !== true ? MAX_STEPS : MAX_OPAQUE_STEPS;
   const firstActions = new Map<string, Action>();
   const groups = new Map<string, Group>();
   let faultSteps = 0;

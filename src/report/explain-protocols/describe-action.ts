@@ -64,7 +64,7 @@ export function describeAction(action: Action, result: RunResult, isDecisive: bo
   const { marks, changes, irregular, trigger } = action;
   const told = describeEffects(action, result);
   // Only the messages of an adapter's library are known.
-  const isFull = isDecisive || result.scenario.subject.adapter !== undefined;
+  const isFull = isDecisive || result.scenario.subject.isOpaque === true;
   const showsMessages = isFull || told.length === 0;
   const showsTrigger =
     trigger.kind === Kind.START

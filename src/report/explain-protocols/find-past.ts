@@ -1,4 +1,4 @@
-import type { PropertyResult, RunResult } from '../../scenario/index.ts';
+import { type PropertyResult, type RunResult, findStoryteller } from '../../scenario/index.ts';
 import { Kind, type FaultBegun } from '../../sim/index.ts';
 import type { RunProbe } from '../html/run-probe.ts';
 import { hadEffect } from '../text/fault-lines.ts';
@@ -29,7 +29,7 @@ export function findCausalPast(
   property: PropertyResult,
 ): CausalPast | null {
   const { trace, scenario, history } = result;
-  if (scenario.subject.kind === 'services' || property.verdict !== 'violated') return null;
+  if (findStoryteller(scenario) !== undefined || property.verdict !== 'violated') return null;
   if (result.events > MAX_PAST_EVENTS) return null;
   const names = [...scenario.servers, ...scenario.clients];
   const tip = findTip(result, property, names);
@@ -76,7 +76,7 @@ export function findCausalPast(
   const active = tip.isAct ? actions : withoutIdleEnd(actions);
   // The steps of an adapter's clients would crowd out the messages, which alone show the cause.
   const isCrowded =
-    scenario.subject.adapter !== undefined && history.length > MAX_SHOWN_OPERATIONS && tip.isAct;
+    scenario.subject.isOpaque === true && history.length > MAX_SHOWN_OPERATIONS && tip.isAct;
   const candidates = isCrowded ? withoutBystanders(active, cited, scenario.servers.length) : active;
   const ranked = rankActions(candidates, focus, cited, history);
   const rankedFaults = ranked.flatMap(({ trigger: { kind, payload } }) =>

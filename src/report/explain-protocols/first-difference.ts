@@ -1,9 +1,8 @@
 import type { RunResult } from '../../scenario/index.ts';
-import type { Point } from '../../sim/index.ts';
+import { type Point, describeRequest } from '../../sim/index.ts';
 import { runCorrectCode } from './departure.ts';
 import { shorten } from './format-data.ts';
 import { formatSeconds } from '../text/format.ts';
-import { loadStories } from '../load-stories.ts';
 
 const MAX_CALL_LENGTH = 100;
 
@@ -33,7 +32,7 @@ function listTransmissions({ world: { simulation } }: RunResult): Transmission[]
       const [from, to] = [simulation.nameOf(call.from), simulation.nameOf(call.to)];
       const request = {
         ...sent,
-        text: `${from} sends \`${shorten(loadStories().describeRequest(call), MAX_CALL_LENGTH)}\` to ${to}`,
+        text: `${from} sends \`${shorten(describeRequest(call), MAX_CALL_LENGTH)}\` to ${to}`,
       };
       if (answered === null) return [request];
       return [

@@ -1,12 +1,11 @@
 // Turns the TCP traffic of an adapter into its commands and messages.
 
 import type { RunResult } from '../../scenario/index.ts';
-import { Kind, Segment, type Call, type Point } from '../../sim/index.ts';
+import { Kind, Segment, type Call, type Point, describeRequest } from '../../sim/index.ts';
 import { fact, isMapping, type Fact } from '../../util/index.ts';
 import { formatSeconds } from '../text/format.ts';
 import type { Note } from './causal-past.ts';
 import { formatValue, shorten } from './format-data.ts';
-import { loadStories } from '../load-stories.ts';
 
 const MAX_REQUEST_LENGTH = 110;
 const MAX_RESPONSE_LENGTH = 60;
@@ -32,7 +31,7 @@ function listCallNotes(
   lateUs: number,
 ): Note[] {
   const { from, to, sent, read, answered, received, response, site } = call;
-  const request = shorten(call.brief ?? loadStories().describeRequest(call), MAX_REQUEST_LENGTH);
+  const request = shorten(call.brief ?? describeRequest(call), MAX_REQUEST_LENGTH);
   const [sender, receiver] = [simulation.nameOf(from), simulation.nameOf(to)];
   const formatTime = ({ atUs }: Point): string => formatSeconds(simulation.toElapsedUs(atUs));
   const createNote = ({ event }: Point, node: number, role: Note['role'], text: Fact): Note => ({

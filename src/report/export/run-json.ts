@@ -1,4 +1,10 @@
-import { getVerdictLabel, findServices, type RunResult } from '../../scenario/index.ts';
+import {
+  getVerdictLabel,
+  type RunResult,
+  serializeRoute,
+  summarizeServices,
+  countRoutes,
+} from '../../scenario/index.ts';
 import { splitExplanation, type Explanation } from '../explanation.ts';
 import { listEvidence } from '../text/evidence-lines.ts';
 import { reproduceCommand } from '../reproduce.ts';
@@ -71,11 +77,7 @@ export function serializeRun(
   };
 }
 
-function serializeServices({ scenario, world }: RunResult): object | null {
-  const services = findServices(scenario);
-  if (services === undefined) return null;
-  const summary = services.summarizeServices(world.simulation);
-  return (
-    summary && { ...summary, routes: services.countRoutes(world).map(services.serializeRoute) }
-  );
+function serializeServices({ world }: RunResult): object | null {
+  const summary = summarizeServices(world);
+  return summary && { ...summary, routes: countRoutes(world).map(serializeRoute) };
 }

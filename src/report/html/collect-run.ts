@@ -18,7 +18,7 @@ import {
   type RunResult,
 } from '../../scenario/index.ts';
 import { writeScenario } from '../../search/index.ts';
-import type { FailureStory } from '../failure-story.ts';
+import type { FailureStory } from '../../scenario/index.ts';
 import { collectLoad } from '../load/load-data.ts';
 import { findCausalPast } from '../explain-protocols/find-past.ts';
 import { formatRunForFile, selectReportedProperties } from '../text/run-text.ts';

@@ -16,7 +16,7 @@ import type { LoadData } from '../load/load-data.ts';
 import type { TiersData } from '../load/tiers-probe.ts';
 import type { ViolationSubject } from '../../protocols/index.ts';
 import type { CausalPast } from '../explain-protocols/causal-past.ts';
-import type { FailureStory } from '../failure-story.ts';
+import type { FailureStory } from '../../scenario/index.ts';
 import type { LockWait } from '../trace/lock-waits.ts';
 import type { PrimaryTimeline } from '../trace/primary-timeline.ts';
 import type { ValueList } from './value-list.ts';

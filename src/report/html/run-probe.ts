@@ -50,7 +50,7 @@ export class RunProbe {
     this.stations.attach(world);
     const { simulation, scenario } = world;
     if (scenario.subject.name === 'tiers') this.tiers = new TiersProbe(world);
-    this.#read = scenario.subject.lane?.() ?? null;
+    this.#read = scenario.subject.createLaneReader?.() ?? null;
     this.#down = this.#internAppearance({ tone: 'down', role: 'down', label: '' });
     for (const { id } of simulation.hosts) {
       this.#fields[id] = new FieldTracker();
@@ -58,7 +58,7 @@ export class RunProbe {
       this.#recordClock(id);
       if (this.#recordsTimers) this.electionTimers[id] = [];
     }
-    if (scenario.subject.adapter !== undefined) CallLog.of(simulation, { sites: true });
+    if (scenario.subject.isOpaque === true) CallLog.of(simulation, { sites: true });
     const { trace } = simulation;
     world.onStepMark = (node, name, detail) => {
       if (trace.events <= MAX_PAST_EVENTS)
@@ -76,7 +76,7 @@ export class RunProbe {
       onAct: (node, act) => {
         if (
           trace.events <= MAX_PAST_EVENTS &&
-          (act.kind === 'told' || scenario.subject.adapter === undefined)
+          (act.kind === 'told' || scenario.subject.isOpaque !== true)
         )
           this.acts.push({ row: trace.rows - 1, node, act });
       },

@@ -1,9 +1,9 @@
 import {
   countInvocations,
   RESPONSES_METRIC,
-  findServices,
-  loadServices,
   type RunResult,
+  formatRequestCounts,
+  summarizeServices,
 } from '../../scenario/index.ts';
 import type { AdminCount, FaultReport } from '../../sim/index.ts';
 import { describeAction } from './describe-fault.ts';
@@ -79,10 +79,10 @@ function summarizeOperations({ history, scenario, operations }: RunResult): stri
  * Returns, for example, `31 responses (2xx: 28, 5xx: 3)`. It is empty for a run without services.
  */
 function summarizeResponses({ figures, world }: RunResult): string {
-  const summary = findServices(world.scenario)?.summarizeServices(world.simulation) ?? null;
+  const summary = summarizeServices(world);
   const metric = figures.find(({ name }) => name === RESPONSES_METRIC);
   if (summary === null) return '';
-  const counts = loadServices().formatRequestCounts(summary);
+  const counts = formatRequestCounts(summary);
   const responses = Object.values(summary.responses).reduce((sum, count) => sum + count, 0);
   // The metric also covers protocols other than HTTP.
   const answered = responses > 0 ? responses : (metric?.value ?? 0);
@@ -95,8 +95,8 @@ function summarizeResponses({ figures, world }: RunResult): string {
 
 /** Formats the response counts of a run that did not pass. */
 export function formatResponseLines(result: RunResult, style: Style): string[] {
-  const summary = findServices(result.scenario)?.summarizeServices(result.world.simulation) ?? null;
-  if (summary === null || loadServices().formatRequestCounts(summary) === '') return [];
+  const summary = summarizeServices(result.world);
+  if (summary === null || formatRequestCounts(summary) === '') return [];
   return wrapAfterLabel('    ', summarizeResponses(result), getTextWidth(style, WIDTH));
 }
 

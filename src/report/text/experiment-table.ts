@@ -3,7 +3,6 @@
 import { because, fact, factText, type Fact } from '../../checker/index.ts';
 import {
   DIFFERENCE,
-  loadServices,
   type ComparedValues,
   type InterruptedWrite,
   type ObservedCall,
@@ -17,6 +16,7 @@ import {
   truncateToWidth,
   visible,
   toOneLine,
+  cutToLine,
 } from '../../util/index.ts';
 import { wrap } from './format.ts';
 import type { Item } from './screen.ts';
@@ -86,7 +86,7 @@ function drawCall(
   { text, site, expectsResponse, response }: ObservedCall,
   width: number,
 ): string[] {
-  const result = response === null ? 'no response' : loadServices().shorten(response, width / 2);
+  const result = response === null ? 'no response' : cutToLine(response, width / 2);
   const place = site?.replace(/.*\//, '') ?? '';
   return [
     ...fitLines(text, width),

@@ -4,7 +4,7 @@ import {
   type Figure,
   type ProtocolDefinition,
 } from '../../protocols/index.ts';
-import { listMetricDefinitions } from '../../scenario/index.ts';
+import { listMetricDefinitions, type RunSubject } from '../../scenario/index.ts';
 import {
   formatTable,
   alignLeft,
@@ -37,8 +37,8 @@ export function formatProtocolList(protocols: readonly ProtocolDefinition[]): st
  * Describes a protocol for `list --protocols NAME`: its operations, marks, message types, config keys
  * and metrics.
  */
-export function formatProtocol(protocol: ProtocolDefinition): readonly string[] {
-  const { name, operations, marks, messageTypes, configTable, configKeys, product } = protocol;
+export function formatProtocol(protocol: RunSubject): readonly string[] {
+  const { name, operations, marks, messageTypes, options, configKeys, product } = protocol;
   const model = getModelName(protocol);
   return [
     `${name}   ${model === null ? 'checked by its invariants' : `checked with the ${model} model`}`,
@@ -49,11 +49,11 @@ export function formatProtocol(protocol: ProtocolDefinition): readonly string[] 
     ...formatLabelled('marks', marks.join(', ')),
     ...formatLabelled('message types', messageTypes.join(', ')),
     ...formatLabelled('config', 'key: default (allowed values)'),
-    ...(configTable === undefined
+    ...(options === undefined
       ? Object.entries(configKeys).flatMap(([key, meaning]) =>
           formatEntry(displayConfigKeys(key), displayConfigKeys(meaning)),
         )
-      : Object.entries(configTable).flatMap(([key, row]) =>
+      : Object.entries(options).flatMap(([key, row]) =>
           formatEntry(
             displayConfigKeys(`${key}: ${row.preset} (${row.type})`),
             displayConfigKeys(describeRow(row)),

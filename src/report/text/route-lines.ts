@@ -1,8 +1,10 @@
 import {
-  findServices,
-  loadServices,
   type RouteCount,
   type RunResult,
+  listUnsuccessful,
+  formatStatuses,
+  listUncalledRoutes,
+  countRoutes,
 } from '../../scenario/index.ts';
 import { formatTable } from '../../util/index.ts';
 import { formatCount, getTextWidth, paint, visible, wrapAfterLabel, type Style } from './format.ts';
@@ -20,13 +22,13 @@ export function formatRoutes(
   indent: number,
   scenario?: string,
 ): string[] {
-  const unsuccessful = loadServices().listUnsuccessful(counts);
+  const unsuccessful = listUnsuccessful(counts);
   const hasSeveralServices = counts.some(({ service }) => service !== counts[0]!.service);
   const warning = paint(style, 'yellow', '  <- never succeeded');
   const rows = counts.map((count) => [
     `  ${hasSeveralServices ? `${count.service} ` : ''}${visible(count.route)}`,
     String(count.succeeded),
-    loadServices().formatStatuses(count) + (unsuccessful.includes(count) ? warning : ''),
+    formatStatuses(count) + (unsuccessful.includes(count) ? warning : ''),
   ]);
   const title = scenario === undefined ? 'routes' : `routes of ${scenario}`;
   return formatTable([[title, 'succeeded', 'statuses'], ...rows], { indent });
@@ -34,10 +36,10 @@ export function formatRoutes(
 
 /** Without `verbose`, the table appears only if it shows that some routes failed and others did not. */
 export function formatRunRoutes({ world }: RunResult, style: Style, verbose: boolean): string[] {
-  const counts = findServices(world.scenario)?.countRoutes(world) ?? [];
+  const counts = countRoutes(world);
   const isShown = verbose
     ? counts.length > 0
-    : counts.length > 1 && loadServices().listUnsuccessful(counts).length > 0;
+    : counts.length > 1 && listUnsuccessful(counts).length > 0;
   const uncalled = describeUncalledRoutes(world.scenario.skippedRoutes, counts);
   return [
     ...(isShown ? formatRoutes(counts, style, 4) : []),
@@ -53,7 +55,7 @@ export function describeUncalledRoutes(
   counts: readonly RouteCount[],
 ): string | null {
   if (skippedRoutes === undefined) return null;
-  const routes = loadServices().listUncalledRoutes(skippedRoutes, counts);
+  const routes = listUncalledRoutes(skippedRoutes, counts);
   if (routes.length === 0) return null;
   const more = routes.length > MAX_NAMED_ROUTES ? ', and the others in `skippedRoutes`' : '';
   return `${formatCount(routes.length, 'route')}: ${routes.slice(0, MAX_NAMED_ROUTES).join(', ')}${more}`;

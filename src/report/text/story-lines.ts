@@ -1,5 +1,5 @@
 import { alignLeft, measureWidest, measureWidth } from '../../util/index.ts';
-import type { FailureStory, StoryStep } from '../failure-story.ts';
+import type { FailureStory, StoryStep } from '../../scenario/index.ts';
 import { excerpt, shortenIds } from './excerpt.ts';
 import {
   clip,

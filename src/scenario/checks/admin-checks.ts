@@ -91,7 +91,8 @@ export class AdminChecks {
     }
     if (counts.has('remove-member')) {
       yield* this.#removeOne();
-      if (this.#world.scenario.subject.core !== undefined) yield* this.#requireSmallerQuorum();
+      if (this.#world.scenario.subject.quorumCore !== undefined)
+        yield* this.#requireSmallerQuorum();
       checked.add('remove-member');
       yield* this.addAll();
       checked.add('add-member');

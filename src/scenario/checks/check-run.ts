@@ -174,7 +174,7 @@ export function requireChecked(result: CheckResult, declared: boolean): CheckRes
 
 function checkInvariant(world: World, name: string): CheckResult {
   const { subject } = world.scenario;
-  if (subject.kind !== 'protocol' && subject.isCutShort?.(world.monitor, name) === true)
+  if (subject.isCutShort?.(world.monitor, name) === true)
     return cutShort('another property failed first.');
   const violations = world.violations.filter(({ invariant }) => invariant === name);
   if (violations.length === 0)
@@ -290,7 +290,7 @@ function findSkipReason(
   for (const kind of operator?.counts.keys() ?? [])
     if (nameAdminProperty(kind) === invariant && !operator!.checked.has(kind))
       return 'the run ended before the operation was tried';
-  const all = subject.unasked?.(config, monitor) ?? [];
+  const all = subject.listSkipped?.(config, monitor) ?? [];
   const skipped = all.find(({ property }) => property === invariant);
   if (skipped?.holdsIfDeclared === true && scenario.declared[invariant] !== undefined) return null;
   return skipped?.reason ?? null;

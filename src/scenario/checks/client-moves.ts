@@ -30,14 +30,7 @@ export function withClientMoves(
     moves.set(process, because(CLIENT_MOVED, move));
   }
   if (moves.size === 0) return result;
-  const advice =
-    world.scenario.subject.adapter?.contract === 'store'
-      ? [
-          because(
-            STICKY_ADVICE,
-            fact`If the store promises this level only to a client that stays with one server, set adapter.sessions to 'sticky'.`,
-          ),
-        ]
-      : [];
+  const { movedClient } = world.scenario.subject.advice ?? {};
+  const advice = movedClient === undefined ? [] : [because(STICKY_ADVICE, movedClient)];
   return { ...result, ...renderViolation(anomaly, [...reasons, ...moves.values(), ...advice]) };
 }

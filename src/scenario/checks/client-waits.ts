@@ -4,6 +4,7 @@ import { describeRequest, type History } from '../../history/index.ts';
 import type { ViolationSubject } from '../../protocols/index.ts';
 import type { World } from '../run/world.ts';
 import { formatDuration } from '../spec/units.ts';
+import { findStoryteller } from './service-checks.ts';
 
 /** The `kind` of a reason that says what a client is waiting for. */
 export const CLIENT_WAIT = 'client waits';
@@ -18,8 +19,7 @@ export function explainWaits(
   clients: readonly string[],
   operationName?: string,
 ): { reasons: Fact[]; subject: ViolationSubject | undefined } {
-  // A failure of services comes with a story instead.
-  if (scenario.subject.kind === 'services') return { reasons: [], subject: undefined };
+  if (findStoryteller(scenario) !== undefined) return { reasons: [], subject: undefined };
   const names = listRecordingNodes(scenario);
   const latest = new Map(
     history

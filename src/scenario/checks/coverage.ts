@@ -93,7 +93,7 @@ function selectRelevantOperations(
   { scenario }: World,
   invoked: ReadonlyMap<string, InvocationCount>,
 ): ReadonlyMap<string, InvocationCount> {
-  const readOnly = scenario.subject.looks ?? [];
+  const readOnly = scenario.subject.readOnlyOperations ?? [];
   const changes = [...invoked].filter(([f]) => !readOnly.includes(f));
   return changes.length > 0 ? new Map(changes) : invoked;
 }
@@ -186,7 +186,7 @@ function listFaultSpans(
 
 function isEmptyScenario({ scenario, schedule, required }: World): boolean {
   return (
-    scenario.subject.kind === 'protocol' &&
+    !scenario.subject.selfDriven &&
     scenario.workload === null &&
     scenario.script.length === 0 &&
     schedule.length === 0 &&

@@ -94,8 +94,8 @@ export class FinalOperations {
     const count = Math.max(
       drivers.length,
       Math.min(keys.length, MAX_WRITTEN_KEYS),
-      // A contract may send each write to another server.
-      scenario.subject.adapter === undefined ? 0 : servers.length,
+      // The subject may send each write to another server.
+      scenario.subject.findChoices === undefined ? 0 : servers.length,
     );
     for (let turn = 0; turn < count; turn += 1) {
       this.#deadline.restartBound();
@@ -166,7 +166,9 @@ export class FinalOperations {
     const values = this.#values;
     const generate = (operations: readonly string[]): OperationRequest | null => {
       const supported = operations.filter(
-        (f) => subject.operations.includes(f) && (subject.unfit?.(config, f) ?? null) === null,
+        (f) =>
+          subject.operations.includes(f) &&
+          (subject.validateOperation?.(config, f) ?? null) === null,
       );
       const used = supported.filter((f) => this.#world.operations.has(f));
       const f = used.length === 0 ? supported[0] : used[position.turn % used.length];

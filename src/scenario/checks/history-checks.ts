@@ -87,7 +87,7 @@ export function checkHistoryLevels(
     if (!canConverge(world) && (level === CONVERGENCE || isEventualModel(model)))
       return [level, skipUnasked(NOT_HEALED)] as const;
     // An eventual model takes each client's last read as final, however early it came.
-    if (level === CONVERGENCE && quietAfter === null && scenario.subject.adapter !== undefined)
+    if (level === CONVERGENCE && quietAfter === null && scenario.subject.agreement !== undefined)
       return [level, skipUnasked(NO_FINAL_READS)] as const;
     const result = allowExpectedFailure(world, verdicts.get(level)!);
     for (const message of result.notes ?? []) limits.note({ kind: UNTESTED_HISTORY, message });
@@ -131,7 +131,7 @@ function explainViolation(
 
 /** A store that replicates in the background may have left a write on a server that stays cut off. */
 export function canConverge({ core, scenario }: World): boolean {
-  return core === null || (scenario.subject.adapter ?? scenario.suiteLevel) === undefined;
+  return core === null || (scenario.subject.agreement ?? scenario.suiteLevel) === undefined;
 }
 
 /**

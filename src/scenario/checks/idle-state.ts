@@ -65,8 +65,8 @@ export class IdleStateCheck {
       if (host.program === null) continue;
       for (const table of this.#state.listTables(host.program, config, recoveryContext))
         if (table.size > table.maxSize) full.push({ host, ...table });
-      // Behind an adapter, the named timers are the simulator's own.
-      const size = subject.adapter === undefined ? host.timers.armed().length : 0;
+      // The named timers of an opaque node are the simulator's own.
+      const size = subject.isOpaque === true ? 0 : host.timers.armed().length;
       const maxSize = MAX_OWN_TIMERS + hosts.length;
       if (size > maxSize) full.push({ host, name: 'timers', size, maxSize });
     }

@@ -71,11 +71,10 @@ export function checkLiveness(
 
 function noteUncheckedWrites({ scenario: { subject }, simulation }: World): void {
   const reason =
-    subject.adapter !== undefined
-      ? 'set `adapter.finalWrite` to an operation that always succeeds'
-      : subject.createFinalWrite === undefined
-        ? `${subject.name} has no \`workload.createFinalWrite\``
-        : 'no write is certain to succeed with these settings and data';
+    subject.advice?.noFinalWrite ??
+    (subject.createFinalWrite === undefined
+      ? `${subject.name} has no \`workload.createFinalWrite\``
+      : 'no write is certain to succeed with these settings and data');
   simulation.limits.note({
     kind: 'unchecked-writes',
     message: `Writes after the faults were not checked: ${reason}.`,
@@ -136,7 +135,7 @@ function listLastErrors(
   { operations }: LivenessPhase,
   waiting: readonly string[],
 ): Fact[] {
-  if (scenario.subject.adapter === undefined && operations.attempt === null) return [];
+  if (scenario.subject.isOpaque !== true && operations.attempt === null) return [];
   const clientsByError = new Map<string, string[]>();
   for (const client of waiting) {
     const error = operations.lastErrors.get(client);
@@ -149,13 +148,8 @@ function listLastErrors(
 }
 
 function explainQuorum({ core, scenario }: World): Fact[] {
-  if (core === null || scenario.subject.adapter === undefined) return [];
-  return [
-    because(
-      'quorum',
-      fact`A majority must serve the clients alone. If the design needs every server, set adapter.quorum to 'all'.`,
-    ),
-  ];
+  const { stalledQuorum } = scenario.subject.advice ?? {};
+  return core === null || stalledQuorum === undefined ? [] : [because('quorum', stalledQuorum)];
 }
 
 /**

@@ -7,6 +7,7 @@ import { BROKEN_ASSUMPTION } from '../monitors/delay-monitor.ts';
 import type { World } from '../run/world.ts';
 import type { CheckResult } from './check-result.ts';
 import { LIVENESS, QUORUM_COMMITS } from '../model/property-names.ts';
+import { findStoryteller } from './service-checks.ts';
 
 /** The `kind` of a reason that describes one server. */
 export const SERVER_STATE = 'state at the end';
@@ -34,19 +35,18 @@ export function withServerStates(world: World, name: string, result: CheckResult
 }
 
 function listSources(world: World, operations: readonly number[]): Fact[] {
-  if (world.scenario.subject.adapter === undefined || operations.length > MAX_SOURCES) return [];
+  if (operations.length > MAX_SOURCES) return [];
   return operations.flatMap((index) => {
-    const server = world.findServer(index);
+    const server = world.askedServers.get(index);
     return server === undefined ? [] : because('server asked', fact`#${index} went to ${server}.`);
   });
 }
 
-function isLivenessProperty({ scenario: { subject }, violations }: World, name: string): boolean {
-  // A service has no state that splitbrain can read. Its failures come with a story instead.
-  if (subject.kind === 'services') return false;
+function isLivenessProperty({ scenario, violations }: World, name: string): boolean {
+  if (findStoryteller(scenario) !== undefined) return false;
   return (
     [LIVENESS, QUORUM_COMMITS, CONVERGENCE].includes(name) ||
-    subject.invariants.some((one) => one.name === name && one.from !== undefined) ||
+    scenario.subject.invariants.some((one) => one.name === name && one.from !== undefined) ||
     violations.some(({ invariant, isOverdue }) => invariant === name && isOverdue === true)
   );
 }

@@ -1,15 +1,28 @@
 import type { NodeHost, RunNote, Simulation } from '../../sim/index.ts';
 import type { Scenario } from '../model/scenario.ts';
-import type { ServicesSubject } from '../model/subject.ts';
+import type { RunSubject } from '../model/subject.ts';
 import type { Attempts } from '../run/client-driver.ts';
 import type { FollowUps, NextStep } from '../run/follow-up.ts';
 import type { RunOptions } from '../run/run-options.ts';
 import type { PropertyResult, RunResult } from '../run/run-result.ts';
 import type { World } from '../run/world.ts';
 import type { CheckResult, Findings } from './check-result.ts';
+import type { FailureStory } from '../run/failure-story.ts';
+import type { ServiceSummary } from '../run/request-counts.ts';
+import type { RouteCount } from '../run/route-counts.ts';
+
+/** Explains a failure in the subject's own terms, in place of the events and states that led to it. */
+export interface Storyteller {
+  /** Records what a story needs. It never changes the run. */
+  readonly prepare: (world: World) => void;
+  /** Whether the run came far enough to have a story. */
+  canExplain(world: World): boolean;
+  /** @param result A run with a full trace, which `prepare` has seen. */
+  explain(result: RunResult, property: PropertyResult): FailureStory | null;
+}
 
 /**
- * The only way in which a run reaches `scenario/services`. The members are in the order of their
+ * The only way in which a run reaches the checks in `services`. The members are in the order of their
  * first call.
  * @internal
  */
@@ -46,16 +59,33 @@ export interface ServiceChecks {
   listNotes(world: World, reports: readonly PropertyResult[]): RunNote[];
   /** Adds the verdicts of the checks that continue the run, or that compare it with others. */
   followUp(finished: RunResult, options: RunOptions): FollowUps;
+  /** Counts the clients' requests. Returns null if the run had no services. */
+  summarize(simulation: Simulation): ServiceSummary | null;
+  countRoutes(world: World): RouteCount[];
+  readonly storyteller?: Storyteller;
 }
 
 /** `model` cannot declare this member, because its type refers to the world of a run. @internal */
-export interface CheckedSubject<Monitor = unknown> extends ServicesSubject<Monitor> {
+export interface CheckedSubject<Monitor = unknown> extends RunSubject<Monitor> {
   readonly serviceChecks: ServiceChecks;
 }
 
 /** Returns undefined for a protocol. */
 export function findServiceChecks({ subject }: Scenario): ServiceChecks | undefined {
   return (subject as Partial<CheckedSubject>).serviceChecks;
+}
+
+export function findStoryteller(scenario: Scenario): Storyteller | undefined {
+  return findServiceChecks(scenario)?.storyteller;
+}
+
+/** Returns the outcomes of the requests to each route. */
+export function countRoutes(world: World): RouteCount[] {
+  return findServiceChecks(world.scenario)?.countRoutes(world) ?? [];
+}
+
+export function summarizeServices({ scenario, simulation }: World): ServiceSummary | null {
+  return findServiceChecks(scenario)?.summarize(simulation) ?? null;
 }
 
 /** Stops the run: a protocol at once, and services after their final checks. */

@@ -16,17 +16,17 @@ import type { Names } from './target.ts';
 
 function checkOffer(
   kind: FaultKind,
-  adapter: RunSubject['adapter'],
+  subject: Pick<RunSubject, 'admin' | 'contract'>,
   problems: Problems,
   path: Path,
   key: string,
 ): void {
   if (!ADMIN_KINDS.includes(kind as AdminKind)) return;
-  if (adapter?.admin?.offers.includes(kind as AdminKind) === true) return;
+  if (subject.admin?.offers.includes(kind as AdminKind) === true) return;
   problems.add(
     path,
     `${kind} needs an adapter that offers it`,
-    adapter !== undefined
+    subject.contract !== undefined
       ? `add '${kind}' to \`adapter.admin\``
       : kind === 'graceful-shutdown'
         ? 'use kind: stop'
@@ -37,17 +37,18 @@ function checkOffer(
 
 export function checkAdminFault(
   action: FaultAction,
-  { adapter, servers }: Pick<Names, 'adapter' | 'servers'>,
+  known: Pick<Names, 'admin' | 'contract' | 'servers'>,
   problems: Problems,
   path: Path,
 ): void {
   const { kind, target } = action as { kind: AdminKind; target?: TargetSelector };
-  checkOffer(kind, adapter, problems, path, 'kind');
-  if (adapter?.admin?.offers.includes(kind) !== true || target === undefined) return;
+  const { admin, servers } = known;
+  checkOffer(kind, known, problems, path, 'kind');
+  if (admin?.offers.includes(kind) !== true || target === undefined) return;
   const names = target.kind === 'nodes' ? target.names : [];
   const isSingle =
     names.length === 1 || ('count' in target ? target.count === 1 : target.kind === 'role');
-  const own = servers.filter((name) => !adapter.admin!.services.includes(name));
+  const own = servers.filter((name) => !admin.services.includes(name));
   if (target.kind.endsWith('clients') || names.some((name) => !own.includes(name)))
     problems.add(
       [...path, 'target'],
@@ -64,10 +65,10 @@ export function checkAdminFault(
 
 export function checkAdminWeights(
   nemesis: ScenarioFile['nemesis'],
-  adapter: RunSubject['adapter'],
+  subject: Pick<RunSubject, 'admin' | 'contract'>,
   problems: Problems,
 ): void {
   for (const [name, { faultKind }] of NEMESIS_GENERATORS)
     if (typeof nemesis === 'object' && (nemesis.weights?.[name] ?? 0) > 0)
-      checkOffer(faultKind, adapter, problems, ['nemesis', 'weights'], name);
+      checkOffer(faultKind, subject, problems, ['nemesis', 'weights'], name);
 }

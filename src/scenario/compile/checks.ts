@@ -24,7 +24,7 @@ export function listCheckNames(file: ScenarioFile): string[] {
 /** Compiles the options `checks`, `experiment`, `acceptedDifferences` and `skippedRoutes`. */
 export function compileChecks(
   file: ScenarioFile,
-  { kind, invariants }: RunSubject,
+  { planner, invariants }: RunSubject,
   clients: readonly string[],
   problems: Pick<Problems, 'add' | 'warn'>,
 ): CompiledChecks {
@@ -32,7 +32,7 @@ export function compileChecks(
   const checks = listEnabledChecks(file);
   const requiredChecks = listRequiredChecks(file, faults.length > 0 || nemesis !== undefined);
   const experimentChecks = listExperimentChecks(file.checks);
-  if (kind === 'services') checkExperiments(file, clients, problems);
+  if (planner !== undefined) checkExperiments(file, clients, problems);
   else {
     if (file.checks !== undefined && checks.length + experimentChecks.length > 0)
       problems.add(['checks'], 'these checks need a Node.js service', 'remove `checks`');

@@ -49,7 +49,13 @@ import {
 import { listKeysAt } from '../spec/schema-keys.ts';
 import { parseDurationUs } from '../spec/units.ts';
 import { toStoredNames } from '../spec/stored-names.ts';
-import { omitSetupNodes, toRunSubject, type RunSubject, type Protocols } from '../model/subject.ts';
+import {
+  omitSetupNodes,
+  toRunSubject,
+  type RunSubject,
+  type Protocols,
+  toDefinition,
+} from '../model/subject.ts';
 import type { ScenarioSource } from '../spec/scenario-source.ts';
 import { checkStartDate } from './fault-requirements.ts';
 import { listMetricDefinitions, listMetricNames } from '../metrics/metric-definitions.ts';
@@ -142,8 +148,8 @@ function toStoredForm(
 ): ScenarioFile {
   const stored = splitFaults(toStoredNames(written, problems, subject), problems);
   // Stored files with `nemesis: default` keep the profile that they were run with.
-  if (written.nemesis !== undefined || subject.kind === 'protocol') return stored;
-  return resolveDefaultProfile(stored, subject.kind === 'services');
+  if (written.nemesis !== undefined || subject.defaultProfile === undefined) return stored;
+  return resolveDefaultProfile(stored, subject.defaultProfile);
 }
 
 /**
@@ -182,7 +188,7 @@ class Compilation {
     const servers = expandNames(file.topology.servers, 'n');
     const clients = expandNames(file.topology.clients, 'c');
     const durationUs = numeric.durationUs ?? parseDurationUs(file.duration);
-    checkAutoProfile(file.nemesis, subject.kind === 'services', this.#problems);
+    checkAutoProfile(file.nemesis, subject.planner !== undefined, this.#problems);
     if (durationUs === 0 && (file.workload ?? file.nemesis) !== undefined)
       this.#problems.add(
         ['duration'],
@@ -208,7 +214,8 @@ class Compilation {
       setupNodes: servers.filter((name) => !targets.includes(name)),
       serviceNodes: subject.serviceNodes,
       httpMocks: subject.httpMocks,
-      adapter: subject.adapter,
+      admin: subject.admin,
+      contract: subject.contract,
       clusters: subject.clusters,
       linked: subject.listLinkedNodes({ servers: targets, clients }),
       faultIds: entries.map((fault) => fault.id),
@@ -217,7 +224,7 @@ class Compilation {
         .filter(({ kind }) => getFaultDefinition(kind).endsItself !== true)
         .map((fault) => fault.id),
       // Self-driven clients have no script, so triggers refer to their operations by name.
-      stepIds: subject.kind === 'protocol' ? stepIds : ANY_NAME,
+      stepIds: subject.selfDriven ? ANY_NAME : stepIds,
       marks:
         subject.marks === ANY_NAME
           ? ANY_NAME
@@ -232,7 +239,7 @@ class Compilation {
         .filter(({ kind }) => kind === 'extend-duration')
         .reduce((us, { extendBy = '0us' }) => us + parseDurationUs(extendBy), maxDurationUs),
     };
-    checkAdminWeights(file.nemesis, subject.adapter, this.#problems);
+    checkAdminWeights(file.nemesis, subject, this.#problems);
     const moments = new StartConditionCompiler(known, this.#problems);
     const compiler = new FaultCompiler(known, this.#problems, moments);
     const faults = entries.map((entry, index) => compiler.fault(entry, ['faults', index]));
@@ -282,7 +289,7 @@ class Compilation {
       ...(file.edited === true && { isEdited: true }),
       file: null,
       defaultSeed: file.seed ?? '1',
-      protocol: subject.definition ?? subject,
+      protocol: toDefinition(subject),
       subject,
       bug: compileBug(file, subject, this.#problems),
       config,
@@ -322,7 +329,7 @@ class Compilation {
       maxEvents,
       workload: compileWorkload(file.workload, clients, durationUs, this.#problems),
       script: steps,
-      ...(subject.kind === 'protocol' &&
+      ...(!subject.selfDriven &&
         clients.length > 0 &&
         (file.workload ?? file.script) === undefined && { hasIdleClients: true }),
       faults,
@@ -331,9 +338,9 @@ class Compilation {
         file.nemesis,
         clients,
         durationUs,
-        config === null ? [] : (subject.fatal?.(config) ?? []),
+        config === null ? [] : (subject.fatalFaults?.(config) ?? []),
         this.#problems,
-        subject.adapter !== undefined,
+        subject.contract !== undefined,
       ),
       ...compileChecks(file, subject, clients, this.#problems),
       requireOkDuringFaults: this.#compileOkDuringFaults(subject),
@@ -389,17 +396,17 @@ class Compilation {
   #compileChoices(
     written: NonNullable<StepEntry['choices']>,
     path: Path,
-    { adapter }: RunSubject,
+    { contract }: RunSubject,
     servers: readonly string[],
   ): SuiteChoices {
-    if (adapter === undefined)
+    if (contract === undefined)
       this.#problems.add(path, 'only a simulation with an `adapter` has choices', 'remove it');
     else
-      for (const key of Object.keys(written).filter((one) => !adapter.choices.includes(one)))
+      for (const key of Object.keys(written).filter((one) => !contract.choices.includes(one)))
         this.#problems.add(
           [...path, key],
-          `the contract "${adapter.contract}" does not make this choice`,
-          `use only ${adapter.choices.join(' and ')}`,
+          `the contract "${contract.name}" does not make this choice`,
+          `use only ${contract.choices.join(' and ')}`,
         );
     const { hold, ...choices } = written;
     if (choices.server !== undefined)
@@ -419,16 +426,16 @@ class Compilation {
     const { script = [], workload } = this.#file;
     const check = (f: string, path: Path, key?: string): void => {
       this.#checkOperation(f, path, subject, key);
-      const invalid = config === null ? null : (subject.unfit?.(config, f) ?? null);
+      const invalid = config === null ? null : (subject.validateOperation?.(config, f) ?? null);
       if (invalid !== null) this.#problems.add(path, invalid.reason, invalid.fix, key);
     };
     for (const [index, step] of script.entries()) {
       check(step.do, ['script', index, 'do']);
-      const invalid = subject.unfitKey?.(step.key ?? '') ?? null;
+      const invalid = subject.validateKey?.(step.key ?? '') ?? null;
       if (invalid !== null)
         this.#problems.add(['script', index, 'key'], invalid.reason, invalid.fix);
       if (!subject.operations.includes(step.do)) continue;
-      const invalidValue = subject.unfitValue?.(step.do, step.key ?? 'x', step.value) ?? null;
+      const invalidValue = subject.validateValue?.(step.do, step.key ?? 'x', step.value) ?? null;
       if (invalidValue === null) continue;
       const { path, reason, fix, key } = invalidValue;
       this.#problems[invalidValue.ignored === true ? 'warn' : 'add'](
@@ -443,8 +450,8 @@ class Compilation {
 
   #checkOperation(f: string, path: Path, subject: RunSubject, key?: string): void {
     // Clients that start their own operations may record any name.
-    if (subject.kind !== 'protocol' && path[0] === 'require') return;
-    if (subject.kind !== 'protocol' && subject.definition === undefined)
+    if (subject.selfDriven && path[0] === 'require') return;
+    if (subject.selfDriven && subject.definition === undefined)
       this.#problems.add(
         path,
         `the clients of ${subject.name} start their own operations`,

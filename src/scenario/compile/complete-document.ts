@@ -87,7 +87,7 @@ export function completeDocument(
   addLoad(draft, subject, wasComplete);
   // A word such as `replica` may name a service, and thereby select all its instances.
   const hasTargets = listFaultPaths(draft).length > 0 || draft.has(['require', 'events']);
-  if (hasTargets && subject.kind !== 'services')
+  if (hasTargets && subject.planner === undefined)
     respellTargets(draft, listTargetWords(draft, subject));
   return subject;
 }

@@ -16,7 +16,7 @@ export function compileConfig(
   problems: Problems,
 ): unknown {
   const section = file.config ?? {};
-  for (const key of subject.clientConfigKeys ?? []) {
+  for (const key of subject.clientKeys ?? []) {
     const entries = section[key];
     if (typeof entries !== 'object' || entries === null) continue;
     for (const name of Object.keys(entries))
@@ -28,7 +28,7 @@ export function compileConfig(
           name,
         );
   }
-  for (const [key, namesIn] of Object.entries(subject.serverConfigKeys ?? {}))
+  for (const [key, namesIn] of Object.entries(subject.serverKeys ?? {}))
     for (const name of new Set(namesIn(section[key])))
       if (!names.servers.includes(name))
         problems.add(

@@ -109,7 +109,7 @@ function addCoordinator(draft: Draft, subject: RunSubject): void {
 /** Adds the clients, their workload and the duration. */
 export function addLoad(draft: Draft, subject: RunSubject, wasComplete: boolean): void {
   if (draft.isFree(['duration'])) draft.set(['duration'], chooseDuration(draft, subject));
-  if (subject.kind !== 'protocol') return;
+  if (subject.selfDriven) return;
   const hasClients = !draft.has(CLIENTS) || listNodeNames(draft, 'clients').length > 0;
   if (!wasComplete && hasClients && !draft.has(['script'])) draft.setDefault(['workload'], {});
   const scripted = draft
@@ -133,7 +133,8 @@ function chooseMix(draft: Draft, subject: RunSubject): Record<string, number> {
   const wanted = model === 'kv' && operations.includes('write') ? ['read', 'write'] : operations;
   const supported = wanted.filter(
     (name) =>
-      operations.includes(name) && (config === null || !subject.unfit?.(config.value, name)),
+      operations.includes(name) &&
+      (config === null || !subject.validateOperation?.(config.value, name)),
   );
   return Object.fromEntries(supported.map((name) => [name, 1]));
 }
@@ -156,7 +157,7 @@ function chooseDuration(draft: Draft, subject: RunSubject): string {
 
 /** Warns if a file has clients but gives them nothing to do. */
 export function checkIdleClients(draft: Draft, subject: RunSubject, problems: Problems): void {
-  if (subject.kind !== 'protocol' || draft.has(['workload']) || draft.has(['script'])) return;
+  if (subject.selfDriven || draft.has(['workload']) || draft.has(['script'])) return;
   if (listNodeNames(draft, 'clients').length > 0)
     problems.warn(
       CLIENTS,

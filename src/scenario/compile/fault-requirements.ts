@@ -13,12 +13,13 @@ export function checkFaultRequirements(
     serviceNodes,
     clusters,
     httpMocks,
-    adapter,
-  }: Pick<Names, 'adapter' | 'servers' | 'serviceNodes' | 'clusters' | 'httpMocks'>,
+    admin,
+    contract,
+  }: Pick<Names, 'admin' | 'contract' | 'servers' | 'serviceNodes' | 'clusters' | 'httpMocks'>,
   problems: Problems,
   path: Path,
 ): void {
-  checkAdminFault(action, { adapter, servers }, problems, path);
+  checkAdminFault(action, { admin, contract, servers }, problems, path);
   checkFailover(action, clusters, problems, path);
   checkSlotMove(action, clusters, problems, path);
   checkErrorResponses(action, httpMocks, problems, path);

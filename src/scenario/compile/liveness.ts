@@ -1,4 +1,3 @@
-import type { ProtocolDefinition } from '../../protocols/index.ts';
 import { suggest } from '../../util/index.ts';
 import type { Problems } from '../spec/problems.ts';
 import {
@@ -44,20 +43,17 @@ export function compileLiveness(
       : ({ kind: 'all' } as const);
   const extend = typeof entry === 'object' ? entry.extend : undefined;
   const hasBacklog =
-    protocol.kind !== 'services' &&
-    (protocol.countBacklog !== undefined || protocol.unfinished !== undefined);
+    protocol.planner === undefined &&
+    (protocol.countBacklog !== undefined || protocol.listPending !== undefined);
   if (extend === true && !hasBacklog)
     problems.add(
       ['liveness', 'extend'],
       `${protocol.name} reports no backlog that could extend the bound`,
       'remove `extend`, and raise `within`',
     );
-  const isUnchecked =
-    protocol.kind === 'protocol'
-      ? !protocol.operations.includes('read') &&
-        !protocol.isBuiltIn &&
-        protocol.basedOn === undefined
-      : entry !== DEFAULT_LIVENESS;
+  const isUnchecked = !protocol.selfDriven
+    ? !protocol.operations.includes('read') && !protocol.isBuiltIn && protocol.basedOn === undefined
+    : entry !== DEFAULT_LIVENESS;
   return {
     ...(stated !== undefined && isUnchecked && { watchesClients: true }),
     livenessUs,
@@ -75,7 +71,7 @@ export function compileProgress(
   if (liveness === 'none') return {};
   const entry: LivenessEntry = typeof liveness === 'object' ? liveness : {};
   const { check = workload === undefined ? 'reads' : 'full', maxMessageChain } = entry;
-  if (entry.check !== undefined && subject.kind !== 'protocol')
+  if (entry.check !== undefined && subject.selfDriven)
     problems.add(
       ['liveness', 'check'],
       `the clients of ${subject.name} start their own operations`,
@@ -106,18 +102,16 @@ function compileHeal(
       'list the servers to heal: `heal: [n1, n2]`',
     );
   if (heal === 'all') return { kind: 'all' };
-  if (protocol.core === undefined) {
+  if (protocol.quorumCore === undefined) {
     problems.add(
       ['liveness', 'heal'],
       `${protocol.name} needs every server, so it cannot recover with only a quorum`,
-      protocol.adapter === undefined
-        ? 'write `heal: all`'
-        : "write `heal: all`, or set `adapter.quorum` to 'majority'",
+      protocol.advice?.noQuorum ?? 'write `heal: all`',
     );
     return { kind: 'all' };
   }
   // The config is null if it was invalid, which has already been reported.
-  const exemption = config === null ? null : (protocol.core.excuse?.(config) ?? null);
+  const exemption = config === null ? null : (protocol.quorumCore.excuse?.(config) ?? null);
   if (exemption !== null)
     problems.add(
       ['liveness', 'heal'],
@@ -139,8 +133,8 @@ function compileHeal(
   const ids = servers.map((_, index) => index);
   const core = ids.filter((id) => heal.includes(servers[id]!));
   // If servers can be removed, only the run shows which of them vote.
-  const isFixed = protocol.adapter?.admin?.offers.includes('remove-member') !== true;
-  if (config !== null && isFixed && !protocol.core.suffices(config, ids, core))
+  const isFixed = protocol.admin?.offers.includes('remove-member') !== true;
+  if (config !== null && isFixed && !protocol.quorumCore.suffices(config, ids, core))
     problems.add(
       ['liveness', 'heal'],
       `${heal.join(', ')} cannot serve requests without the other servers`,
@@ -164,7 +158,7 @@ export function compileIdle(
   if (file.liveness === 'none')
     problems.add(['idle'], 'an idle phase requires a liveness phase', 'set liveness: 5s');
   // User-defined nodes have no built-in rule about leaders that a lossy link could break.
-  if (subject.kind === 'protocol' && profiles.some(mayDisturb))
+  if (!subject.selfDriven && profiles.some(mayDisturb))
     problems.add(
       ['idle'],
       'links that randomly drop or delay messages can cause a leader change at any time, even when idle',
@@ -187,7 +181,7 @@ const DURING_FAULTS_PATH = ['liveness', 'duringFaults'] as const;
  */
 export function compileQuorumCommits(
   entry: ScenarioFile['liveness'],
-  protocol: ProtocolDefinition,
+  protocol: RunSubject,
   config: unknown,
   networks: readonly LinkProfile[],
   disk: DiskOptions,
@@ -198,8 +192,8 @@ export function compileQuorumCommits(
     problems.add([...DURING_FAULTS_PATH], reason, fix);
     return null;
   };
-  const { core } = protocol;
-  if (core?.commits === undefined)
+  const { quorumCore } = protocol;
+  if (quorumCore?.commits === undefined)
     return reject(
       `${protocol.name} does not define a commit bound for a quorum`,
       'remove `duringFaults`',
@@ -211,13 +205,14 @@ export function compileQuorumCommits(
   if (config === null) return null;
   const messageUs = Math.max(...networks.map(computeMaxDelayUs));
   const syncUs = getMaxLatencyUs(disk.syncLatency);
-  const exemption = core.excuse?.(config) ?? core.commits.excuse(config, messageUs, syncUs);
+  const exemption =
+    quorumCore.excuse?.(config) ?? quorumCore.commits.excuse(config, messageUs, syncUs);
   if (exemption !== null)
     return reject(
       `commit time is unbounded during faults: ${exemption}`,
       'remove `duringFaults`, or change this setting in `config`, `network` or `disk`',
     );
-  return core.commits.boundUs(config, messageUs, syncUs);
+  return quorumCore.commits.boundUs(config, messageUs, syncUs);
 }
 
 /**

@@ -6,7 +6,7 @@ import type { MessagingConfig } from '../../protocols/messaging/queue/config.ts'
 import type { NotificationConfig } from '../../protocols/messaging/notification/config.ts';
 import type { StoreConfig } from '../../protocols/replication/config.ts';
 import type { TiersConfig } from '../../protocols/tiers/config.ts';
-import { getBaseName, type RunSubject } from '../model/subject.ts';
+import { getBaseName, type RunSubject, isFromSimulation } from '../model/subject.ts';
 
 export interface ProtocolRoles {
   /** The servers that have each role for the whole run. */
@@ -76,12 +76,10 @@ export function listProtocolRoles(
   const name = getBaseName(subject);
   // A simulation of the user's own nodes can have any name.
   const own =
-    subject.adapter !== undefined
-      ? listAdapterRoles(subject)
-      : subject.kind === 'protocol' && Object.hasOwn(ROLES, name)
-        ? ROLES[name]!((config ?? {}) as never, servers)
-        : {};
-  const { fixed = {}, central = 'leader' } = own;
+    !isFromSimulation(subject) && Object.hasOwn(ROLES, name)
+      ? ROLES[name]!((config ?? {}) as never, servers)
+      : {};
+  const { fixed = {}, central = subject.isLeaderless === true ? null : 'leader' } = own;
   const leader = central === null ? undefined : fixed[central];
   return {
     moving: subject.lockTimeline === undefined ? [] : ['holder'],
@@ -90,11 +88,6 @@ export function listProtocolRoles(
     central,
     fixed: leader === undefined ? fixed : { ...fixed, leader },
   };
-}
-
-/** The servers of a lock are services, which report no leader. */
-function listAdapterRoles({ lockTimeline }: RunSubject): Partial<ProtocolRoles> {
-  return lockTimeline === undefined ? {} : { central: null };
 }
 
 /** The singular selects the first of the servers, and the plural all of them. */

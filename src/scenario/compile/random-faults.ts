@@ -95,7 +95,7 @@ export function createFaultSchedule(scenario: Scenario, simulation: Simulation):
       adapt({ ...fault, id: `${name}-${fault.id}` }),
     );
   };
-  const isOwn = subject.kind === 'protocol' && !isBasedOnBuiltIn(subject);
+  const isOwn = !subject.selfDriven && !isBasedOnBuiltIn(subject);
   const { aimedPpm = isOwn && nemesis.hasOwnWeights !== true ? OWN_PROTOCOL_AIMED_PPM : 0 } =
     nemesis;
   const stream = createStream('aimed');

@@ -1,4 +1,4 @@
-import type { ProtocolDefinition, RecoveryContext, Wait } from '../../protocols/index.ts';
+import type { RecoveryContext, Wait } from '../../protocols/index.ts';
 import {
   getMaxLatencyUs,
   type DiskOptions,
@@ -9,6 +9,7 @@ import type { RecoveryBound } from '../model/scenario.ts';
 import type { ScenarioFile } from '../spec/schema.ts';
 import { writeDuration } from '../spec/units.ts';
 import { countKeys } from './workload.ts';
+import type { RunSubject } from '../model/subject.ts';
 
 /** The minimum default liveness bound. It covers the delays that a protocol does not list. */
 const MIN_BOUND_US = 5_000_000;
@@ -67,7 +68,7 @@ function mayLose({ lossPpm = 0, burst, bytesPerSecond }: LinkProfile): boolean {
  * Adds up the protocol's timeouts and the time for the final reads, rounded up to whole seconds.
  */
 export function computeRecoveryBound(
-  protocol: ProtocolDefinition,
+  protocol: RunSubject,
   config: unknown,
   context: RecoveryContext,
 ): RecoveryBound {

@@ -21,7 +21,8 @@ export interface Names {
   /** The nodes that run the user's own Node.js services. */
   readonly serviceNodes: readonly string[];
   readonly httpMocks: readonly string[];
-  readonly adapter?: RunSubject['adapter'];
+  readonly admin?: RunSubject['admin'];
+  readonly contract?: RunSubject['contract'];
   readonly clusters: readonly ClusterLayout[];
   /** The nodes that a partition splits: the servers, and clients that are ordinary nodes. */
   readonly linked: readonly string[];

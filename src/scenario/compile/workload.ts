@@ -1,9 +1,9 @@
-import type { ProtocolDefinition } from '../../protocols/index.ts';
 import type { Problems } from '../spec/problems.ts';
 import type { WorkloadPlan } from '../model/scenario.ts';
 import type { ScenarioFile } from '../spec/schema.ts';
 import { parseDurationUs } from '../spec/units.ts';
 import type { ArrivalPlan } from '../../resilience/index.ts';
+import type { RunSubject } from '../model/subject.ts';
 
 /** Returns the names of the keys that a workload uses, or none if it only gives their number. */
 export function getKeyNames(workload: ScenarioFile['workload']): readonly string[] {
@@ -82,14 +82,14 @@ const VALUELESS: readonly string[] = ['read', 'delete', 'increment'];
 /** Warns if `workload.values` or `workload.deletedKeys` has no effect on the operations in the mix. */
 export function checkWorkloadValues(
   workload: ScenarioFile['workload'],
-  protocol: ProtocolDefinition,
+  protocol: RunSubject,
   problems: Problems,
 ): void {
   if (workload?.deletedKeys !== undefined && workload.mix['delete'] === undefined)
     problems.warn(['workload', 'deletedKeys'], 'has no effect: the mix has no delete', 'remove it');
   if (workload?.values === undefined) return;
   const isUnused =
-    protocol.valueFor !== undefined ||
+    protocol.generateValue !== undefined ||
     Object.entries(workload.mix).every(([f, weight]) => weight === 0 || VALUELESS.includes(f));
   if (isUnused)
     problems.warn(

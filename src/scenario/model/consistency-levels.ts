@@ -39,8 +39,8 @@ export function listGuaranteedLevels({
   config,
   suiteLevel,
 }: Scenario): readonly Consistency[] {
-  const isEventual = subject.kind === 'protocol' && isEventualModel(getModel(subject));
-  const own = subject.promises?.(config) ?? (isEventual ? [CONVERGENCE] : undefined);
+  const isEventual = !subject.selfDriven && isEventualModel(getModel(subject));
+  const own = subject.consistency?.(config) ?? (isEventual ? [CONVERGENCE] : undefined);
   if (suiteLevel === undefined) return own ?? [LINEARIZABLE];
   const { level } = SUITE_LEVELS[suiteLevel];
   // No setting or declaration may turn the suite's check off.
@@ -84,9 +84,9 @@ export function getAgreement({
   suiteLevel,
 }: Scenario): Agreement | undefined {
   if (declared[CONVERGENCE] !== undefined) return undefined;
-  if (suiteLevel === undefined) return subject.adapter?.agreement;
+  if (suiteLevel === undefined) return subject.agreement;
   const ofSuite = findAgreement([SUITE_LEVELS[suiteLevel].level]);
-  if (subject.promises === undefined) return ofSuite;
-  const own = subject.adapter?.agreement ?? findAgreement(subject.promises(config));
+  if (subject.consistency === undefined) return ofSuite;
+  const own = subject.agreement ?? findAgreement(subject.consistency(config));
   return own === 'latest value' ? own : ofSuite;
 }

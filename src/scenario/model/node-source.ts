@@ -69,3 +69,6 @@ export function findPrograms<T extends NodeProgram>(
     if (matchesNodeName(nodeName, name)) found.push(program as T);
   return found;
 }
+
+/** The limit on a count of clients. */
+export const MAX_CLIENTS = 512;

@@ -14,6 +14,7 @@ export const FAULTS_TOOK_EFFECT = PROPERTY_ALIASES['faults-took-effect'];
 export const COVERAGE = 'coverage';
 
 export const NO_HUNG_REQUESTS = PROPERTY_ALIASES['no-hung-requests'];
+export const SERVICE_RECOVERS = PROPERTY_ALIASES['service-recovers'];
 export const NO_DUPLICATE_SIDE_EFFECTS = PROPERTY_ALIASES['no-duplicate-side-effects'];
 
 export const BUG_ACTS = 'bug-acts';

@@ -3,8 +3,8 @@ import type { NodeHost, NodeId, NodeProgram } from '../../sim/index.ts';
 
 /** The roles of the nodes in one run, for faults that target a role. @internal */
 export interface NodeRoles {
-  /** False while the leader is only a guess, because no node has reported a role. */
-  readonly areDeclared: boolean;
+  /** True while no node has reported a role, and the leader may not be guessed. */
+  readonly areUnknown: boolean;
   /** Returns the role that a node claims, or '' if it is not running. */
   roleOf(node: NodeId): string;
   /** If several nodes claim a role, the one with the highest rank is selected. */
@@ -20,7 +20,7 @@ export function readRolesFromView(hosts: readonly NodeHost[], view: ServerView):
     return program === null || status === 'down' ? down : (view[member](program) as T);
   };
   return {
-    areDeclared: true,
+    areUnknown: false,
     roleOf: (node) => read(node, 'role', ''),
     rankOf: (node) => read(node, 'rank', -1),
   };
@@ -36,10 +36,12 @@ export class RoleTracker implements NodeRoles {
   readonly #marked: string[];
   readonly #ranks: number[];
   readonly #received: number[];
+  readonly #mayGuess: boolean;
   #marks = 0;
   #hasLeader = false;
 
-  constructor(hosts: readonly NodeHost[]) {
+  constructor(hosts: readonly NodeHost[], mayGuess = true) {
+    this.#mayGuess = mayGuess;
     this.#hosts = hosts;
     this.#marked = hosts.map(() => 'running');
     this.#ranks = hosts.map(() => 0);
@@ -57,8 +59,9 @@ export class RoleTracker implements NodeRoles {
     this.#received[node]! += 1;
   }
 
-  get areDeclared(): boolean {
-    return this.#hasLeader || this.#hosts.some((host) => getDeclaredRole(host.program) !== null);
+  get areUnknown(): boolean {
+    if (this.#mayGuess || this.#hasLeader) return false;
+    return this.#hosts.every((host) => getDeclaredRole(host.program) === null);
   }
 
   roleOf(node: NodeId): string {

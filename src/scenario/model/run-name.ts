@@ -19,9 +19,9 @@ export function formatRunName({ seed, number }: RunName): string {
   return `${seed}.p${number}`;
 }
 
-/** Returns null for an ordinary seed. Without services, every string is an ordinary seed. */
-export function parseRunName({ kind }: RunSubject, text: string): RunName | null {
-  return kind === 'services' ? matchRunName(text) : null;
+/** Returns null for an ordinary seed. Without a planner, every string is an ordinary seed. */
+export function parseRunName({ planner }: RunSubject, text: string): RunName | null {
+  return planner !== undefined ? matchRunName(text) : null;
 }
 
 /** Like {@link parseRunName}, for a simulation that is known to have services. */
@@ -34,9 +34,9 @@ export function formatExperimentName({ seed, number }: RunName): string {
   return `${seed}.e${number}`;
 }
 
-/** Returns null for an ordinary seed or a planned run, and for any string without services. */
-export function parseExperimentName({ kind }: RunSubject, text: string): RunName | null {
-  return kind === 'services' ? matchExperimentName(text) : null;
+/** Returns null for an ordinary seed or a planned run, and for any string without a planner. */
+export function parseExperimentName({ planner }: RunSubject, text: string): RunName | null {
+  return planner !== undefined ? matchExperimentName(text) : null;
 }
 
 /** Like {@link parseExperimentName}, for a simulation that is known to have services. */
@@ -69,9 +69,9 @@ export function formatSmallRunName({ seed, mode, number }: Omit<SmallRunName, 'p
   return `${seed}.${mode.charAt(0)}${number}`;
 }
 
-/** Returns null for an ordinary seed, and for any string with services. */
-export function parseSmallRunName({ kind }: RunSubject, text: string): SmallRunName | null {
-  const match = kind === 'services' ? null : SMALL_RUN_NAME.exec(text);
+/** Returns null for an ordinary seed, and for any string with a planner. */
+export function parseSmallRunName({ planner }: RunSubject, text: string): SmallRunName | null {
+  const match = planner !== undefined ? null : SMALL_RUN_NAME.exec(text);
   if (match === null) return null;
   const path = (match[4]!.match(/[-e]\d+/g) ?? []).map((part) => ({
     isEnding: part.startsWith('e'),

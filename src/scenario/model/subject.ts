@@ -1,17 +1,30 @@
-// Overview: The subject of a run is the system under test: a protocol, whose clients perform the
-// scenario's workload, or a set of services and nodes that start their own operations. This file
-// has the interface that the compiler, the world and the checks use for both.
-// define/services-subject.ts builds the second type. The HTML report bundles this file, so it
-// imports nothing from Node.js.
+// Overview: The subject of a run is the system under test. A protocol becomes one here, and
+// `services/define` builds one from a user's nodes, services or adapter. The core reads only this
+// interface, and three parts of it whose types belong to higher layers: `ServiceChecks` for a run and
+// its story, `CampaignSubject` for runs and tallies, and `ShrinkableSubject`. The HTML report bundles
+// this file, so it imports nothing from Node.js.
 
-import type { ProtocolDefinition } from '../../protocols/index.ts';
-import type { AdminKind, ClusterLayout, DiskArray, NodeHost, Simulation } from '../../sim/index.ts';
+import {
+  withDocumentedNames,
+  withReleasedNames,
+  type OperationRequest,
+  type ProtocolDefinition,
+  type ProtocolMembers,
+} from '../../protocols/index.ts';
+import type {
+  AdminKind,
+  ClusterLayout,
+  DiskArray,
+  NemesisKind,
+  NodeHost,
+  Simulation,
+} from '../../sim/index.ts';
+import type { Fact } from '../../util/index.ts';
+import type { Planner } from './planner.ts';
+import type { SuiteChoices } from './scenario.ts';
 import type { ExitRules, ExitRulesOptions, Supervision, SupervisorOptions } from './supervision.ts';
 import { isBuiltIn } from './registry.ts';
 import { readRolesFromView, RoleTracker, type NodeRoles } from './roles.ts';
-
-/** The system that a run tests. @internal */
-export type RunSubject = ProtocolSubject | ServicesSubject;
 
 /** The subjects that a scenario may name under `protocol`. */
 export type Protocols = Readonly<Record<string, ProtocolDefinition>>;
@@ -38,33 +51,52 @@ interface Topology {
   readonly clients: readonly string[];
 }
 
-/**
- * The members that both types have. The hooks keep the names that protocols give them, because the
- * public API accepts and returns either type as a `ProtocolDefinition`.
- */
-interface SubjectInterface<Monitor> extends Omit<
-  ProtocolDefinition<unknown, Monitor>,
-  'asksItself' | 'asksForCauses'
+/** The fixes that only the subject can name, because they are its own options. */
+interface Advice {
+  /** A client changed servers before it saw an anomaly. */
+  readonly movedClient?: Fact;
+  /** A quorum alone did not serve the clients. */
+  readonly stalledQuorum?: Fact;
+  /** The scenario heals only a quorum, but the subject needs every server. */
+  readonly noQuorum?: string;
+  readonly noFinalWrite?: string;
+  /** A further reason why the hash of a run can differ from the expected one. */
+  readonly changedHash?: string;
+}
+
+/** How a search spends its runs. The defaults suit a protocol, whose run takes milliseconds. */
+interface SearchSettings {
+  readonly maxShrinkRuns?: number;
+  readonly maxShrinkEvents?: number;
+  /** The limit on the runs near a corpus entry. */
+  readonly maxNearbyRuns?: number;
+  /** Small runs come in smaller batches, and a suite spends no run on reads alone. */
+  readonly isCostly?: boolean;
+  /** The checks may depend on the duration and the nodes, so a search changes only the faults. */
+  readonly variesOnlyFaults?: boolean;
+  /** Any server can replace another, so faults may move between them. */
+  readonly hasEqualServers?: boolean;
+  /** A run of a suite continues until this many operations have succeeded. */
+  readonly minSuccesses?: number;
+  /** The share of a suite's runs with random faults that heal only a quorum. */
+  readonly quorumCorePpm?: number;
+  /** The share of a suite's runs that follow a fault pattern. If it is set, all patterns apply. */
+  readonly patternPpm?: number;
+  /** Only a run shows whether the servers report their leaders. */
+  readonly mayReportLeaders?: boolean;
+  /** The faults that a suite draws in addition to those of every protocol. */
+  readonly extraFaults?: readonly NemesisKind[];
+}
+
+/** The system that a run tests. @internal */
+export interface RunSubject<Monitor = unknown> extends Omit<
+  ProtocolMembers<Monitor>,
+  'selfDriven' | 'needsTrace'
 > {
   /** The result of `defineProtocol()` that this subject was converted from, if any. */
   readonly definition?: ProtocolDefinition;
-  /** Set if the nodes are Node.js processes that run a user's adapter. */
-  readonly adapter?: {
-    readonly contract: string;
-    /** The standard suites whose names select this contract. */
-    readonly suites: readonly string[];
-    /** The keys that the `choices` of a step may have. */
-    readonly choices: readonly string[];
-    readonly agreement: Agreement;
-    /** @internal */
-    readonly valueRules?: ValueRules | undefined;
-    /** Set if the adapter offers operations. @internal */
-    readonly admin?: AdminOffer;
-    /** @throws SetupError if the run was stopped because the adapter broke its contract. */
-    throwMistake(simulation: Simulation): void;
-    /** @internal */
-    createExitRules(simulation: Simulation, options: ExitRulesOptions): ExitRules;
-  };
+  /** True if the nodes start their own operations, and false if clients perform the workload. */
+  readonly selfDriven: boolean;
   /** True for an unmodified built-in protocol. */
   readonly isBuiltIn: boolean;
   /** True if the monitor follows causes through the trace, so that every run must keep it. */
@@ -98,64 +130,101 @@ interface SubjectInterface<Monitor> extends Omit<
     disks: DiskArray,
     options: Omit<SupervisorOptions, 'prepared'>,
   ): Supervision;
-}
+  createExitRules?(simulation: Simulation, options: ExitRulesOptions): ExitRules;
+  /** @throws SetupError if the run was stopped because the user's code broke its contract. */
+  throwMistake?(simulation: Simulation): void;
 
-/** A protocol. Its clients perform the operations of the scenario's workload and script. */
-interface ProtocolSubject extends SubjectInterface<unknown> {
-  readonly kind: 'protocol';
-}
-
-/** Services, servers, clients and user-defined nodes, which all start their own operations. */
-export interface ServicesSubject<Monitor = unknown> extends SubjectInterface<Monitor> {
-  /** `services` if `serviceNodes` is not empty, and otherwise `nodes`. */
-  readonly kind: 'services' | 'nodes';
-  /** The rules, invariants and consistency levels that the user wrote. @internal */
+  /** The rules, invariants and consistency levels that the user wrote. */
   readonly ownProperties?: readonly string[];
-  /** Whether another failure kept `judgeEnd` from checking this invariant. @internal */
+  /** Whether another failure kept `checkRun` from checking this invariant. */
   isCutShort?(monitor: Monitor, invariant: string): boolean;
+  /** Set if the final reads must agree, whatever the suite checks. */
+  readonly agreement?: Agreement;
+  readonly valueRules?: ValueRules | undefined;
+  /** The operations that an operator can ask for, such as a change of membership. */
+  readonly admin?: AdminOffer | undefined;
+  /** Its name, the standard suites that it can replace, and the keys of a step's `choices`. */
+  readonly contract?:
+    | {
+        readonly name: string;
+        readonly suites: readonly string[];
+        readonly choices: readonly string[];
+      }
+    | undefined;
+  /**
+   * Returns what the suite chose for an operation. If it is set, each operation goes to a server of
+   * the subject's choice, which its outcome names.
+   */
+  findChoices?(simulation: Simulation, request: OperationRequest): SuiteChoices | undefined;
+  /** True if no server takes a role, so that faults have no central one to aim at. */
+  readonly isLeaderless?: boolean;
+  /** True if only the nodes' messages, marks and errors can be read, and not their state or timers. */
+  readonly isOpaque?: boolean;
+  /** True if a run can take seconds. It then reports its phases, and is not repeated needlessly. */
+  readonly isSlow?: boolean;
+  /** The fault profile that `faults: default` stands for. */
+  readonly defaultProfile?: 'nodes' | 'services';
+  /** Plans faults from the calls of a run. It takes the place of aimed faults and small runs. */
+  readonly planner?: Planner;
+  readonly searchSettings?: SearchSettings;
+  readonly advice?: Advice;
 }
 
-/** Among services, a client is an ordinary node, and a server may also record operations. */
+/** A self-driven client is an ordinary node, and a server may also record operations. */
 export const PEER_NODES: Pick<
-  ServicesSubject,
-  'listRecordingNodes' | 'listLinkedNodes' | 'createRoles'
+  RunSubject,
+  'selfDriven' | 'defaultProfile' | 'listRecordingNodes' | 'listLinkedNodes' | 'createRoles'
 > = {
+  selfDriven: true,
+  defaultProfile: 'nodes',
   listRecordingNodes: ({ servers, clients }) => [...clients, ...servers],
   listLinkedNodes: ({ servers, clients }) => [...servers, ...clients],
   createRoles: (hosts) => new RoleTracker(hosts),
 };
 
 const subjects = new WeakMap<ProtocolDefinition, RunSubject>();
+const definitions = new WeakMap<RunSubject, ProtocolDefinition>();
 
 /** Returns the subject of a `defineProtocol()` result, or of the `protocol` of a `simulation()`. */
 export function toRunSubject(definition: ProtocolDefinition): RunSubject {
-  if ('createRoles' in definition) return definition as RunSubject;
-  if (!subjects.has(definition)) subjects.set(definition, convertDefinition(definition));
+  if (!subjects.has(definition)) link(definition, convertDefinition(definition));
   return subjects.get(definition)!;
 }
 
+/** Returns a subject in the released form, which the public API accepts and returns. */
+export function toDefinition(subject: RunSubject): ProtocolDefinition {
+  if (!definitions.has(subject)) link(withReleasedNames(subject as ProtocolMembers), subject);
+  return definitions.get(subject)!;
+}
+
+function link(definition: ProtocolDefinition, subject: RunSubject): void {
+  subjects.set(definition, subject);
+  definitions.set(subject, definition);
+}
+
 function convertDefinition(definition: ProtocolDefinition): RunSubject {
-  // These are the flat names of `workload.selfDriven` and `monitor.needsTrace`.
-  const { asksItself: isSelfDriven, asksForCauses: needsTrace = false, ...hooks } = definition;
-  const common = {
-    ...hooks,
+  const members = withDocumentedNames(definition);
+  // A program may have copied the `protocol` of a simulation.
+  if ('createRoles' in members) return members as RunSubject;
+  return {
+    ...members,
     definition,
     isBuiltIn: isBuiltIn(definition),
-    needsTrace,
-    hasEventualChecks: () => hooks.unfinished !== undefined,
+    needsTrace: members.needsTrace ?? false,
+    hasEventualChecks: () => members.listPending !== undefined,
     serviceNodes: [],
     hasCalendar: false,
     httpMocks: [],
     setupNodes: [],
     clusters: [],
-  };
-  if (isSelfDriven === true) return { ...common, ...PEER_NODES, kind: 'nodes' };
-  return {
-    ...common,
-    kind: 'protocol',
-    listRecordingNodes: ({ clients }) => clients,
-    listLinkedNodes: ({ servers }) => servers,
-    createRoles: (hosts) => readRolesFromView(hosts, definition.view),
+    ...(members.selfDriven === true
+      ? PEER_NODES
+      : {
+          selfDriven: false,
+          listRecordingNodes: ({ clients }) => clients,
+          listLinkedNodes: ({ servers }) => servers,
+          createRoles: (hosts) => readRolesFromView(hosts, members.view),
+        }),
   };
 }
 
@@ -170,9 +239,8 @@ export function getBaseName({ basedOn, name }: RunSubject): string {
 }
 
 /** Returns true if it brings its own nodes and scenario, as the result of `simulation()` does. */
-export function isFromSimulation(definition: ProtocolDefinition): boolean {
-  const { kind, adapter } = toRunSubject(definition);
-  return kind !== 'protocol' || adapter !== undefined;
+export function isFromSimulation({ definition, selfDriven }: RunSubject): boolean {
+  return definition === undefined || selfDriven;
 }
 
 /** How a workload numbers its values. @internal */

@@ -67,7 +67,7 @@ export class Exemptions {
     const { duplicatePpm = 0, reorderPpm = 0 } = scenario.network;
     const isUnreliable = scenario.mayLose === true || duplicatePpm > 0 || reorderPpm > 0;
     const found: Exemption[] = [];
-    const reason = scenario.subject.excuse?.(monitor, property, [...kinds], isUnreliable, {
+    const reason = scenario.subject.findExemption?.(monitor, property, [...kinds], isUnreliable, {
       ...evidence,
       onExemption: (exemption) => found.push(exemption),
     });

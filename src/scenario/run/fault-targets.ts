@@ -46,7 +46,7 @@ export function createFaultWorld(world: TargetContext): FaultWorld {
     healUs: scenario.durationUs,
     roleOf: (node) => roles.roleOf(node),
     rankOf: (node) => roles.rankOf(node),
-    hasNoRoles: () => subject.kind === 'services' && !roles.areDeclared,
+    hasNoRoles: () => roles.areUnknown,
     createReadyCheck: (node) => supervisor?.createReadyCheck(node),
   };
 }

@@ -42,9 +42,9 @@ export function selectQuorumCore(
   const members = ids.filter((id) => getStatus(id) !== 'removed');
   const isVoter = (id: NodeId): boolean => getStatus(id) === 'voter';
   const suffices = (healed: readonly NodeId[]): boolean =>
-    subject.core!.suffices(config, members, healed.filter(isVoter));
+    subject.quorumCore!.suffices(config, members, healed.filter(isVoter));
   const healable = ids.filter((id) => heal.kind !== 'core' || heal.core.includes(servers[id]!));
-  if (subject.adapter?.admin !== undefined && !suffices(healable)) return null;
+  if (subject.admin !== undefined && !suffices(healable)) return null;
   if (heal.kind === 'core') return { core: heal.core, left: heal.left };
   const stream = new RandomStream(seed, 'scenario/liveness/core');
   const order = stream
@@ -58,7 +58,7 @@ export function selectQuorumCore(
   const left: Partial<Record<string, LeftState>> = {};
   // If a partly connected server could depose every leader, isolate it. Otherwise the core could
   // not be required to make progress.
-  const fallback = subject.core!.disturbed?.(config) === true ? 'cut' : null;
+  const fallback = subject.quorumCore!.disturbed?.(config) === true ? 'cut' : null;
   for (const id of ids) {
     const state = stream.pick([...LEFT_STATES, null]) ?? fallback;
     if (!core.has(id) && state !== null) left[servers[id]!] = state;

@@ -11,7 +11,7 @@ export function createOperator(
   simulation: Simulation,
   roles: NodeRoles,
 ): Operator | undefined {
-  const admin = subject.adapter?.admin;
+  const { admin } = subject;
   if (admin === undefined) return undefined;
   return new Operator(simulation, roles, {
     offers: admin.offers,
@@ -29,7 +29,7 @@ export function findSettledVoters(
   { subject }: Scenario,
   { columns, length }: History,
 ): (node: NodeId) => VoterStatus {
-  const { writes } = subject.adapter!.admin!;
+  const { writes } = subject.admin!;
   let lastWriteUs = 0;
   for (let index = 0; index < length; index += 1)
     if (columns.status[index] === OK && writes.includes(columns.functions[columns.f[index]!]!))

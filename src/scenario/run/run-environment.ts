@@ -1,5 +1,6 @@
 import { getProtocolFile } from '../model/registry.ts';
 import type { RunResult } from './run-result.ts';
+import { isFromSimulation } from '../model/subject.ts';
 
 /** `node`, `platform`, `arch`, and the version of each database engine under its name. */
 export type RunEnvironment = Readonly<Record<string, string>>;
@@ -14,10 +15,7 @@ export function getRunEnvironment({
   scenario: { subject },
   world,
 }: Pick<RunResult, 'scenario' | 'world'>): RunEnvironment | undefined {
-  const isBuiltIn =
-    subject.kind === 'protocol' &&
-    subject.adapter === undefined &&
-    getProtocolFile(subject.name) === null;
+  const isBuiltIn = !isFromSimulation(subject) && getProtocolFile(subject.name) === null;
   if (isBuiltIn) return undefined;
   const { version: node, platform, arch } = process;
   return { node, platform, arch, ...world.simulation.limits.engineVersions };

@@ -12,7 +12,7 @@ const MIN_SAMPLE_US = 100_000;
  */
 export function findLastEvent(world: World): number {
   const { scenario, simulation } = world;
-  if (!mayStop(world) || scenario.subject.kind !== 'protocol') return Infinity;
+  if (!mayStop(world) || scenario.subject.selfDriven) return Infinity;
   const { events } = simulation.trace;
   const projected =
     (events * (scenario.durationUs + scenario.idleUs)) /
@@ -39,7 +39,7 @@ export function shouldStop(world: World): boolean {
   if (runsToEnd !== undefined) return !runsToEnd;
   const violated = world.violations.map(({ invariant }) => invariant);
   if (world.simulation.failures.length > 0) violated.push(NO_EXCEPTIONS);
-  const own = subject.kind === 'protocol' ? [] : (subject.ownProperties ?? []);
+  const own = subject.ownProperties ?? [];
   return (
     world.required.idle &&
     [...Object.keys(declared), ...own, ...world.listAwaited()].every((name) =>

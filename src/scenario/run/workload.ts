@@ -1,8 +1,8 @@
 import { Popularity } from '../../resilience/index.ts';
-import { keyName, type OperationRequest, type ProtocolDefinition } from '../../protocols/index.ts';
+import { keyName, type OperationRequest } from '../../protocols/index.ts';
 import type { RandomStream } from '../../sim/index.ts';
 import type { Scenario, WorkloadPlan } from '../model/scenario.ts';
-import type { ValueRules } from '../model/subject.ts';
+import type { ValueRules, RunSubject } from '../model/subject.ts';
 
 const DEFAULT_RULES: ValueRules = { first: 1, expectedIfUnseen: null, addsElements: false };
 
@@ -64,7 +64,7 @@ export class OperationSource {
   readonly #keys: readonly string[];
   /** The distribution of keys, or null if it is uniform. */
   readonly #popularity: Popularity | null;
-  readonly #valueOf: ProtocolDefinition['valueFor'];
+  readonly #valueOf: RunSubject['generateValue'];
   readonly #rules: ValueRules;
   #generated = 0;
 
@@ -73,7 +73,7 @@ export class OperationSource {
     plan: WorkloadPlan,
     state: WorkloadState,
     stream: RandomStream,
-    valueOf?: ProtocolDefinition['valueFor'],
+    valueOf?: RunSubject['generateValue'],
   ) {
     this.#plan = plan;
     this.#valueOf = valueOf;
@@ -145,18 +145,18 @@ export class OperationSource {
 
 /** Drops the value of an operation that takes none: in a history it would mislead a checker. */
 export class HistoryValues {
-  readonly #protocol: ProtocolDefinition;
+  readonly #protocol: RunSubject;
   /** Caches the operations that are known to take a value, to avoid validating each call. */
   readonly #takesValue = new Set<string>();
 
-  constructor(protocol: ProtocolDefinition) {
+  constructor(protocol: RunSubject) {
     this.#protocol = protocol;
   }
 
   select({ f, key, value }: OperationRequest): unknown {
     if (f === 'read') return undefined;
     if (this.#takesValue.has(f)) return value;
-    const invalidValue = this.#protocol.unfitValue?.(f, key ?? 'x', value) ?? null;
+    const invalidValue = this.#protocol.validateValue?.(f, key ?? 'x', value) ?? null;
     if (invalidValue === null && value !== null && value !== undefined) this.#takesValue.add(f);
     return invalidValue?.takesNone === true ? undefined : value;
   }

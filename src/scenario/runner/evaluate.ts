@@ -20,7 +20,7 @@ import {
   type RunOutcome,
   type RunResult,
 } from '../run/run-result.ts';
-import type { SimulatedRun } from '../../services/define/simulate.ts';
+import type { SimulatedRun } from '../run/simulated-run.ts';
 
 /** The result of `evaluate()`: the overall outcome and the verdict on each property. */
 export interface Evaluation {

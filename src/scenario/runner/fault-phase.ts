@@ -63,7 +63,7 @@ function countSuccesses(world: World, fromUs: number): Successes {
   const byIsRead = new Map<boolean, number>();
   for (const { f, weight } of workload!.mix) {
     if (weight === 0) continue;
-    const isRead = READS.includes(f) || subject.looks?.includes(f) === true;
+    const isRead = READS.includes(f) || subject.readOnlyOperations?.includes(f) === true;
     const count = (all.get(f)?.succeeded ?? 0) - (earlier.get(f)?.succeeded ?? 0);
     byIsRead.set(isRead, (byIsRead.get(isRead) ?? 0) + count);
   }

@@ -64,11 +64,11 @@ export function takeFaultId(taken: Set<string | undefined>, index: number): stri
  */
 export function resolveDefaultProfile<Spec extends StoredFaults>(
   spec: Spec,
-  hasServices: boolean,
+  profile: 'nodes' | 'services',
 ): Spec {
   const entry = typeof spec.nemesis === 'string' ? { profile: spec.nemesis } : spec.nemesis;
   if (entry === undefined || (entry.profile ?? 'default') !== 'default') return spec;
-  return { ...spec, nemesis: { ...entry, profile: hasServices ? 'services' : 'nodes' } };
+  return { ...spec, nemesis: { ...entry, profile } };
 }
 
 const PROFILE_KEYS: Path = ['profile', 'weights', 'gap', 'for', 'aimed', 'from', 'until'];

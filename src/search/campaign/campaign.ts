@@ -8,7 +8,7 @@ import { once } from 'node:events';
 
 import type { BlockingRunner } from '../../scenario/index.ts';
 import { groupBy } from '../../util/index.ts';
-import { compileDocument, type Subject } from '../documents/document.ts';
+import { compileDocument, type Subject, hasSmallRuns } from '../documents/document.ts';
 import type { Omission } from '../documents/omission.ts';
 import { countRemainingInLineage } from '../strategies/lineage.ts';
 import { createPool, workerCount, type Pool } from '../pool/pool.ts';
@@ -27,7 +27,6 @@ import {
   type Changes,
   type ChangeSelection,
 } from './changed-runs.ts';
-import { requireServices } from './handler-tally.ts';
 import { listOmittedSeeds, omitStalledRun } from './omissions.ts';
 import { limitToPlans, requirePlans, resolveStrategy } from './planned-runs.ts';
 import { estimateRemainingMs, type Milestone } from './remaining-time.ts';
@@ -41,10 +40,11 @@ import {
   type SeedList,
   type Shard,
 } from './seeds.ts';
-import { hasSmallRuns, listBatches } from './small-run-batches.ts';
+import { listBatches } from './small-run-batches.ts';
 import { StateLock } from './state-lock.ts';
 import { type Bucket } from './bucket.ts';
 import { finishTally, hasFailure, type Tally } from './tally.ts';
+import { requireServices } from './campaign-subject.ts';
 
 export interface CampaignOptions {
   readonly subjects: readonly Subject[];

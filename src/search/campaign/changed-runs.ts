@@ -9,7 +9,6 @@ import {
   getProtocolFile,
   PLAN_SEED,
   REQUESTS_ATOMIC,
-  loadServices,
   type Experiment,
   type Scenario,
 } from '../../scenario/index.ts';
@@ -75,9 +74,9 @@ export function selectChangedRuns(
   scenario: Scenario,
   { root, files }: Changes,
 ): PlanSelection {
-  const { attributeFiles, getPlan, listExperiments } = loadServices();
-  const findAffected = attributeFiles(scenario, PLAN_SEED);
-  const { runCount } = getPlan(scenario, PLAN_SEED);
+  const planner = scenario.subject.planner!;
+  const findAffected = planner.attributeFiles(scenario, PLAN_SEED);
+  const { runCount } = planner.getPlan(scenario, PLAN_SEED);
   const isRead = createInputTest();
   const runs = new Set<number>();
   const routes = new Set<string>();
@@ -103,7 +102,9 @@ export function selectChangedRuns(
     if (renamedFrom !== undefined && !isMoved) classify({ path: renamedFrom }).push(renamedFrom);
   }
   const all = Array.from({ length: runCount }, (_, index) => index + 1);
-  const planned = plansExperiments(scenario, 'experiments') ? listExperiments(scenario) : null;
+  const planned = plansExperiments(scenario, 'experiments')
+    ? planner.listExperiments(scenario)
+    : null;
   const isSelected = (experiment: Experiment): boolean =>
     unattributed.length > 0 || listRoutes(experiment).some((route) => routes.has(route));
   return {

@@ -5,18 +5,23 @@ import {
   isSometimes,
   isUserInvariant,
   LIVENESS,
-  REQUESTS_RECOVER,
   UNTESTED_HISTORY,
-  loadServices,
   type PropertyResult,
-  type RequestCounts,
   type RouteCount,
   type RunResult,
+  type RequestCounts,
+  mergeRoutes,
+  listFailingRoutes,
+  adviseOnDeclaring,
+  describeFailingRoutes,
+  summarizeServices,
+  countRoutes,
 } from '../../scenario/index.ts';
 import { compareText } from '../../util/index.ts';
 import { measureAdmin, mergeAdmin, type AdminTally } from './admin-tally.ts';
 import { measureGoals, mergeGoals, type GoalTally } from './goal-tally.ts';
 import { measureSkips, mergeSkips, type SkipTally } from './skip-tally.ts';
+import { getTallies } from './campaign-subject.ts';
 
 // One run may miss what another one tests, so coverage is checked over all seeds. Its aspects are
 // counted separately: a seed that never attempts a write must not hide that every write fails.
@@ -65,13 +70,13 @@ export function measureCoverage(
   result: RunResult,
   properties: readonly PropertyResult[] = result.properties,
 ): CoverageTally {
-  if (result.scenario.subject.kind === 'protocol')
+  if (!result.scenario.subject.selfDriven)
     return {
       ...measureGoals(scenario, result),
       ...measureSkips(scenario, result),
       ...measureAdmin(scenario, result),
     };
-  const services = loadServices();
+  const tallies = getTallies(result.scenario.subject);
   const aspects: Record<string, AspectCount> = {};
   const count = (name: string, reasons: readonly string[] | null): void => {
     // A violation ends a run early, so it was not expected to test the rest.
@@ -80,11 +85,8 @@ export function measureCoverage(
     aspects[`${scenario}/${name}`] =
       example === null ? { tested: 1, untested: 0 } : { tested: 0, untested: 1, example };
   };
-  const { monitor, simulation } = result.world;
-  const activity = services.ServiceActivity.find(simulation);
-  if (monitor instanceof services.RuleMonitor)
-    for (const [goal, isReached] of monitor.goals ?? [])
-      count(goal, isReached ? null : [NEVER_TRUE]);
+  for (const [goal, isReached] of tallies.listGoals?.(result.world) ?? [])
+    count(goal, isReached ? null : [NEVER_TRUE]);
   for (const property of properties) {
     const { name, verdict, notJudged, sentence, because } = property;
     if (result.scenario.requiredChecks?.some((check) => check === name) === true)
@@ -94,25 +96,17 @@ export function measureCoverage(
     if (name === LIVENESS) count(name, reasons);
     if (isUserInvariant(property))
       count(name, isSometimes(property) && notJudged !== undefined ? [NEVER_TRUE] : reasons);
-    // The runs without a restart must not hide that nothing works after one.
-    if (name === REQUESTS_RECOVER && notJudged === undefined)
-      for (const service of services.listRestartedServices(activity!))
-        count(`${name} after a restart of ${service}`, reasons);
-    if (!hasAspects(name)) continue;
-    const checks = name === COVERAGE ? (services.checkServiceCoverage(result.world) ?? []) : [];
-    // Each route is counted by itself, because another seed may succeed on it.
-    const isForRoutes = checks.find(({ gap }) => gap !== null)?.name === 'routes';
-    if (!isForRoutes) count(name, reasons);
-    if (name === COVERAGE)
-      for (const { name: aspect, gap } of checks.filter((check) => check.name !== 'routes'))
-        count(`${name}/${aspect}`, gap === null ? null : [gap.reason, ...gap.advice]);
-    else if (reasons === null ? notJudged === undefined && hasReads(result) : hasSuccess(result))
+    const own = tallies.listAspects?.(result.world, property, reasons);
+    for (const aspect of own ?? (hasAspects(name) ? [[name, reasons] as const] : []))
+      count(...aspect);
+    if (!isConsistency(name)) continue;
+    if (reasons === null ? notJudged === undefined && hasReads(result) : hasSuccess(result))
       count(`${name}/results`, reasons);
   }
-  const summary = services.summarizeServices(simulation);
+  const summary = summarizeServices(result.world);
   if (summary === null) return { aspects };
   const { responses, unanswered, failedConnections } = summary;
-  const routes = services.countRoutes(result.world).map(({ example, ...counts }) => ({
+  const routes = countRoutes(result.world).map(({ example, ...counts }) => ({
     ...counts,
     ...(example !== undefined && { example: { ...example, seed: result.seed } }),
   }));
@@ -156,7 +150,7 @@ export function mergeCoverage(total: CoverageTally, other: CoverageTally): void 
     const { runs, counts } = (total.routes ??= {})[scenario] ?? { runs: 0, counts: [] };
     total.routes[scenario] = {
       runs: runs + part.runs,
-      counts: loadServices().mergeRoutes([...counts, ...part.counts]),
+      counts: mergeRoutes([...counts, ...part.counts]),
     };
   }
   for (const [name, part] of Object.entries(aspects ?? {})) {
@@ -199,7 +193,6 @@ export function listRoutes({ routes = {} }: CoverageTally): [scenario: string, R
 
 function listRouteGaps(tally: CoverageTally): CoverageGap[] {
   return listRoutes(tally).flatMap(([scenario, { runs, counts }]) => {
-    const { adviseOnDeclaring, describeFailingRoutes, listFailingRoutes } = loadServices();
     const failing = listFailingRoutes(counts, Math.min(runs, MIN_FAILED_RUNS));
     if (failing.length === 0) return [];
     const { seed, advice } = failing[0]!.example!;

@@ -3,7 +3,6 @@ import {
   getBaseSeed,
   listMissedFaults,
   PLAN_SEED,
-  loadServices,
   type RunResult,
 } from '../../scenario/index.ts';
 import { compareText } from '../../util/index.ts';
@@ -44,7 +43,7 @@ export interface PlanCoverage {
 export function measurePlanProgress(name: string, result: RunResult): PlanTally {
   const { scenario, seed, plannedRun } = result;
   if (plannedRun === undefined || getBaseSeed(scenario, seed) !== PLAN_SEED) return {};
-  const { runCount, siteCount } = loadServices().getPlan(scenario, PLAN_SEED);
+  const { runCount, siteCount } = scenario.subject.planner!.getPlan(scenario, PLAN_SEED);
   const { number, site } = plannedRun;
   const finished: Range[] = [[number, number + 1]];
   const isCovered = listMissedFaults(result).length === 0;

@@ -12,7 +12,7 @@ import {
   type Scenario,
 } from '../../scenario/index.ts';
 import { isAutoProfile } from '../../sim/index.ts';
-import { getRunSubject, type Subject } from '../documents/document.ts';
+import { getRunSubject, type Subject, hasSmallRuns } from '../documents/document.ts';
 import {
   CampaignError,
   isLimitedToPlan,
@@ -42,9 +42,9 @@ export function resolveStrategy(
     strategy === 'systematic'
       ? ['its faults', 'planned runs', '1.p12']
       : ['its runs', 'experiments', '1.e12'];
-  const others = subjects.filter((one) => getRunSubject(one).kind !== 'services');
+  const others = subjects.filter((one) => hasSmallRuns(one));
   const other = strategy === 'experiments' ? others[0] : undefined;
-  if (other !== undefined && getRunSubject(other).adapter !== undefined)
+  if (other !== undefined && getRunSubject(other).contract !== undefined)
     throw new CampaignError(
       `--strategy experiments does not apply to ${other.document.name}, because the suite of an adapter aims its own faults. Remove the option`,
     );

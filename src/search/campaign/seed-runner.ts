@@ -5,15 +5,14 @@ import {
   PLAN_SEED,
   RESPONSES_METRIC,
   selectsSmallRun,
-  loadServices,
   type Experiment,
   type Plan,
   type RunOutcome,
   type RunResult,
   type Scenario,
   type World,
+  runInSteps,
 } from '../../scenario/index.ts';
-import type { HandlerCoverage } from '../../services/runtime/index.ts';
 import type { SimulationObserver } from '../../sim/index.ts';
 import { hashKey } from '../../util/index.ts';
 import { AbstractStates } from '../strategies/abstract-states.ts';
@@ -26,18 +25,14 @@ import {
   getRunSubject,
   type ScenarioDocument,
   type Subject,
+  hasSmallRuns,
 } from '../documents/document.ts';
 import { isSuite } from '../documents/suite.ts';
 import { SystematicSearch } from '../systematic/search.ts';
 import type { Trial } from '../systematic/trial.ts';
 import { findDivergence } from './divergence.ts';
-import {
-  countHandlers,
-  recordHandlers,
-  recordsHandlersByDefault,
-  type HandlerTally,
-} from './handler-tally.ts';
-import { SearchRuns } from './search-runs.ts';
+import { type HandlerTally, type HandlerCounts } from './handler-tally.ts';
+import { type SearchRuns } from './search-runs.ts';
 import { selectKnown, type KnownFailure } from './known-failure.ts';
 import {
   isPlanned,
@@ -49,6 +44,7 @@ import {
 import { generatesScenarios, isLimitedToPlan, type Strategy } from './seeds.ts';
 import { hasViolation, listFailures, type Failure } from './signature.ts';
 import { isStartupFailure } from './startup-failure.ts';
+import { createRuns, getTallies } from './campaign-subject.ts';
 
 /** Settings that determine how a campaign turns each seed into a run. */
 export interface RunPlan {
@@ -119,7 +115,7 @@ export function generateDocument(subject: Subject, seed: string, plan: RunPlan):
 }
 
 function isSmallRun(subject: Subject, seed: string): boolean {
-  return selectsSmallRun(seed, subject.document.seed) && getRunSubject(subject).kind !== 'services';
+  return selectsSmallRun(seed, subject.document.seed) && hasSmallRuns(subject);
 }
 
 /**
@@ -133,7 +129,7 @@ export class SeedRunner {
   readonly #subject: Subject;
   readonly #plan: RunPlan;
   readonly #lineages: Lineages | null;
-  readonly #runs = new SearchRuns();
+  readonly #runs: SearchRuns;
   #scenario: Scenario | null = null;
   #search: SystematicSearch | null = null;
   #hasBaseline = false;
@@ -146,6 +142,7 @@ export class SeedRunner {
   constructor(subject: Subject, plan: RunPlan) {
     this.#subject = subject;
     this.#plan = plan;
+    this.#runs = createRuns(getRunSubject(subject));
     this.#lineages =
       plan.strategy === 'guided' ? new Lineages(subject, plan.swarm, plan.invariants) : null;
   }
@@ -166,7 +163,7 @@ export class SeedRunner {
 
   /** Returns the plan of experiments. The first call records a run without faults. */
   listExperiments(): readonly Experiment[] {
-    return this.#runs.listExperiments(this.getScenario(PLAN_SEED));
+    return this.#runs.listExperiments?.(this.getScenario(PLAN_SEED)) ?? [];
   }
 
   /**
@@ -177,9 +174,9 @@ export class SeedRunner {
     const scenario = this.getScenario(PLAN_SEED);
     // If every seed is repeated with fresh processes, the cache needs no check of its own.
     if (!this.#hasBaseline)
-      this.#runs.runBaseline(scenario, this.#plan.verifyPercent < 100, findsFiles);
+      this.#runs.runBaseline?.(scenario, this.#plan.verifyPercent < 100, findsFiles);
     this.#hasBaseline = true;
-    return loadServices().getPlan(scenario, PLAN_SEED);
+    return scenario.subject.planner!.getPlan(scenario, PLAN_SEED);
   }
 
   /** The known failures of this scenario. @internal */
@@ -251,13 +248,15 @@ export class SeedRunner {
 
   *#runScenario(scenario: Scenario, seed: string): Generator<unknown, RunReport> {
     const marks = new Set<string>();
-    const coverage: { states?: AbstractStates; handlers?: HandlerCoverage | undefined } = {};
+    const coverage: { states?: AbstractStates; countHandlers?: (() => HandlerCounts) | undefined } =
+      {};
+    const { errorHandlers } = getTallies(scenario.subject);
     const recordsHandlers =
       !isExperiment(scenario, seed) &&
-      (this.#plan.errorHandlers ?? recordsHandlersByDefault(scenario));
+      (this.#plan.errorHandlers ?? errorHandlers?.isOnByDefault(scenario)) === true;
     const prepare = (world: World): void => {
       if (this.#lineages !== null) coverage.states = new AbstractStates(world);
-      if (recordsHandlers) coverage.handlers = recordHandlers(world);
+      if (recordsHandlers) coverage.countHandlers = errorHandlers?.record(world);
       collectMarks(world, marks);
     };
     const isSampled = this.#isSampled(scenario, seed);
@@ -280,12 +279,12 @@ export class SeedRunner {
     }
     if (coverage.states !== undefined)
       this.#lineages?.recordCoverage(seed, result, coverage.states);
-    if (scenario.subject.kind !== 'protocol' && isUnanswered(result)) marks.add(UNANSWERED);
+    if (scenario.subject.selfDriven && isUnanswered(result)) marks.add(UNANSWERED);
     const outcome = getOutcome(result.properties);
     const failures = listFailures(result);
     const verified = isSampled || hasFailed;
-    const needsRepeat = verified && !this.#runs.isRepeated(result);
-    const { handlers } = coverage;
+    const needsRepeat = verified && this.#runs.isRepeated?.(result) !== true;
+    const { countHandlers } = coverage;
     const hasExperiments =
       typeof result.experiment?.number === 'number' ||
       plansExperiments(scenario, this.#plan.strategy);
@@ -295,16 +294,19 @@ export class SeedRunner {
       outcome,
       failures,
       divergence: needsRepeat
-        ? yield* findDivergence(scenario, result, this.#plan.invariants, (options) =>
-            this.#runs.repeat(scenario, options),
+        ? yield* findDivergence(
+            scenario,
+            result,
+            this.#plan.invariants,
+            (options) => this.#runs.repeat?.(scenario, options) ?? runInSteps(scenario, options),
           )
         : null,
       verified,
       failsAtStartup: hasFailed && (yield* isStartupFailure(result)),
       marks,
-      ...(handlers !== undefined && { errorHandlers: countHandlers(handlers) }),
+      ...(countHandlers !== undefined && { errorHandlers: countHandlers() }),
       ...(this.#plan.figures === true ? { figures: result.figures } : {}),
-      ...(hasExperiments && { experiments: loadServices().listExperiments(scenario) }),
+      ...(hasExperiments && { experiments: scenario.subject.planner!.listExperiments(scenario) }),
       result,
     };
   }

@@ -98,7 +98,7 @@ function identify({ name, anomaly, identity }: PropertyResult): Pick<Failure, 'k
 }
 
 function findFirstInvariantEvent({ world, scenario }: RunResult): number {
-  if (scenario.subject.kind !== 'protocol') return Infinity;
+  if (scenario.subject.selfDriven) return Infinity;
   const first = world.violations.find(
     ({ invariant }) => scenario.declared[invariant] !== 'violated',
   );

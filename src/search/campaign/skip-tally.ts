@@ -1,5 +1,6 @@
 import type { RunResult } from '../../scenario/index.ts';
 import { compareText } from '../../util/index.ts';
+import { getTallies } from './campaign-subject.ts';
 
 /** The checks of an adapter depend on what it reports, so a campaign may never exercise one. */
 export interface SkipTally {
@@ -14,7 +15,7 @@ interface UncheckedProperty {
 }
 
 export function measureSkips(name: string, { scenario, properties }: RunResult): SkipTally {
-  if (scenario.subject.adapter === undefined) return {};
+  if (getTallies(scenario.subject).countsSkips !== true) return {};
   const reasons = properties.map((one) => [one.name, one.notJudged ?? null] as const);
   return { skips: { [name]: Object.fromEntries(reasons) } };
 }

@@ -1,7 +1,7 @@
 // Runs the batches of the systematic search within a campaign.
 
 import { compareText } from '../../util/index.ts';
-import { getRunSubject, type Subject } from '../documents/document.ts';
+import { type Subject } from '../documents/document.ts';
 import { isSuite } from '../documents/suite.ts';
 import type { Batch } from '../systematic/search.ts';
 import { listNamedRuns } from '../systematic/small-runs.ts';
@@ -13,11 +13,6 @@ import type { SmallRunProgress } from './small-run-tally.ts';
 const SEEDS_PER_SAMPLE = 30n;
 /** Neighbouring batches share a run, so a shard takes this many in a row. */
 const SHARD_BLOCK = 8;
-
-/** Returns whether the systematic strategy searches small runs, rather than the calls of services. */
-export function hasSmallRuns(subject: Subject): boolean {
-  return getRunSubject(subject).kind !== 'services';
-}
 
 /** Returns whether a suite samples its small runs after this seed, under the default strategy. */
 export function isFollowedBySample(subject: Subject, seed: string): boolean {

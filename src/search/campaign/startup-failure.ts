@@ -4,6 +4,7 @@ import {
   type RunResult,
   type Scenario,
 } from '../../scenario/index.ts';
+import { getTallies } from './campaign-subject.ts';
 
 /** The options of a run that only starts the nodes. If one throws, so will it in every seed. */
 export function getStartupOptions({ servers, clients, defaultSeed }: Scenario): RunOptions {
@@ -14,7 +15,7 @@ export function getStartupOptions({ servers, clients, defaultSeed }: Scenario): 
 export function* isStartupFailure({ scenario, failures }: RunResult): Generator<unknown, boolean> {
   const options = getStartupOptions(scenario);
   if (
-    scenario.subject.kind !== 'services' ||
+    getTallies(scenario.subject).stopsAtStartupFailure !== true ||
     failures.every(({ event }) => event > options.untilEvent!)
   )
     return false;

@@ -1,7 +1,6 @@
 import {
   getOutcome,
   listMissedFaults,
-  findServices,
   type PropertyResult,
   type PropertyVerdict,
   type RunResult,
@@ -38,6 +37,7 @@ import {
   mergeMissedFaults,
   type MissedFaultTally,
 } from './missed-fault-tally.ts';
+import { getTallies } from './campaign-subject.ts';
 
 interface FaultCount {
   /**
@@ -198,7 +198,7 @@ export function addReport(
   mergeExperiments(tally, measureExperiments(scenario, report));
   if (result.experiment === undefined) addCoverage(tally, scenario, report);
   const { unsupported } = result;
-  const notes = findServices(result.scenario)?.listNotesForSum(result) ?? result.notes;
+  const notes = getTallies(result.scenario.subject).listNotes?.(result) ?? result.notes;
   addLimits(tally, scenario, report.seed, { unsupported, notes });
   addExemptions(tally, scenario, report.seed, result);
   const properties = listCountedProperties(result);

@@ -5,10 +5,9 @@ import {
   isCheckName,
   isExperimentCheck,
   resolvePropertyName,
-  toRunSubject,
-  loadServices,
+  listUncalledRoutes,
 } from '../../scenario/index.ts';
-import type { Subject } from '../documents/document.ts';
+import { type Subject, findRunSubject } from '../documents/document.ts';
 import type { Omission } from '../documents/omission.ts';
 import { isSuite } from '../documents/suite.ts';
 import type { CampaignResult } from './campaign.ts';
@@ -383,9 +382,9 @@ function listRouteGoals({ tally, subjects }: CampaignResult): string[] {
   return subjects.flatMap(({ document: { name, skippedRoutes } }) =>
     skippedRoutes === undefined
       ? []
-      : loadServices()
-          .listUncalledRoutes(skippedRoutes, tally.routes?.[name]?.counts ?? [])
-          .map((route) => `no client of ${name} called ${route}`),
+      : listUncalledRoutes(skippedRoutes, tally.routes?.[name]?.counts ?? []).map(
+          (route) => `no client of ${name} called ${route}`,
+        ),
   );
 }
 
@@ -408,11 +407,9 @@ export function countMarks({
 /**
  * Returns true if the nodes generate their own requests, so that the scenario needs no workload.
  */
-function isSelfDriving({ document, protocols, recorded }: Subject): boolean {
-  const protocol = protocols[document.protocol];
-  if (protocol !== undefined) return toRunSubject(protocol).kind !== 'protocol';
+function isSelfDriving(subject: Subject): boolean {
   // Results from older versions do not record this for a protocol whose code is unavailable.
-  return recorded?.protocol?.asksItself ?? true;
+  return findRunSubject(subject)?.selfDriven ?? subject.recorded?.protocol?.asksItself ?? true;
 }
 
 function listMarks({ document, protocols, recorded }: Subject): readonly string[] {

@@ -4,7 +4,7 @@ import { isDeepStrictEqual } from 'node:util';
 
 import { SetupError, type RunResult, type Scenario } from '../../scenario/index.ts';
 import { omit, ScenarioError } from '../../util/index.ts';
-import { SearchRuns } from '../campaign/search-runs.ts';
+import { type SearchRuns } from '../campaign/search-runs.ts';
 import {
   compileDocument,
   getRunSubject,
@@ -26,6 +26,7 @@ import {
   restoreSource,
   type SettingChange,
 } from './settings.ts';
+import { createRuns } from '../campaign/campaign-subject.ts';
 
 export interface EntryRun extends Candidate {
   readonly result: RunResult;
@@ -37,10 +38,7 @@ export interface EntryRun extends Candidate {
 const MAX_EVENTS = 400_000;
 /** Starting a run costs about as much as this many events. */
 const EVENTS_PER_RUN = 800;
-/** These runs start Node.js processes, which costs far more than their events. */
-const MAX_ADAPTER_RUNS = 24;
-const MAX_SERVICE_RUNS = 12;
-/** Those few runs guard a regression test on every change. Closing a known bug happens once. */
+/** The few runs of `maxNearbyRuns` guard a regression test on every change. Closing a known bug happens once. */
 const OPEN_BUG_FACTOR = 4;
 /** Even the longest runs get this many neighbours. */
 const MIN_RUNS = 24;
@@ -66,7 +64,7 @@ export class EntryRuns {
   /** The source, if it is a suite. */
   readonly #suite: ScenarioDocument | undefined;
   readonly #runFactor: number;
-  readonly #runs = new SearchRuns();
+  #runs: SearchRuns | undefined;
 
   constructor(subject: Subject, recorded: Expectation, now?: Snapshot) {
     const { seed, settings, source, original, expected } = recorded;
@@ -102,20 +100,22 @@ export class EntryRuns {
   *runAll(effort: number): Generator<EntryRun, void> {
     const saved = this.#run({ kind: 'saved', document: this.#saved }, true);
     yield saved;
-    const { kind, adapter, definition } = saved.result.scenario.subject;
-    const isServices = kind === 'services';
-    const hasEqualServers = adapter !== undefined || definition?.campaign?.elections !== undefined;
+    const { campaign, planner, searchSettings: settings = {} } = saved.result.scenario.subject;
+    const { variesOnlyFaults = false, hasEqualServers = campaign?.elections !== undefined } =
+      settings;
     const families: Family[] = [];
     const vary = (document: ScenarioDocument): void => {
       const candidates = listVariants(
         document,
-        !isServices && !this.isReconfigured,
+        !variesOnlyFaults && !this.isReconfigured,
         hasEqualServers,
       );
       families.push({ candidates, hasSavedFaults: document === this.#saved, spent: 0 });
     };
-    if (isServices) {
-      const candidates = listPlannedRuns(this.#saved, (document) => this.#compile(document));
+    if (planner !== undefined) {
+      const candidates = listPlannedRuns(planner, this.#saved, (document) =>
+        this.#compile(document),
+      );
       families.push({ candidates, hasSavedFaults: false, spent: 0 });
     }
     vary(this.#saved);
@@ -128,18 +128,14 @@ export class EntryRuns {
         : this.#run(candidate, false);
       yield original;
       if (!isSame) vary(document);
-      if (document.nemesis !== undefined && !isServices)
+      if (document.nemesis !== undefined && !variesOnlyFaults)
         vary(withEffectiveFaults(document, original.result));
     }
     if (this.#suite !== undefined && this.#findProblem(this.#suite) === undefined) {
       const candidates = listCampaignRuns(withDocument(this.#subject, this.#suite));
       families.push({ candidates, hasSavedFaults: false, spent: 0 });
     }
-    yield* this.#runNearby(
-      families,
-      effort * MAX_EVENTS,
-      isServices ? MAX_SERVICE_RUNS : adapter && MAX_ADAPTER_RUNS,
-    );
+    yield* this.#runNearby(families, effort * MAX_EVENTS, settings.maxNearbyRuns);
   }
 
   /** Runs the built-in protocol in place of one with changed rules. Returns null for any other. */
@@ -183,6 +179,7 @@ export class EntryRuns {
 
   #run({ kind, document: written }: Candidate, hasSavedFaults: boolean): EntryRun {
     const document = { ...written, runToEnd: true };
+    this.#runs ??= createRuns(getRunSubject(withDocument(this.#subject, this.#saved)));
     const steps = this.#runs.run(
       this.#compile(document),
       { seed: document.seed!, judgeBug: false },

@@ -6,9 +6,9 @@ import {
   PLAN_SEED,
   toFaultEntry,
   writeDuration,
-  loadServices,
   type FaultEntry,
   type Scenario,
+  type Planner,
 } from '../../scenario/index.ts';
 import { RandomStream } from '../../sim/index.ts';
 import { omit } from '../../util/index.ts';
@@ -113,12 +113,13 @@ function withOtherLatency(
  * the same kind of fault. They follow a call that an edit has moved or renamed.
  */
 export function* listPlannedRuns(
+  planner: Planner,
   document: ScenarioDocument,
   compile: (document: ScenarioDocument) => Scenario,
 ): Generator<Candidate, void> {
   const { experiment: saved, faults = [] } = document;
   if (saved !== undefined) {
-    const related = loadServices()
+    const related = planner
       .listExperiments(compile(omit(document, 'experiment')))
       .filter((one) => formatAcceptance(one) === formatAcceptance(saved));
     for (const experiment of sortByLikeness(related, [saved]))
@@ -126,7 +127,7 @@ export function* listPlannedRuns(
     return;
   }
   if (!faults.some(({ when }) => when !== undefined && 'request' in when)) return;
-  const plan = loadServices().getPlan(compile(omit(document, 'faults')), PLAN_SEED);
+  const plan = planner.getPlan(compile(omit(document, 'faults')), PLAN_SEED);
   const related = Array.from({ length: plan.runCount }, (_, index) => plan.getRun(index + 1))
     .map((run) =>
       [...run.faults, run.extension ?? []].flat().map((fault): FaultEntry => toFaultEntry(fault)),

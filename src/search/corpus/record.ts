@@ -1,9 +1,9 @@
 import {
   getRunEnvironment,
   runScenario,
-  loadServices,
   type RunOrigin,
   type RunResult,
+  countRoutes,
 } from '../../scenario/index.ts';
 import { isCoveredBy, toSavedViolation, type SavedViolation } from '../campaign/identity.ts';
 import { CampaignError } from '../campaign/seeds.ts';
@@ -87,15 +87,9 @@ export function listUnexpected(result: RunResult): Failure[] {
 }
 
 /** An experiment names its own routes. */
-export function listCalledRoutes({ scenario, experiment, world }: RunResult): string[] {
-  if (scenario.subject.kind !== 'services' || experiment !== undefined) return [];
-  return [
-    ...new Set(
-      loadServices()
-        .countRoutes(world)
-        .map(({ route }) => route),
-    ),
-  ];
+export function listCalledRoutes({ experiment, world }: RunResult): string[] {
+  if (experiment !== undefined) return [];
+  return [...new Set(countRoutes(world).map(({ route }) => route))];
 }
 
 function run(subject: Subject, document: ScenarioDocument): RunResult {

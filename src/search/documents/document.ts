@@ -82,6 +82,17 @@ export function getRunSubject({ document, protocols }: Subject): RunSubject {
   return toRunSubject(protocols[document.protocol]!);
 }
 
+/** Like {@link getRunSubject}, but returns undefined if the code is not loaded. */
+export function findRunSubject({ document, protocols }: Subject): RunSubject | undefined {
+  const protocol = protocols[document.protocol];
+  return protocol && toRunSubject(protocol);
+}
+
+/** Returns whether the systematic strategy searches small runs, rather than the calls of services. */
+export function hasSmallRuns(subject: Subject): boolean {
+  return getRunSubject(subject).planner === undefined;
+}
+
 export function withDocument(subject: Subject, document: ScenarioDocument): Subject {
   return { ...subject, document };
 }

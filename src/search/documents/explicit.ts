@@ -4,7 +4,6 @@ import {
   toFaultEntry,
   withExplicitChecks,
   writeDuration,
-  findServices,
   type Experiment,
   type FaultEntry,
   type RunResult,
@@ -116,7 +115,7 @@ export function toExplicitStep(
   { scenario, world }: RunResult,
 ): StepEntry {
   const step = toStep(operation, id, scenario.clients);
-  const made = findServices(scenario)?.findChoices(world, operation.index);
+  const made = scenario.subject.findChoices?.(world.simulation, world.requests[operation.index]!);
   if (made === undefined) return step;
   const { holdUs, ...choices } = made;
   return {

@@ -1,9 +1,4 @@
-import {
-  parseExperimentName,
-  parseRunName,
-  loadServices,
-  type PlannedRun,
-} from '../../scenario/index.ts';
+import { parseExperimentName, parseRunName, type PlannedRun } from '../../scenario/index.ts';
 import type { Fault } from '../../sim/index.ts';
 import { compileDocument, withDocument, getRunSubject, type Subject } from './document.ts';
 import { withExplicitExperiment, withExplicitFaults } from './explicit.ts';
@@ -18,16 +13,18 @@ export function withPlannedFaults(
   seed: string,
   schedule: readonly Fault[] | null,
 ): { readonly subject: Subject; readonly seed: string; readonly plannedRun?: PlannedRun } | null {
+  const { planner } = getRunSubject(subject);
+  if (planner === undefined) return null;
   const base = parseExperimentName(getRunSubject(subject), seed)?.seed;
   if (base !== undefined) {
-    const { experiment } = loadServices().findExperiment(compileDocument(subject), seed)!;
+    const { experiment } = planner.findExperiment(compileDocument(subject), seed)!;
     const document = { ...withExplicitExperiment(subject.document, experiment), seed: base };
     return { subject: withDocument(subject, document), seed: base };
   }
   const name = parseRunName(getRunSubject(subject), seed);
   if (name === null) return null;
   const planned =
-    schedule === null ? loadServices().findPlannedRun(compileDocument(subject), { seed }) : null;
+    schedule === null ? planner.findPlannedRun(compileDocument(subject), { seed }) : null;
   const faults = schedule ?? planned!.schedule;
   const document = { ...withExplicitFaults(subject.document, faults), seed: name.seed };
   return {

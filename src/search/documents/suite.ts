@@ -1,5 +1,5 @@
-import type { CampaignHints, ProtocolDefinition } from '../../protocols/index.ts';
-import { SUITE_TAG } from '../../scenario/index.ts';
+import type { CampaignHints } from '../../protocols/index.ts';
+import { SUITE_TAG, type RunSubject } from '../../scenario/index.ts';
 import { omit } from '../../util/index.ts';
 import type { ScenarioDocument } from './document.ts';
 
@@ -21,7 +21,7 @@ export function withoutSuiteTag(document: ScenarioDocument): ScenarioDocument {
 /** Returns the settings, focuses and small runs of a protocol that fit this scenario. */
 export function selectHints(
   document: ScenarioDocument,
-  protocol: ProtocolDefinition | undefined,
+  protocol: RunSubject | undefined,
 ): CampaignHints | undefined {
   const hints = protocol?.campaign;
   const { suiteLevel, config = {}, workload, script = [] } = document;

@@ -273,8 +273,8 @@ export class ClusterState {
    * timeouts.
    */
   #getTimeoutBound(node: number): 'timeouts' | 'clientTimeouts' {
-    const { kind } = this.#space.scenario.subject;
-    return kind !== 'protocol' || this.#isServer(node) ? 'timeouts' : 'clientTimeouts';
+    const { selfDriven } = this.#space.scenario.subject;
+    return selfDriven || this.#isServer(node) ? 'timeouts' : 'clientTimeouts';
   }
 
   /** Returns a hash of everything that determines the node's state. */

@@ -131,7 +131,7 @@ function reduceTopology(
   size: { readonly servers: number | null; readonly clients: number },
 ): ScenarioDocument['topology'] {
   const { topology } = subject.document;
-  if (getRunSubject(subject).kind !== 'protocol') return topology;
+  if (getRunSubject(subject).selfDriven) return topology;
   const clientNames = expandNames(topology.clients, 'c');
   return {
     servers: size.servers ?? topology.servers,
@@ -161,7 +161,7 @@ function generateOperations(
         { ...workload, operations: requests },
         shared,
         streams.get(`workload/${client}/operations`),
-        protocol.valueFor,
+        protocol.generateValue,
       ),
   );
   const generated = clients.map((): OperationRequest[] => []);

@@ -1,20 +1,17 @@
-import type { ProtocolDefinition } from '../../protocols/index.ts';
-import type { Scenario } from '../../scenario/index.ts';
+import type { Scenario, RunSubject } from '../../scenario/index.ts';
 import { Causality } from './causality.ts';
 import type { Exploration } from './exploration.ts';
 
 /**
  * Returns undefined if the protocol exposes its states, or does not declare its monitor's state.
  */
-export function getMonitorMemory({ subject }: Scenario): ProtocolDefinition['monitorMemory'] {
-  return subject.isBuiltIn && subject.states === undefined ? subject.monitorMemory : undefined;
+export function getMonitorMemory({ subject }: Scenario): RunSubject['monitorState'] {
+  return subject.isBuiltIn && subject.states === undefined ? subject.monitorState : undefined;
 }
 
 /** Returns the value that nodes can currently read from the monitor. */
 export function readMonitorValue(monitor: unknown, { subject }: Scenario): number {
-  return monitor === null
-    ? 0
-    : ((subject.states ?? subject.monitorMemory)?.learned?.(monitor) ?? 0);
+  return monitor === null ? 0 : ((subject.states ?? subject.monitorState)?.learned?.(monitor) ?? 0);
 }
 
 /** The settings that all states of an exploration share. */

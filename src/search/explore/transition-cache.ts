@@ -33,7 +33,7 @@ export class TransitionCache {
   constructor(exploration: Exploration, bypassCache = false) {
     this.#space = new StateSpace(exploration);
     this.#replayer = new PathReplayer(exploration);
-    const isCacheable = this.#space.isCacheable && exploration.scenario.subject.kind === 'protocol';
+    const isCacheable = this.#space.isCacheable && !exploration.scenario.subject.selfDriven;
     this.#known = isCacheable && !bypassCache ? new KnownSteps() : null;
     const cluster = this.#replayer.after([]);
     const state = ClusterState.first(this.#space, cluster.effects[0]!);

@@ -21,7 +21,7 @@ const BY_FATAL_FAULT = {
 } as const;
 
 export function listAssumptions({ subject, config, durationUs }: Scenario): Assumption[] {
-  const fatal = subject.fatal?.(config) ?? [];
+  const fatal = subject.fatalFaults?.(config) ?? [];
   return [
     ...Object.entries(BY_FATAL_FAULT)
       .filter(([name]) => fatal.includes(name))

@@ -15,7 +15,7 @@ import {
   type RunResult,
   type Stall,
 } from '../../scenario/index.ts';
-import type { Subject } from '../documents/document.ts';
+import { type Subject, hasSmallRuns } from '../documents/document.ts';
 import { recordImportedFiles } from './imported-files.ts';
 import { searchForBug, type BugSearchTask } from '../mutants/bug-search.ts';
 import { listCodeFiles } from '../campaign/campaign-inputs.ts';
@@ -34,7 +34,7 @@ import {
 } from '../campaign/tally.ts';
 import { CampaignError } from '../campaign/seeds.ts';
 import { isKnown } from '../campaign/known-failure.ts';
-import { hasSmallRuns, isFollowedBySample, runBatch } from '../campaign/small-run-batches.ts';
+import { isFollowedBySample, runBatch } from '../campaign/small-run-batches.ts';
 import { mergeSmallRuns } from '../campaign/small-run-tally.ts';
 import type { Batch } from '../systematic/search.ts';
 import { HeapMonitor } from './heap-monitor.ts';
@@ -226,8 +226,7 @@ export class TaskPerformer {
   #keepIfFailed({ outcome, failures, result }: RunReport): void {
     const { keepRun } = this.#context;
     const { scenario, experiment, hash, events, properties } = result;
-    if (keepRun === undefined || outcome !== 'failed' || scenario.subject.kind !== 'services')
-      return;
+    if (keepRun === undefined || outcome !== 'failed' || scenario.subject.isSlow !== true) return;
     this.#failedRuns.push({
       ...keepRun(result),
       ...(experiment && { experimentRun: { experiment, hash, events, properties, failures } }),

@@ -35,17 +35,8 @@ export interface Likelihood {
  * Measures bug likelihood over time, in Antithesis's sense. The run is replayed up to a branch
  * point and continued many times with new random choices and the same fault schedule. The interval
  * with the largest rise in failures is then subdivided. The result is deterministic, because the
- * new seeds derive from the run's seed.
+ * new seeds derive from the run's seed. It yields the partial result several times per second.
  */
-export function bugLikelihood(scenario: Scenario, options: LikelihoodOptions): Likelihood {
-  const search = likelihoodInSteps(scenario, options);
-  for (;;) {
-    const step = search.next();
-    if (step.done === true) return step.value;
-  }
-}
-
-/** Like {@link bugLikelihood}, but yields the partial result several times per second. */
 export function* likelihoodInSteps(
   scenario: Scenario,
   options: LikelihoodOptions,

@@ -96,8 +96,7 @@ function checkNeed(
   without: ScenarioDocument,
   trials: Trials,
 ): Pick<FaultNecessity, 'needed' | 'unproven'> {
-  // The user's checks of services may depend on the length of the run.
-  const isFixed = trials.runSubject.kind === 'services';
+  const isFixed = trials.variesOnlyFaults;
   const trial = trials.runInTime(isFixed ? without : withLongerDuration(without));
   if (trial?.failure != null || (!isFixed && trials.stillFails(without))) return { needed: false };
   return toNeed(trials.classify(trial?.result ?? null));

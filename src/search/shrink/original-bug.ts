@@ -61,7 +61,7 @@ export class OriginalBug {
 
   isShownBy({ document, failure, result }: Trial): boolean {
     if (failure === null) return false;
-    if (this.#subject.kind === 'services') return true;
+    if (this.#subject.searchSettings?.variesOnlyFaults === true) return true;
     const original = this.#original;
     if (findRule(result, failure) !== findRule(original.result, original.failure)) return false;
     if ((failure.assumptions ?? []).length > (original.failure.assumptions ?? []).length)
@@ -95,8 +95,10 @@ export class OriginalBug {
 
   /** Whether no changed setting has made a kind of fault fatal. */
   #toleratesAsMuch({ scenario }: RunResult): boolean {
-    const before = this.#subject.fatal?.(this.#original.result.scenario.config) ?? [];
-    return (this.#subject.fatal?.(scenario.config) ?? []).every((kind) => before.includes(kind));
+    const before = this.#subject.fatalFaults?.(this.#original.result.scenario.config) ?? [];
+    return (this.#subject.fatalFaults?.(scenario.config) ?? []).every((kind) =>
+      before.includes(kind),
+    );
   }
 
   /** The correct code gets well past the point at which the bug stopped the run. */

@@ -22,7 +22,7 @@ export type Pass = (document: ScenarioDocument, trials: Trials) => ScenarioDocum
  */
 export const withoutAnyFault: Pass = (document, trials) => {
   const { faults = [] } = document;
-  if (trials.runSubject.kind === 'protocol' || faults.length === 0) return document;
+  if (!trials.runSubject.selfDriven || faults.length === 0) return document;
   const simplified = withFaults(document, []);
   return trials.fails(simplified) ? simplified : document;
 };
@@ -86,7 +86,7 @@ function removeNodes(
   names: readonly string[],
 ): ScenarioDocument {
   let current = document;
-  const fixed = trials.runSubject.fixedNodes ?? [];
+  const fixed = trials.runSubject.requiredNodes ?? [];
   let kept: string | undefined;
   for (const name of names.filter((one) => !fixed.includes(one))) {
     const smaller = withoutNode(current, name);

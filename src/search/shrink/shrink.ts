@@ -1,8 +1,7 @@
 // Overview: Shrinks a failing run to a small scenario with the same bug (`original-bug.ts`). The
 // passes of `shrink-protocol.ts` remove or simplify parts, `chance/` replaces random draws with
 // their outcomes, and `trials.ts` reruns each candidate. `necessity.ts` and `nearest-passing-run.ts`
-// then explain the result. A run of services costs far more than a run of a protocol, so
-// `services/` has a search that needs few runs.
+// then explain the result. A subject whose runs are slow brings a `Shrinker` that needs few.
 
 import {
   expandNames,
@@ -30,7 +29,6 @@ import {
 } from '../documents/explicit.ts';
 import { findKeptRun, type CampaignResult } from '../campaign/campaign.ts';
 import type { Bucket } from '../campaign/bucket.ts';
-import { SearchRuns } from '../campaign/search-runs.ts';
 import { CampaignError } from '../campaign/seeds.ts';
 import { isSameFailure } from '../campaign/bucket.ts';
 import { formatIdentity } from '../campaign/identity.ts';
@@ -46,7 +44,8 @@ import { shrinkProtocol } from './shrink-protocol.ts';
 import { MAX_EVENTS, MAX_RUNS, Trials, type Trial, type TrialLimits } from './trials.ts';
 import { findNearestPassingRun, type NearestPassingRun } from './nearest-passing-run.ts';
 import type { Operation } from '../../history/index.ts';
-import { loadServiceShrinker } from './load-service-shrinker.ts';
+import type { ShrinkableSubject } from './shrinker.ts';
+import { createRuns } from '../campaign/campaign-subject.ts';
 
 export interface ShrinkOptions {
   readonly subject: Subject;
@@ -145,18 +144,14 @@ export interface ShrinkResult extends ShrunkRun {
   readonly result: RunResult;
 }
 
-/**
- * The defaults count work, so that the result does not depend on the machine. A run of services or
- * of an adapter starts Node.js processes, and costs far more than its events.
- */
+/** The defaults count work, so that the result does not depend on the machine. */
 function resolveLimits(
-  { kind, adapter }: RunSubject,
+  { searchSettings = {} }: RunSubject,
   given: Partial<TrialLimits> = {},
 ): TrialLimits {
   const maxMs = given.maxMs ?? Infinity;
-  const maxRuns = kind === 'services' ? 50 : adapter === undefined ? MAX_RUNS : 1_000;
-  const maxWork = adapter === undefined ? MAX_EVENTS : MAX_EVENTS / 6;
-  const maxEvents = kind === 'services' || given.maxRuns !== undefined ? Infinity : maxWork;
+  const { maxShrinkRuns: maxRuns = MAX_RUNS, maxShrinkEvents = MAX_EVENTS } = searchSettings;
+  const maxEvents = given.maxRuns === undefined ? maxShrinkEvents : Infinity;
   return { maxRuns, maxEvents, maxMs, explainMs: maxMs, ...given };
 }
 
@@ -179,15 +174,12 @@ export function shrink(options: ShrinkOptions): ShrinkResult {
   }
   const scenario = compileDocument(subject);
   const isExperiment = scenario.experiment !== undefined;
-  const services =
-    scenario.subject.kind === 'services' && !isExperiment
-      ? new (loadServiceShrinker().ServiceRuns)()
-      : null;
+  const own = isExperiment ? undefined : (scenario.subject as ShrinkableSubject).createShrinker?.();
   const startMs = performance.now();
   const first = runScenario(scenario, {
     seed,
     schedule: isExperiment ? null : (options.schedule ?? null),
-    ...(services === null ? {} : { prepare: services.prepareOriginal }),
+    ...(own && { prepare: own.prepareOriginal }),
   });
   const violations = listViolationsByPriority(first);
   const wanted = options.signature ?? null;
@@ -228,14 +220,14 @@ export function shrink(options: ShrinkOptions): ShrinkResult {
       const found = collectFindings(now, now.best, before);
       options.onFound?.({ ...found, original, minimal: false, ...unexplained });
     },
-    services ?? new SearchRuns(),
+    own ?? createRuns(scenario.subject),
   );
   const onStep = (document: ScenarioDocument): void =>
     options.onStep?.(measureSize(document, null), trials.runs);
-  const { last, minimal, required } =
-    services === null
-      ? { ...shrinkProtocol(subject, first, trials, { ...options, onStep }), required: [] }
-      : loadServiceShrinker().shrinkServices(whole, trials, services);
+  const { last, minimal, required } = own?.shrink(whole, trials) ?? {
+    ...shrinkProtocol(subject, first, trials, { ...options, onStep }),
+    required: [],
+  };
 
   const stoppedBy = minimal ? null : trials.stoppedBy;
   const reports = last.result.faults;
@@ -247,11 +239,11 @@ export function shrink(options: ShrinkOptions): ShrinkResult {
     minimal,
     after: {
       ...measureSize(last.document, last.result),
-      ...(services === null && measureActiveSize(last, trials)),
+      ...(own === undefined && measureActiveSize(last, trials)),
     },
     ...(stoppedBy !== null && { stoppedBy }),
     ...(stoppedBy === 'runs' && { reachedMaxRuns: limits.maxRuns }),
-    ...(services === null && { chance: listChance(last.document) }),
+    ...(own === undefined && { chance: listChance(last.document) }),
     ...(trials.bug.passesWithCorrectCode(last.document) && { passesWithCorrectCode: true }),
     original,
     originalHash: first.hash,
@@ -263,7 +255,7 @@ export function shrink(options: ShrinkOptions): ShrinkResult {
   const explanation =
     options.explain === false
       ? brief
-      : services !== null && limits.explainMs === Infinity
+      : own !== undefined && limits.explainMs === Infinity
         ? { ...brief, explained: minimal }
         : explain(last.document, trials, (necessity) => {
             options.onFound?.({ ...found, ...unexplained, necessity });

@@ -2,7 +2,6 @@ import { isConsistency, withWorkMeter } from '../../checker/index.ts';
 import {
   CHECKERS_AGREE,
   PROTOCOLS,
-  runInSteps,
   type RunOptions,
   type RunResult,
   type RunSubject,
@@ -15,7 +14,7 @@ import {
   type ScenarioDocument,
   type Subject,
 } from '../documents/document.ts';
-import type { SearchRuns } from '../campaign/search-runs.ts';
+import { type SearchRuns, PLAIN_RUNS } from '../campaign/search-runs.ts';
 import { listViolations, type Failure } from '../campaign/signature.ts';
 import { OriginalBug } from './original-bug.ts';
 import { classifyRerun, type RerunOutcome } from './rerun-outcome.ts';
@@ -80,7 +79,7 @@ export class Trials {
   readonly #compiled = new WeakMap<ScenarioDocument, Scenario | null>();
   #lastRun: number;
   #stoppedBy: Limit | null | undefined;
-  readonly #runs: Pick<SearchRuns, 'run'>;
+  readonly #runs: SearchRuns;
   readonly #onBest: (trials: Trials) => void;
   /** Limits each candidate's run, so that no change makes it much longer than the original. */
   readonly #maxEvents: number;
@@ -91,7 +90,7 @@ export class Trials {
     first: Trial & { readonly failure: Failure },
     limits: TrialLimits,
     onBest: (trials: Trials) => void = () => undefined,
-    runs: Pick<SearchRuns, 'run'> = { run: runInSteps },
+    runs: SearchRuns = PLAIN_RUNS,
   ) {
     this.#subject = subject;
     this.seed = seed;
@@ -108,8 +107,11 @@ export class Trials {
       this.#runCorrectCode(document, options),
     );
     // A crash can end a run of services early, so its length says little about a passing run.
-    this.#maxEvents =
-      this.runSubject.kind !== 'services' ? 2 * first.result.events + 20_000 : Infinity;
+    this.#maxEvents = this.variesOnlyFaults ? Infinity : 2 * first.result.events + 20_000;
+  }
+
+  get variesOnlyFaults(): boolean {
+    return this.runSubject.searchSettings?.variesOnlyFaults === true;
   }
 
   get maxRuns(): number {
@@ -238,7 +240,7 @@ export class Trials {
 
   /** An explanation says that a run passes. For services, the search's own runs supply it. */
   get #needsAllVerdicts(): boolean {
-    return this.#stoppedBy !== undefined || this.runSubject.kind === 'services';
+    return this.#stoppedBy !== undefined || this.variesOnlyFaults;
   }
 
   /** An anomaly of a history stays the same failure if other kinds of operation show it. */

@@ -1,11 +1,11 @@
-import { ConfigError, type BugSetup, type ProtocolDefinition } from '../../protocols/index.ts';
+import { ConfigError, type BugSetup } from '../../protocols/index.ts';
 import { RandomStream } from '../../sim/index.ts';
 import type { ScenarioDocument, Subject } from '../documents/document.ts';
 import { omit } from '../../util/index.ts';
 import { withPortableRequire } from './portable-require.ts';
 import { getPortableLiveness, adjustLivenessBound } from './swarm-liveness.ts';
 import { swarmDocument } from './swarm.ts';
-import { expandNames } from '../../scenario/index.ts';
+import { expandNames, toRunSubject, type RunSubject } from '../../scenario/index.ts';
 
 /**
  * Generates a scenario with the servers, configuration and faults that a bug's setup specifies.
@@ -58,7 +58,7 @@ export function directedDocument(
       (hasNamedServers ? undefined : nemesis === undefined ? generated.faults : document.faults),
     ...(nemesis === undefined ? {} : { nemesis }),
   };
-  const protocol = protocols[document.protocol]!;
+  const protocol = toRunSubject(protocols[document.protocol]!);
   const fitted = fitSetup(directed, config ?? {}, protocol);
   return { ...fitted, ...adjustLivenessBound(fitted, protocol) };
 }
@@ -82,12 +82,12 @@ function pickShortTimeout(
 export function fitSetup(
   document: ScenarioDocument,
   setup: Readonly<Record<string, unknown>>,
-  protocol: ProtocolDefinition,
+  protocol: RunSubject,
 ): ScenarioDocument {
   const servers = expandNames(document.topology.servers, 'n').length;
   const { config, parsed } = dropRejectedOptions(document.config ?? {}, setup, protocol, servers);
   const fitted = { ...document, config };
-  const fits = (f: string): boolean => (protocol.unfit?.(parsed, f) ?? null) === null;
+  const fits = (f: string): boolean => (protocol.validateOperation?.(parsed, f) ?? null) === null;
   const other = protocol.operations.find(fits);
   const { workload, script } = document;
   if (other === undefined) return fitted;
@@ -111,7 +111,7 @@ export function fitSetup(
 function dropRejectedOptions(
   original: Readonly<Record<string, unknown>>,
   setup: Readonly<Record<string, unknown>>,
-  protocol: ProtocolDefinition,
+  protocol: RunSubject,
   servers: number,
 ): { readonly config: Readonly<Record<string, unknown>>; readonly parsed: unknown } {
   for (let config = original; ;) {

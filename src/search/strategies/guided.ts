@@ -95,7 +95,7 @@ export class GuidedSearch {
   /** Mutations only rearrange faults, so those at protocol events come from the fresh runs. */
   #withAimedFaults(document: ScenarioDocument): ScenarioDocument {
     const { nemesis } = document;
-    if (typeof nemesis !== 'string' || getRunSubject(this.#subject).kind === 'services')
+    if (typeof nemesis !== 'string' || getRunSubject(this.#subject).planner !== undefined)
       return document;
     return { ...document, nemesis: { profile: nemesis, aimed: '50%' } };
   }

@@ -1,7 +1,5 @@
 // Adds the operations that an adapter offers to the random faults of a swarm run.
 
-import type { ProtocolDefinition } from '../../protocols/index.ts';
-import { toRunSubject } from '../../scenario/index.ts';
 import {
   NEMESIS_GENERATORS,
   selectFaults,
@@ -10,6 +8,7 @@ import {
   type RandomStream,
 } from '../../sim/index.ts';
 import type { ScenarioDocument } from '../documents/document.ts';
+import type { RunSubject } from '../../scenario/index.ts';
 
 type Weights = Partial<Record<NemesisKind, number>>;
 
@@ -25,12 +24,12 @@ const USUAL_WEIGHT = 3;
 /** A scenario that names another profile, or its own weights, gets no operations. */
 export function listOffers(
   { nemesis }: ScenarioDocument,
-  protocol: ProtocolDefinition | undefined,
+  protocol: RunSubject | undefined,
 ): readonly AdminKind[] | undefined {
   const { profile = 'default', weights } =
     typeof nemesis === 'string' ? { profile: nemesis } : (nemesis ?? {});
   if (protocol === undefined || profile !== 'default' || weights !== undefined) return undefined;
-  return toRunSubject(protocol).adapter?.admin?.offers;
+  return protocol.admin?.offers;
 }
 
 export function listOfferedFaults(offers: readonly AdminKind[] = []): NemesisKind[] {

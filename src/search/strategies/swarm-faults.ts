@@ -1,7 +1,7 @@
 // The faults of a swarm run: which kinds it draws, how often, and whether it aims them.
 
-import type { CampaignHints, ProtocolDefinition } from '../../protocols/index.ts';
-import { expandNames, omitUntolerated, toRunSubject } from '../../scenario/index.ts';
+import type { CampaignHints } from '../../protocols/index.ts';
+import { expandNames, omitUntolerated, type RunSubject } from '../../scenario/index.ts';
 import {
   affectsClients,
   findMissingTopology,
@@ -67,7 +67,7 @@ const THEMES: readonly (readonly NemesisKind[])[] = [
  */
 export function drawNemesis(
   document: ScenarioDocument,
-  protocol: ProtocolDefinition | undefined,
+  protocol: RunSubject | undefined,
   focus: CampaignHints['focuses'][number] | null,
   stream: RandomStream,
 ): Pick<ScenarioDocument, 'nemesis' | 'disk'> {
@@ -83,7 +83,7 @@ export function drawNemesis(
   // The compiler decides on a profile that the user has named.
   if (Object.keys(base).length === 0)
     return (settings.profile ?? 'default') === 'default' ? { nemesis: undefined } : {};
-  const canAim = protocol !== undefined && toRunSubject(protocol).kind !== 'services';
+  const canAim = protocol !== undefined && protocol.planner === undefined;
   const isAimed = canAim && stream.chance(AIMED_PPM);
   const theme = focus?.kinds ?? (canAim && stream.chance(THEME_PPM) ? stream.pick(THEMES) : null);
   const short = drawWeights(base, SHORT_KINDS, theme && [...theme, ...DATA_LOSS], stream);
@@ -129,7 +129,7 @@ export function losesData({ nemesis }: ScenarioDocument): boolean {
  */
 export function listAllowed(
   document: ScenarioDocument,
-  protocol: ProtocolDefinition | undefined,
+  protocol: RunSubject | undefined,
   loss: NemesisKind | null,
 ): Weights {
   const { nemesis } = document;
@@ -138,10 +138,10 @@ export function listAllowed(
   if (protocol === undefined) return weights;
   const names = expandNames(document.topology.servers, 'n');
   const config = protocol.parseConfig(document.config ?? {}, names.length);
-  const fatal = protocol.fatal?.(config) ?? [];
-  if (toRunSubject(protocol).kind !== 'protocol') return omitUntolerated(weights, fatal);
+  const fatal = protocol.fatalFaults?.(config) ?? [];
+  if (protocol.selfDriven) return omitUntolerated(weights, fatal);
   const isIndependent = protocol.hasIndependentServers?.(config) ?? false;
-  const servers = names.length - toRunSubject(protocol).setupNodes.length;
+  const servers = names.length - protocol.setupNodes.length;
   const size = { servers, linked: servers, isIndependent };
   const hasClients = expandNames(document.topology.clients, 'c').length > 0;
   const impossible = NEMESIS_KINDS.filter((kind) =>
@@ -150,10 +150,7 @@ export function listAllowed(
   const disks = protocol.campaign?.expendableDisks?.(config as never, names);
   const drawn = loss !== null && disks?.length === 0 ? 'disk-damage' : loss;
   const losses = DATA_LOSS.filter((kind) => disks === undefined || kind !== drawn);
-  const kinds: readonly NemesisKind[] =
-    toRunSubject(protocol).adapter === undefined
-      ? PROTOCOL_KINDS
-      : [...PROTOCOL_KINDS, 'reset-connections'];
+  const kinds = [...PROTOCOL_KINDS, ...(protocol.searchSettings?.extraFaults ?? [])];
   const all = Object.fromEntries(kinds.map((kind) => [kind, weights[kind] ?? 1]));
   const isWidened = isSuite(document) && profile === 'default';
   return omitUntolerated(isWidened ? all : weights, [...fatal, ...impossible, ...losses]);

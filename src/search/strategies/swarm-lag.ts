@@ -1,5 +1,9 @@
-import type { ProtocolDefinition } from '../../protocols/index.ts';
-import { expandNames, parseDurationUs, writeDuration } from '../../scenario/index.ts';
+import {
+  expandNames,
+  parseDurationUs,
+  writeDuration,
+  type RunSubject,
+} from '../../scenario/index.ts';
 import { selectFaults, type RandomStream } from '../../sim/index.ts';
 import type { ScenarioDocument } from '../documents/document.ts';
 
@@ -16,7 +20,7 @@ const OPERATIONS_PER_CLIENT = 70;
  */
 export function drawLag(
   { config = {}, topology, workload, nemesis, duration, suiteLevel }: ScenarioDocument,
-  protocol: ProtocolDefinition | undefined,
+  protocol: RunSubject | undefined,
   stream: RandomStream,
 ): Partial<ScenarioDocument> {
   const servers = expandNames(topology.servers, 'n');
@@ -26,7 +30,7 @@ export function drawLag(
     typeof nemesis !== 'object'
   )
     return {};
-  const fatal = protocol?.fatal?.(protocol.parseConfig(config, servers.length)) ?? [];
+  const fatal = protocol?.fatalFaults?.(protocol.parseConfig(config, servers.length)) ?? [];
   if (selectFaults(['holds-messages', 'hits-servers']).every((kind) => fatal.includes(kind)))
     return {};
   const lagUs = Math.ceil(parseDurationUs(duration) / 3);

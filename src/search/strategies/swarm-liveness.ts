@@ -8,8 +8,8 @@ import {
   expandNames,
   parseDurationUs,
   writeDuration,
+  type RunSubject,
 } from '../../scenario/index.ts';
-import type { ProtocolDefinition } from '../../protocols/index.ts';
 import { omit } from '../../util/index.ts';
 import type { ScenarioDocument } from '../documents/document.ts';
 import { losesData } from './swarm-faults.ts';
@@ -28,7 +28,7 @@ export function getPortableLiveness({
 /** Chooses the servers that must recover: all, a quorum, or none if one may stop for good. */
 export function drawLiveness(
   document: ScenarioDocument,
-  protocol: ProtocolDefinition | undefined,
+  protocol: RunSubject | undefined,
   wantsCore: boolean,
 ): Pick<ScenarioDocument, 'liveness'> {
   const { config = {}, topology } = document;
@@ -47,14 +47,14 @@ export function drawLiveness(
 function healQuorumCore(
   { liveness, topology }: ScenarioDocument,
   config: Readonly<Record<string, unknown>>,
-  protocol: ProtocolDefinition | undefined,
+  protocol: RunSubject | undefined,
 ): Pick<ScenarioDocument, 'liveness'> {
   const unchanged = getPortableLiveness({ liveness });
-  if (protocol?.core === undefined || liveness === 'none') return unchanged;
+  if (protocol?.quorumCore === undefined || liveness === 'none') return unchanged;
   if (typeof liveness === 'object' && (liveness.heal ?? liveness.duringFaults) !== undefined)
     return unchanged;
   const servers = expandNames(topology.servers, 'n').length;
-  const exemption = protocol.core.excuse?.(protocol.parseConfig(config, servers)) ?? null;
+  const exemption = protocol.quorumCore.excuse?.(protocol.parseConfig(config, servers)) ?? null;
   if (exemption !== null) return unchanged;
   return {
     liveness: {
@@ -70,7 +70,7 @@ function healQuorumCore(
  */
 export function adjustLivenessBound(
   document: ScenarioDocument,
-  protocol: ProtocolDefinition | undefined,
+  protocol: RunSubject | undefined,
 ): Pick<ScenarioDocument, 'liveness'> {
   const { liveness, topology, config = {} } = document;
   const { answersWithinUs } = protocol?.campaign ?? {};
@@ -89,7 +89,7 @@ export function adjustLivenessBound(
     Math.max(neededUs, stated === undefined ? 0 : parseDurationUs(stated)),
   );
   // The generated load and settings may leave a larger backlog than the stated bound allows for.
-  if (protocol.countBacklog !== undefined || protocol.unfinished !== undefined)
+  if (protocol.countBacklog !== undefined || protocol.listPending !== undefined)
     return { liveness: { extend: true, ...(typeof liveness === 'object' && liveness), within } };
   return { liveness: typeof liveness === 'object' ? { ...liveness, within } : within };
 }
@@ -97,7 +97,7 @@ export function adjustLivenessBound(
 /** Returns null if the protocol declares no recovery time. */
 function recoveryUs(
   document: ScenarioDocument,
-  protocol: ProtocolDefinition,
+  protocol: RunSubject,
   config: never,
   servers: number,
 ): number | null {

@@ -1,12 +1,13 @@
 // Swarm runs in which one server's timeout is much shorter or longer than that of the others, until
 // the end of the run.
 
-import type { ConfigInput, ProtocolDefinition, UnevenTimer } from '../../protocols/index.ts';
+import type { ConfigInput, UnevenTimer } from '../../protocols/index.ts';
 import {
   expandNames,
   parseDurationUs,
   writeDuration,
   type FaultEntry,
+  type RunSubject,
 } from '../../scenario/index.ts';
 import type { RandomStream } from '../../sim/index.ts';
 import { omit } from '../../util/index.ts';
@@ -27,7 +28,7 @@ const MAX_FACTOR = 8;
  */
 export function drawUnevenTimeout(
   document: ScenarioDocument,
-  protocol: ProtocolDefinition,
+  protocol: RunSubject,
   configure: (fragment: ConfigInput) => ConfigInput | null,
   stream: RandomStream,
 ): ScenarioDocument {
@@ -77,12 +78,12 @@ function drawMember(
  */
 function drawOutsider(
   document: ScenarioDocument,
-  protocol: ProtocolDefinition,
+  protocol: RunSubject,
   { timer, servers: peers, usualUs }: UnevenTimer,
   server: string,
   stream: RandomStream,
 ): ScenarioDocument | null {
-  const { core } = protocol;
+  const { quorumCore } = protocol;
   const { config = {}, topology, network, disk, duration, liveness, idle } = document;
   const stated = typeof liveness === 'string' ? { within: liveness } : (liveness ?? {});
   const { heal = 'quorum-core' } = typeof liveness === 'object' ? liveness : {};
@@ -91,8 +92,9 @@ function drawOutsider(
   const parsed = protocol.parseConfig(config, servers.length);
   const ids = servers.map((_, id) => id);
   const healed = ids.filter((id) => servers[id] !== server);
-  if (core?.suffices(parsed, ids, healed) !== true) return null;
-  if ((core.excuse?.(parsed) ?? null) !== null || core.disturbed?.(parsed) === true) return null;
+  if (quorumCore?.suffices(parsed, ids, healed) !== true) return null;
+  if ((quorumCore.excuse?.(parsed) ?? null) !== null || quorumCore.disturbed?.(parsed) === true)
+    return null;
   const durationUs = parseDurationUs(duration);
   const drawn: ScenarioDocument = {
     ...omit(document, 'nemesis', 'require'),

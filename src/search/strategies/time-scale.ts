@@ -1,5 +1,9 @@
-import type { ProtocolDefinition } from '../../protocols/index.ts';
-import { expandNames, parseDurationUs, writeDuration } from '../../scenario/index.ts';
+import {
+  expandNames,
+  parseDurationUs,
+  writeDuration,
+  type RunSubject,
+} from '../../scenario/index.ts';
 import type { ScenarioDocument } from '../documents/document.ts';
 
 /** The timeout for which the times of a swarm run are written. */
@@ -10,7 +14,7 @@ const THINK_FACTOR = 4;
 /** Scales the drawn times of a swarm run to the timeout of its protocol, if that declares one. */
 export function scaleTimes(
   { config = {}, topology, workload, nemesis, network, disk }: ScenarioDocument,
-  protocol: ProtocolDefinition | undefined,
+  protocol: RunSubject | undefined,
 ): Partial<ScenarioDocument> {
   if (protocol?.campaign?.timeoutUs === undefined) return {};
   const parsed = protocol.parseConfig(config, expandNames(topology.servers, 'n').length);

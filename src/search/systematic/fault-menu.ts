@@ -100,7 +100,7 @@ export function createFaultMenu(
   const topology = readTopology(scenario);
   const { clients, expendable } = topology;
   const tolerated = omitUntolerated(EVERY_KIND, [
-    ...(subject.fatal?.(config) ?? []),
+    ...(subject.fatalFaults?.(config) ?? []),
     ...(expendable === undefined ? selectFaults(['loses-synced-data']) : []),
     ...(expendable?.length === 0 ? selectFaults(['empties-disk']) : []),
   ]);

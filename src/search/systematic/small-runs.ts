@@ -3,12 +3,7 @@
 
 import { isDeepStrictEqual } from 'node:util';
 
-import {
-  ConfigError,
-  type ConfigInput,
-  type ProtocolDefinition,
-  type SmallRun,
-} from '../../protocols/index.ts';
+import { ConfigError, type ConfigInput, type SmallRun } from '../../protocols/index.ts';
 import {
   EXPECTATIONS_MET,
   expandNames,
@@ -16,6 +11,8 @@ import {
   type Scenario,
   type SmallRunName,
   type StepEntry,
+  type RunSubject,
+  toRunSubject,
 } from '../../scenario/index.ts';
 import { RandomStream, selectFaults } from '../../sim/index.ts';
 import { omit, ScenarioError } from '../../util/index.ts';
@@ -24,6 +21,7 @@ import {
   withDocument,
   type ScenarioDocument,
   type Subject,
+  findRunSubject,
 } from '../documents/document.ts';
 import { isSuite, selectHints, withoutSuiteTag } from '../documents/suite.ts';
 import { isPinned, restorePins } from '../strategies/pins.ts';
@@ -61,7 +59,7 @@ export class SmallRuns {
   readonly omitted: string[] = [];
   readonly scripts: readonly Script[];
   readonly #subject: Subject;
-  readonly #protocol: ProtocolDefinition;
+  readonly #protocol: RunSubject;
   readonly #original: Scenario;
   readonly #isVaried: boolean;
   readonly #groups: readonly (readonly ConfigInput[])[];
@@ -70,7 +68,7 @@ export class SmallRuns {
   constructor(subject: Subject, swarm: boolean) {
     const { document, protocols } = subject;
     this.#subject = subject;
-    this.#protocol = protocols[document.protocol]!;
+    this.#protocol = toRunSubject(protocols[document.protocol]!);
     this.#original = compileDocument(subject);
     this.#isVaried = swarm || isSuite(document);
     const {
@@ -182,7 +180,7 @@ export class SmallRuns {
     if (servers === undefined) return null;
     const parsed = this.#protocol.parseConfig(config, servers);
     const isSupported = ((script ?? document).script ?? []).every(
-      (step) => (this.#protocol.unfit?.(parsed, step['do'] as string) ?? null) === null,
+      (step) => (this.#protocol.validateOperation?.(parsed, step['do'] as string) ?? null) === null,
     );
     return isSupported ? { config, servers } : null;
   }
@@ -287,14 +285,14 @@ export class SmallRuns {
     const hasOwnWeights = nemesis?.hasOwnWeights === true;
     const excluded = selectFaults(
       // The clients of a simulation of nodes hold what its rules count, so they stay up.
-      ...(subject.kind === 'protocol' ? [] : [['restarts', 'hits-clients'] as const]),
+      ...(subject.selfDriven ? [['restarts', 'hits-clients'] as const] : []),
       // No lease survives this, and only a protocol with a suite says whether it has any.
       ...(subject.campaign === undefined ? [['freezes-clock'] as const] : []),
     );
     const kinds = [
       ...PROTOCOL_KINDS,
       ...selectFaults(['resets-connections']),
-      ...listOfferedFaults(subject.adapter?.admin?.offers),
+      ...listOfferedFaults(subject.admin?.offers),
     ].filter((kind) => !excluded.includes(kind));
     return {
       weights: this.#allowsAnyFault()
@@ -312,8 +310,9 @@ function namesNodes({ faults = [], clocks, network }: ScenarioDocument): boolean
 }
 
 /** Returns the small runs of the protocol, unless the scenario insists on what they would replace. */
-export function listNamedRuns({ document, protocols }: Subject): readonly SmallRun[] {
+export function listNamedRuns(subject: Subject): readonly SmallRun[] {
+  const { document } = subject;
   const { pinned = [], faults = [] } = document;
   if (faults.length > 0 || pinned.some((key) => key.split('.')[0] === 'workload')) return [];
-  return selectHints(document, protocols[document.protocol])?.smallRuns ?? [];
+  return selectHints(document, findRunSubject(subject))?.smallRuns ?? [];
 }

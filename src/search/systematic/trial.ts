@@ -94,9 +94,9 @@ export class Trial {
     return this.steps.length === 0 ? [] : this.#searched;
   }
 
-  /** An adapter starts processes in each run. Its batches are smaller, to end within a time limit. */
+  /** The batches of a costly subject are smaller, to end within a time limit. */
   get isCostly(): boolean {
-    return this.base.scenario.subject.adapter !== undefined;
+    return this.base.scenario.subject.searchSettings?.isCostly === true;
   }
 
   /** True if its steps have been read, and were too many to search. */

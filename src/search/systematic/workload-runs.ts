@@ -20,7 +20,7 @@ export function deriveSmallRuns(subject: Subject): SmallRun[] {
     .history.operations()
     .filter(({ f }) => protocol.operations.includes(f));
   const isRead = ({ f }: Operation): boolean =>
-    f === 'read' || protocol.looks?.includes(f) === true;
+    f === 'read' || protocol.readOnlyOperations?.includes(f) === true;
   const writes = all.every(isRead) ? all : all.filter((one) => !isRead(one));
   const timeoutUs = protocol.campaign?.timeoutUs?.(config as never) ?? DEFAULT_TIMEOUT_US;
   // An earlier operation would only wait for the first election.

@@ -1,12 +1,6 @@
 // Applies each service's `succeeded` option in a run, and asks for the option where it is missing.
 
-import {
-  createJudge,
-  readText,
-  shorten,
-  type Doubt,
-  type SuccessRule,
-} from '../wire/index.ts';
+import { createJudge, readText, shorten, type Doubt, type SuccessRule } from '../wire/index.ts';
 import { CallLog, type Exchange, type Simulation } from '../../sim/index.ts';
 import { toError, toOneLine } from '../../util/index.ts';
 import { stripQuery } from './request-kinds.ts';

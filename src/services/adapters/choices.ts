@@ -2,10 +2,9 @@
 // does not change the draws of the others.
 
 import type { OperationRequest } from '../../protocols/index.ts';
-import { IncarnationEnv, type ContextKey, type NodeEnv } from '../../sim/index.ts';
+import { IncarnationEnv, type ContextKey, type NodeEnv, Simulation } from '../../sim/index.ts';
 import { getOrCreate } from '../../util/index.ts';
 import type { SuiteChoices } from '../../scenario/model/scenario.ts';
-import type { World } from '../../scenario/run/world.ts';
 
 export interface ChoiceRecord {
   readonly stated: SuiteChoices | undefined;
@@ -30,7 +29,10 @@ export function recordChoices(
   return getOrCreate(getChoiceRecords(env), operation, create);
 }
 
-/** Returns the choices for the operation with this index in the history, if an adapter ran it. */
-export function findChoices(world: World, index: number): SuiteChoices | undefined {
-  return world.simulation.context.get(RECORDS)?.get(world.requests[index]!)?.made;
+/** Returns the choices for an operation, if an adapter ran it. */
+export function findChoices(
+  { context }: Simulation,
+  request: OperationRequest,
+): SuiteChoices | undefined {
+  return context.get(RECORDS)?.get(request)?.made;
 }

@@ -32,6 +32,7 @@ export function createMajorityRule(
       2 * core.filter(isMember).length > servers.filter(isMember).length,
     // Without pre-vote, a partly connected server may rightly depose every leader.
     disturbed: () => true,
+    isSelectedAtHeal: true,
   };
 }
 

@@ -33,9 +33,3 @@ export function expectsFailureOf(
   // `matchRoute` decodes the parameters, and a path may have an invalid escape.
   return matchRoute(routes, method, path.replaceAll('%', '%25')) !== null;
 }
-
-/** Returns the sentence that tells the user how to declare these routes and services. */
-export function adviseOnDeclaring(entries: readonly string[]): string {
-  const list = [...new Set(entries)].map((entry) => `'${entry}'`).join(', ');
-  return `If this is intended, add \`expectedFailures: [${list}]\` to the simulation.`;
-}

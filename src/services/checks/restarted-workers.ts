@@ -1,5 +1,9 @@
 import { because, fact, renderViolation } from '../../checker/index.ts';
-import { combineViolations, createProperty, type CheckResult } from '../../scenario/checks/check-result.ts';
+import {
+  combineViolations,
+  createProperty,
+  type CheckResult,
+} from '../../scenario/checks/check-result.ts';
 import type { RunResult } from '../../scenario/run/run-result.ts';
 import {
   findFinalExit,
@@ -7,13 +11,13 @@ import {
   ServiceActivity,
   type NodeExit,
 } from '../activity/service-activity.ts';
-import { SERVICE_RECOVERS } from './service-monitor.ts';
 import type { World } from '../../scenario/run/world.ts';
 import { formatDuration } from '../../scenario/spec/units.ts';
 import { quoteLogLine } from '../activity/service-notes.ts';
 import type { FollowUps } from '../../scenario/run/follow-up.ts';
 import { withProperties } from '../../scenario/run/run-metrics.ts';
 import { EXITS } from '../../scenario/run/service-results.ts';
+import { SERVICE_RECOVERS } from '../../scenario/model/property-names.ts';
 
 // A worker has no port that shows whether it recovered. If it exits after a restart, it has either
 // failed to recover or it is a script that has finished. Only a run without faults can tell which.

@@ -7,7 +7,12 @@ import type { World } from '../../scenario/run/world.ts';
 import { isRead, isServed, NOT_FOUND, stripQuery } from '../activity/request-kinds.ts';
 import { expectsFailureOf } from './expected-failures.ts';
 import { adviseOnFailedRequests } from './request-advice.ts';
-import { mergeRoutes, NO_RESPONSE, PENDING, type RouteCount } from './route-counts.ts';
+import {
+  mergeRoutes,
+  NO_RESPONSE,
+  PENDING,
+  type RouteCount,
+} from '../../scenario/run/route-counts.ts';
 import { ServiceActivity, type Request, type Traffic } from '../activity/service-activity.ts';
 import { canFaultsExplain } from '../../scenario/checks/history-checks.ts';
 

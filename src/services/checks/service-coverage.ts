@@ -1,9 +1,12 @@
 import { READS } from '../../checker/index.ts';
 import type { NodeActivity } from '../runtime/index.ts';
 import type { CheckResult } from '../../scenario/checks/check-result.ts';
-import { adviseOnDeclaring } from './expected-failures.ts';
 import { adviseOnFailedRequests } from './request-advice.ts';
-import { describeFailingRoutes, listFailingRoutes } from './route-counts.ts';
+import {
+  describeFailingRoutes,
+  listFailingRoutes,
+  adviseOnDeclaring,
+} from '../../scenario/run/route-counts.ts';
 import { countRoutes, isExpectedToFail } from './routes.ts';
 import {
   isPreparation,
@@ -20,7 +23,7 @@ import {
   type Traffic,
 } from '../activity/service-activity.ts';
 import { quoteLogLine } from '../activity/service-notes.ts';
-import { countRequests, formatRequestCounts } from './service-summary.ts';
+import { countRequests } from './service-summary.ts';
 import {
   findRedirectedWrites,
   findUncalledServices,
@@ -29,6 +32,7 @@ import {
 } from './unhandled-requests.ts';
 import type { World } from '../../scenario/run/world.ts';
 import { canFaultsExplain } from '../../scenario/checks/history-checks.ts';
+import { formatRequestCounts } from '../../scenario/run/request-counts.ts';
 
 /** One thing that a run of services has to achieve before its pass means anything. */
 export interface CoverageCheck {

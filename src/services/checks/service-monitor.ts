@@ -30,14 +30,15 @@ import { Restarter } from '../lifecycle/restarter.ts';
 import { findFinalExit, nameService, ServiceActivity } from '../activity/service-activity.ts';
 import { quoteLogLine } from '../activity/service-notes.ts';
 import { formatDuration } from '../../scenario/spec/units.ts';
-import { PROPERTY_ALIASES } from '../../util/index.ts';
 import { REQUESTS_ATOMIC } from '../../scenario/model/experiment.ts';
-import { NO_HUNG_REQUESTS, NO_DUPLICATE_SIDE_EFFECTS } from '../../scenario/model/property-names.ts';
+import {
+  NO_HUNG_REQUESTS,
+  NO_DUPLICATE_SIDE_EFFECTS,
+  SERVICE_RECOVERS,
+} from '../../scenario/model/property-names.ts';
 import type { Kernel } from '../lifecycle/service-runtime.ts';
 import type { Evidence } from '../../scenario/run/evidence.ts';
 import { DOES_NOT_LISTEN, EXITS, RESPONSES_METRIC } from '../../scenario/run/service-results.ts';
-
-export const SERVICE_RECOVERS = PROPERTY_ALIASES['service-recovers'];
 
 const invariant = (name: string, statement: string): InvariantDefinition => ({
   name,

@@ -26,7 +26,7 @@ import { checkNodeNames, expandNames } from '../../scenario/compile/node-names.t
 import { findAgreement } from '../../scenario/model/consistency-levels.ts';
 import { createBuilders, listNodeNames } from '../../scenario/model/node-source.ts';
 import { SUITE_TAG } from '../../scenario/model/scenario.ts';
-import { toRunSubject, type RunSubject } from '../../scenario/model/subject.ts';
+import { toRunSubject, type RunSubject, toDefinition } from '../../scenario/model/subject.ts';
 import { isSqlServer } from '../lifecycle/server-states.ts';
 import { createServiceWatchdog, runtime } from '../lifecycle/service-runtime.ts';
 import type { Problems } from '../../scenario/spec/problems.ts';
@@ -40,6 +40,10 @@ import type { WorkloadOptions } from './adapter-options.ts';
 import { compileServiceHosts } from './hosts.ts';
 import { createSupervision } from './services-subject.ts';
 import { createServiceNodes, resolveEntry, type ServiceNodes } from './services.ts';
+import type { CampaignSubject } from '../../search/campaign/campaign-subject.ts';
+import { ADAPTER_SEARCH, ADAPTER_ADVICE, STICKY_SESSIONS } from '../adapters/search-and-advice.ts';
+import { AdapterRuns } from '../adapters/adapter-runs.ts';
+import { findChoices } from '../adapters/choices.ts';
 
 interface Definition
   extends WorkloadOptions, Pick<ServiceOptions, 'services' | 'hosts' | 'clients'> {
@@ -68,7 +72,7 @@ export function createAdapterSimulation(
   definition: Definition,
   spec: WrittenSpec,
   problems: Problems,
-): { protocol: RunSubject; scenario: ScenarioFile } {
+): { protocol: ProtocolDefinition; scenario: ScenarioFile } {
   const adapter = definition.adapter!;
   const services = createServiceNodes(omit(definition, 'clients'), definition.notes);
   runtime.startLoading();
@@ -94,7 +98,7 @@ export function createAdapterSimulation(
   checkNodeNames(scenario, problems);
   const { servers, clients } = compileSpec(scenario, subject, problems);
   addPublicNames([scenario.name, ...servers, ...clients]);
-  return { protocol: subject, scenario };
+  return { protocol: toDefinition(subject), scenario };
 }
 
 function createDocument(
@@ -157,28 +161,36 @@ function createDocument(
   };
 }
 
-function createSubject(parts: Parts): RunSubject {
+function createSubject(parts: Parts): RunSubject & CampaignSubject {
   const { definition, settings, services } = parts;
   const { plan, clusters = [], httpMocks = [] } = services;
+  const subject = toRunSubject(createProtocol(parts));
+  const isStore = settings.contract === 'store';
   return {
-    ...omit(toRunSubject(createProtocol(parts)), 'definition'),
-    adapter: {
-      contract: settings.contract,
+    ...omit(subject, 'definition'),
+    contract: {
+      name: settings.contract,
       suites: CONTRACTS[settings.contract].suites,
       choices: parts.contract.choices ?? CONTRACTS[settings.contract].choices,
-      agreement: findAgreement(definition.promises ?? ['linearizable']),
-      valueRules: parts.contract.valueRules,
-      ...(settings.admin !== undefined && {
-        admin: {
-          offers: settings.admin,
-          writes: listFinalWrites(settings),
-          services: listNodeNames(services.nodes),
-          getTimeoutUs: (config) => (config as AdapterConfig).timeoutUs,
-        },
-      }),
-      throwMistake: throwAdapterMistake,
-      createExitRules: (simulation, options) => new AdapterExits(simulation, settings, options),
     },
+    findChoices,
+    agreement: findAgreement(definition.promises ?? ['linearizable']),
+    valueRules: parts.contract.valueRules,
+    admin: settings.admin && {
+      offers: settings.admin,
+      writes: listFinalWrites(settings),
+      services: listNodeNames(services.nodes),
+      getTimeoutUs: (config) => (config as AdapterConfig).timeoutUs,
+    },
+    throwMistake: throwAdapterMistake,
+    createExitRules: (simulation, options) => new AdapterExits(simulation, settings, options),
+    isOpaque: true,
+    // The servers of a lock are services, which report no leader.
+    isLeaderless: subject.lockTimeline !== undefined,
+    searchSettings: { ...ADAPTER_SEARCH, mayReportLeaders: isStore },
+    advice: { ...ADAPTER_ADVICE, ...(isStore && { movedClient: STICKY_SESSIONS }) },
+    tallies: { countsSkips: true },
+    createRuns: () => new AdapterRuns(),
     serviceNodes: settings.programNodes,
     setupNodes: plan?.setupNodes ?? [],
     hasCalendar: true,

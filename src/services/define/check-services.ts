@@ -1,7 +1,8 @@
 import { checkKeys, describeValue, type KeySet } from '../../util/index.ts';
 import { LIFECYCLE_KEYS, MAX_SERVERS, type Service } from '../project/index.ts';
-import { type ClientFile, type ServiceOptions, MAX_CLIENTS } from '../spec/service-options.ts';
+import { type ClientFile, type ServiceOptions } from '../spec/service-options.ts';
 import { countNodes, findNameCollision } from '../lifecycle/clusters.ts';
+import { MAX_CLIENTS } from '../../scenario/model/node-source.ts';
 
 export const SERVICE_OPTION_KEYS: KeySet<ServiceOptions & { compose: unknown }> = {
   compose: true,

@@ -3,12 +3,7 @@ import { fileURLToPath } from 'node:url';
 
 import { isMapping, ScenarioError, suggest } from '../../util/index.ts';
 import { checkServices } from './check-services.ts';
-import {
-  countNodes,
-  listMembers,
-  listReplicaHosts,
-  withSentinels,
-} from '../lifecycle/clusters.ts';
+import { countNodes, listMembers, listReplicaHosts, withSentinels } from '../lifecycle/clusters.ts';
 import {
   composeOptionsSchema,
   findCommandError,

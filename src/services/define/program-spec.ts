@@ -118,7 +118,7 @@ export function createDocument(
   const hasFiles = Object.values(services).some((source) => typeof source !== 'function');
   const stored = resolveDefaultProfile(
     splitFaults(toStoredNames(spec, problems), problems),
-    hasFiles,
+    hasFiles ? 'services' : 'nodes',
   );
   return { name, title, protocol: name, topology, ...stored };
 }

@@ -1,8 +1,8 @@
-// Assembles the checks of services, which `scenario/services` implements, for the subject of a run.
+// Assembles what the subject of nodes, and that of services, supply to the core.
 
 import type { RunNote } from '../../sim/index.ts';
 import type { CheckResult } from '../../scenario/checks/check-result.ts';
-import type { ServiceChecks } from '../../scenario/checks/service-checks.ts';
+import type { ServiceChecks, CheckedSubject } from '../../scenario/checks/service-checks.ts';
 import { REQUESTS_ATOMIC } from '../../scenario/model/experiment.ts';
 import type { Scenario } from '../../scenario/model/scenario.ts';
 import type { FollowUps } from '../../scenario/run/follow-up.ts';
@@ -14,22 +14,32 @@ import { listServiceNotes } from '../activity/service-notes.ts';
 import { createAutoSchedule } from '../auto/auto-schedule.ts';
 import { countAttempts } from '../checks/client-attempts.ts';
 import { awaitPorts } from '../checks/former-ports.ts';
-import {
-  checkExitsAfterRestart,
-  listExitsAfterRestart,
-} from '../checks/restarted-workers.ts';
+import { checkExitsAfterRestart, listExitsAfterRestart } from '../checks/restarted-workers.ts';
 import { checkClientExits, checkServiceCoverage } from '../checks/service-coverage.ts';
-import { startExperiment } from '../experiments/run-experiment.ts';
+import { startExperiment, findExperiment } from '../experiments/run-experiment.ts';
 import { finishServices, isFinishing } from '../invariants/phase.ts';
 import { findInvariantRun } from '../invariants/run-state.ts';
 import { checkUserInvariants } from '../invariants/verdicts.ts';
 import { FaultFreeCheck } from '../fault-tolerance/fault-free-check.ts';
-import { observeForChecks } from '../fault-tolerance/observations.ts';
+import { observeForChecks, recordCallSites } from '../fault-tolerance/observations.ts';
 import { listAwaitedChecks, ResilienceChecks } from '../fault-tolerance/verdicts.ts';
 import { findPlannedRun } from '../planned-runs/find-run.ts';
-import { RuleMonitor } from './rule-monitor.ts';
+import { RuleMonitor } from '../checks/rule-monitor.ts';
+import { countRoutes } from '../checks/routes.ts';
+import { summarizeServices } from '../checks/service-summary.ts';
+import { PEER_NODES } from '../../scenario/model/subject.ts';
+import { NODE_TALLIES, SERVICE_TALLIES } from '../campaign/tallies.ts';
+import { CachedPackageRuns } from '../campaign/cached-package-runs.ts';
+import type { CampaignSubject } from '../../search/campaign/campaign-subject.ts';
+import { buildStory } from '../explain-services/build-story.ts';
+import { RoleTracker } from '../../scenario/model/roles.ts';
+import { listExperiments } from '../experiments/plan-experiments.ts';
+import { ServiceRuns } from '../shrink/service-runs.ts';
+import type { ShrinkableSubject } from '../../search/shrink/shrinker.ts';
+import { getPlan } from '../planned-runs/plan.ts';
+import { attributeFiles } from '../planned-runs/changed-sites.ts';
 
-export const SERVICE_CHECKS: ServiceChecks = {
+const SERVICE_CHECKS: ServiceChecks = {
   startExperiment,
   chooseFaults,
   observe,
@@ -43,6 +53,50 @@ export const SERVICE_CHECKS: ServiceChecks = {
   checkCoverage,
   listNotes,
   followUp: followUpServices,
+  summarize: summarizeServices,
+  countRoutes,
+};
+
+type Members = typeof PEER_NODES &
+  Pick<CheckedSubject, 'serviceChecks' | 'isSlow' | 'planner' | 'searchSettings' | 'advice'> &
+  CampaignSubject &
+  ShrinkableSubject;
+
+/** User-defined nodes may have servers and clients around them. */
+export const NODE_MEMBERS: Members = {
+  ...PEER_NODES,
+  serviceChecks: SERVICE_CHECKS,
+  tallies: NODE_TALLIES,
+  createRuns: () => new CachedPackageRuns(),
+};
+
+/** A run starts Node.js processes, which costs far more than its events. */
+export const SERVICE_MEMBERS: Members = {
+  ...NODE_MEMBERS,
+  serviceChecks: {
+    ...SERVICE_CHECKS,
+    storyteller: {
+      prepare: recordCallSites,
+      canExplain: ({ simulation }) => ServiceActivity.find(simulation) !== null,
+      explain: buildStory,
+    },
+  },
+  createRoles: (hosts) => new RoleTracker(hosts, false),
+  isSlow: true,
+  defaultProfile: 'services',
+  planner: { getPlan, findPlannedRun, listExperiments, findExperiment, attributeFiles },
+  tallies: SERVICE_TALLIES,
+  createShrinker: () => new ServiceRuns(),
+  searchSettings: {
+    maxShrinkRuns: 50,
+    maxShrinkEvents: Infinity,
+    maxNearbyRuns: 12,
+    variesOnlyFaults: true,
+  },
+  advice: {
+    changedHash:
+      'A run can also differ if you start it in another folder of the project, or if its client sends an absolute path.',
+  },
 };
 
 function observe(world: World): void {

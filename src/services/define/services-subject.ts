@@ -1,9 +1,14 @@
 // Overview: This folder turns `simulation()`, `simulate()` and services files into scenarios.
 // services.ts converts their services to nodes, this file makes a subject of the nodes, and
-// service-checks.ts gives it the checks of services/.
+// service-checks.ts gives it what the core needs to check, search and explain its runs.
 
 import type { Consistency, Model, ModelName } from '../../checker/index.ts';
-import { fillDefaults, type ClientContext, type ServerContext } from '../../protocols/index.ts';
+import {
+  fillDefaults,
+  type ClientContext,
+  type ServerContext,
+  withDocumentedNames,
+} from '../../protocols/index.ts';
 import { IncarnationEnv, type NodeProgram } from '../../sim/index.ts';
 import { SERVICE_INVARIANTS } from '../checks/service-monitor.ts';
 import {
@@ -17,11 +22,11 @@ import { prepareJobs } from '../lifecycle/prepared-jobs.ts';
 import { Supervisor } from '../lifecycle/supervisor.ts';
 import type { ServiceNodes } from './services.ts';
 import { createServiceWatchdog, runtime } from '../lifecycle/service-runtime.ts';
-import { instantiateRules, RuleMonitor, type RuleSet } from './rule-monitor.ts';
-import { PEER_NODES, type ServicesSubject } from '../../scenario/model/subject.ts';
+import { instantiateRules, RuleMonitor, type RuleSet } from '../checks/rule-monitor.ts';
+import { type RunSubject } from '../../scenario/model/subject.ts';
 import { mapValues } from '../../util/index.ts';
 import type { CheckedSubject } from '../../scenario/checks/service-checks.ts';
-import { SERVICE_CHECKS } from './service-checks.ts';
+import { NODE_MEMBERS, SERVICE_MEMBERS } from './service-checks.ts';
 
 /** A planted bug: faulty versions of some nodes, which show whether the rules detect it. */
 export interface PlantedNodes {
@@ -51,16 +56,17 @@ export function createServicesSubject(definition: ServicesDefinition): CheckedSu
   const setupNodes = plan?.setupNodes ?? [];
   const startNode = createNodeStarter(definition);
   return {
-    ...fillDefaults<RuleMonitor>({
-      name,
-      ...(model !== undefined && { model }),
-      operations: [],
-      createServer: startNode,
-      createClient: (context) => Object.assign(startNode(context), { perform: () => undefined }),
-    }),
-    ...PEER_NODES,
+    ...withDocumentedNames(
+      fillDefaults<RuleMonitor>({
+        name,
+        ...(model !== undefined && { model }),
+        operations: [],
+        createServer: startNode,
+        createClient: (context) => Object.assign(startNode(context), { perform: () => undefined }),
+      }),
+    ),
+    ...(watched === undefined ? NODE_MEMBERS : SERVICE_MEMBERS),
     ...(model === null && { withoutModel: () => 'note' }),
-    kind: watched === undefined ? 'nodes' : 'services',
     isBuiltIn: false,
     needsTrace: watched !== undefined,
     hasEventualChecks: (monitor) => monitor?.hasEventualRules === true,
@@ -70,11 +76,10 @@ export function createServicesSubject(definition: ServicesDefinition): CheckedSu
     hasCalendar: definition.hasCalendar ?? false,
     httpMocks: definition.httpMocks ?? [],
     clusters,
-    fixedNodes: [...listRequiredNodes(nodes), ...setupNodes],
+    requiredNodes: [...listRequiredNodes(nodes), ...setupNodes],
     ...(plan !== undefined && { supervise: createSupervision(plan, definition) }),
-    ...(promises !== undefined && { promises: () => promises }),
-    serviceChecks: SERVICE_CHECKS,
-    watchdog: () => createServiceWatchdog(programs),
+    ...(promises !== undefined && { consistency: () => promises }),
+    createWatchdog: () => createServiceWatchdog(programs),
     createMonitor: (_servers, _config, _nameOf, report, nowUs) =>
       new RuleMonitor(definition, names, report, nowUs, watched, setupNodes),
     onEvent: (monitor) => {
@@ -86,8 +91,8 @@ export function createServicesSubject(definition: ServicesDefinition): CheckedSu
     onNodeChange: (monitor, node, change) => {
       if (change === 'crash') monitor.onCrash(node);
     },
-    unfinished: (monitor) => monitor.unfinished(),
-    judgeEnd: (monitor) => monitor.services?.checkEnd() ?? [],
+    listPending: (monitor) => monitor.unfinished(),
+    checkRun: (monitor) => monitor.services?.checkEnd() ?? [],
     figures: (monitor) => monitor.services?.measure() ?? [],
     invariants: [
       ...rules.map((rule) => ({ name: rule, statement: rule, source: name })),
@@ -132,7 +137,7 @@ function createNodeStarter(definition: ServicesDefinition): (context: NodeContex
 export function createSupervision(
   plan: LifecyclePlan,
   { nodes, bugs = {} }: ServicesDefinition,
-): NonNullable<ServicesSubject['supervise']> {
+): NonNullable<RunSubject['supervise']> {
   const replaced = Object.values(bugs).flatMap((bug) => Object.keys(bug.nodes));
   const fixed = Object.entries(nodes).filter(([name]) => !replaced.includes(name));
   const builders = createBuilders(Object.fromEntries(fixed));

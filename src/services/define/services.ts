@@ -26,11 +26,7 @@ import { describeOmissions, resolveServiceCommand, type Service } from '../proje
 import type { MonitoredNodes } from '../checks/service-monitor.ts';
 import { createCheckSource, type CheckSource } from '../invariants/parse-checks.ts';
 import { registerDefinition } from '../lifecycle/job-cache.ts';
-import {
-  createLifecyclePlan,
-  createProbeNodes,
-  type LifecyclePlan,
-} from '../lifecycle/plan.ts';
+import { createLifecyclePlan, createProbeNodes, type LifecyclePlan } from '../lifecycle/plan.ts';
 import { isHttpMock, isServer, registerServer } from '../lifecycle/server-states.ts';
 import { getSetupData, isSetupRequested } from '../lifecycle/setup-data.ts';
 import {
@@ -71,9 +67,7 @@ export interface ServiceNodes {
 const CLIENT = 'client';
 
 /** Runs the user's invariants on the node of a client. */
-const checker = new OnDemand(() =>
-  import('../invariants/checker.ts').catch(rejectRuntime),
-);
+const checker = new OnDemand(() => import('../invariants/checker.ts').catch(rejectRuntime));
 
 function loadRuntime(): void {
   runtime.startLoading();

@@ -1,11 +1,15 @@
-import type { EndedRun } from '../../protocols/index.ts';
 import { factText } from '../../checker/index.ts';
 import type { NodeProgram, TraceLevel } from '../../sim/index.ts';
 import { checkKeys, mapValues, type KeySet } from '../../util/index.ts';
 import { ENDS, FAULTS_TOOK_EFFECT, LIVENESS } from '../../scenario/model/property-names.ts';
 import type { NodeSources } from '../../scenario/model/node-source.ts';
 import { addMapView, type OlderSpec } from '../../scenario/compile/older-spellings.ts';
-import { checkRules, type Rule, type Rules, type RunningSimulation } from '../../scenario/spec/rules.ts';
+import {
+  checkRules,
+  type Rule,
+  type Rules,
+  type RunningSimulation,
+} from '../../scenario/spec/rules.ts';
 import {
   compileProgram,
   createDocument,
@@ -15,14 +19,15 @@ import {
   type EntryPoint,
 } from './program-spec.ts';
 import type { SimulationSpec } from '../../scenario/spec/simulation-spec.ts';
-import { getOutcome, type PropertyResult, type RunResult } from '../../scenario/run/run-result.ts';
+import { getOutcome, type RunResult } from '../../scenario/run/run-result.ts';
 import { runScenario, runScenarioAsync } from '../../scenario/runner/run.ts';
 import type { RunOptions } from '../../scenario/run/run-options.ts';
 import type { Scenario } from '../../scenario/model/scenario.ts';
 import { UnsupportedFeatureError } from '../../scenario/run/unsupported-feature-error.ts';
 import { createServicesSubject } from './services-subject.ts';
-import { instantiateRules } from './rule-monitor.ts';
+import { instantiateRules } from '../checks/rule-monitor.ts';
 import { HISTORY_OPTION_KEYS, toStoredDefinition, type HistoryOptions } from './history-options.ts';
+import type { SimulatedRun } from '../../scenario/run/simulated-run.ts';
 
 /** {@link Rules} whose argument is also the map of running programs, as in earlier releases. */
 type MapRules = Readonly<
@@ -74,26 +79,6 @@ const SIMULATE: EntryPoint = {
 
 /** The programs that are running, by node name. A node that is down has no entry. */
 export type RunningNodes = ReadonlyMap<string, NodeProgram>;
-
-/** The first violation of a rule in a `simulate()` run, and when it happened. */
-export interface BrokenInvariant {
-  readonly name: string;
-  readonly sentence: string;
-  readonly event: number;
-  readonly timeUs: number;
-}
-
-/** The result of `simulate()`. Pass it to `evaluate()` for the verdicts. */
-export interface SimulatedRun extends EndedRun {
-  /** The nodes' names, by id. */
-  readonly nodes: readonly string[];
-  /** The names of the `always` and `eventually` rules. */
-  readonly always: readonly string[];
-  /** The first rule that was violated, or null. */
-  readonly broken: BrokenInvariant | null;
-  /** The verdict on each property. Missing while the run is still being checked. @internal */
-  readonly verdicts?: readonly PropertyResult[];
-}
 
 /**
  * Runs your nodes once in a simulated network, and returns the result. The same options give the

@@ -1,8 +1,10 @@
 // Runs the user's simulation with its services and `setup`, but with discovery as its only client.
 
-import type { RunResult, ServiceClient, SimulationDefinition } from '../../scenario/index.ts';
+import type { RunResult } from '../../scenario/index.ts';
 import type { Simulation } from '../../sim/index.ts';
 import { runGenerated, type StartFailure } from './generated-run.ts';
+import type { ServiceClient } from '../spec/service-options.ts';
+import type { SimulationDefinition } from '../define/define-simulation.ts';
 
 const HOOK = 'splitbrain.discovery';
 

@@ -1,10 +1,5 @@
 import type { Api, RecordedApi, SeedUser } from '../project/index.ts';
-import {
-  quoteLog,
-  ServiceActivity,
-  type RunResult,
-  type ServiceClient,
-} from '../../scenario/index.ts';
+import { type RunResult } from '../../scenario/index.ts';
 import { isClearSuccess } from '../wire/index.ts';
 import { CallLog, type Simulation } from '../../sim/index.ts';
 import { reportPhase } from '../../util/index.ts';
@@ -23,6 +18,9 @@ import { LiveSession } from './sessions/live-session.ts';
 import type { SentRequest, Session } from './sessions/session.ts';
 import { proposeSuccessRules } from './success-proposals.ts';
 import type { Unsupported } from './unsupported-operations.ts';
+import { quoteLog } from '../activity/service-notes.ts';
+import { ServiceActivity } from '../activity/service-activity.ts';
+import type { ServiceClient } from '../spec/service-options.ts';
 
 export const MAX_OPERATIONS = 120;
 /** The simulated time that a service may take to listen after its set-up. */

@@ -5,18 +5,18 @@ import { pathToFileURL } from 'node:url';
 
 import {
   compileSource,
-  limitStartAttempts,
   runScenarioAsync,
   SetupError,
   SetupHookError,
-  waitForServices,
   type RunResult,
   type Scenario,
-  type SimulationModule,
   type World,
 } from '../../scenario/index.ts';
 import { importFile } from '../testing/index.ts';
 import { toError } from '../../util/index.ts';
+import { limitStartAttempts } from '../lifecycle/start-up.ts';
+import { waitForServices } from '../lifecycle/service-runtime.ts';
+import type { SimulationModule } from '../define/define-simulation.ts';
 
 const MAX_START_ATTEMPTS = 2;
 

@@ -1,9 +1,9 @@
 // Guesses which requests to a mock only ask a question. `init` writes the guess into the simulation,
 // where the user can see it: no check exempts a request by its name.
 
-import { ServiceActivity } from '../../scenario/index.ts';
 import { CallLog, type Simulation } from '../../sim/index.ts';
 import { groupBy } from '../../util/index.ts';
+import { ServiceActivity } from '../activity/service-activity.ts';
 
 /** Only the whole last segment counts, because `/check-out` and `/quotes/1/accept` have effects. */
 const QUESTION =

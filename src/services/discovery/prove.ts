@@ -1,12 +1,10 @@
-import {
-  isSuccessfulRequest,
-  listExperiments,
-  ServiceActivity,
-  type World,
-} from '../../scenario/index.ts';
+import { type World } from '../../scenario/index.ts';
 import { onNextMacrotask } from '../../sim/index.ts';
 import { runGenerated, withGenerated } from './generated-run.ts';
 import { getOperationName, toHttp, type Template } from './learn/template.ts';
+import { listExperiments } from '../experiments/plan-experiments.ts';
+import { ServiceActivity } from '../activity/service-activity.ts';
+import { isServed } from '../activity/request-kinds.ts';
 
 /** The results of one operation when several clients replayed the plan on a fresh system. */
 export interface ReplayCount {
@@ -51,7 +49,7 @@ export async function proveClient(
     const name = getOperationName(template);
     const count = counts.get(name) ?? { succeeded: 0, failures: [] };
     counts.set(name, count);
-    if (isSuccessfulRequest(request, [])) count.succeeded += 1;
+    if (isServed(request, [])) count.succeeded += 1;
     else count.failures.push(request.status);
   }
   return { counts, setupError };

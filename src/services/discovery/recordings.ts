@@ -1,9 +1,10 @@
 // Replays the recordings of `--requests`, as the generated `setup` will.
 
 import { hasCredentials, mergeSessions, type RecordedApi, type Replay } from '../project/index.ts';
-import { replayFile, type ServiceClient } from '../../scenario/index.ts';
 import { toError } from '../../util/index.ts';
 import { getAt } from './learn/template.ts';
+import { replayFile } from '../lifecycle/replay.ts';
+import type { ServiceClient } from '../spec/service-options.ts';
 
 export interface ReplayedRecordings {
   /** The operations of each recording. */

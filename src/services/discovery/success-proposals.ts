@@ -1,7 +1,7 @@
-import { ServiceActivity } from '../../scenario/index.ts';
 import { proposeCondition } from '../wire/index.ts';
 import { CallLog, type Simulation } from '../../sim/index.ts';
 import { groupBy } from '../../util/index.ts';
+import { ServiceActivity } from '../activity/service-activity.ts';
 
 /** Returns the source of a `succeeded` function for each service that seems to lack one. */
 export function proposeSuccessRules(simulation: Simulation | undefined): Map<string, string> {

@@ -1,6 +1,10 @@
 // Plans a fault at each call of a write, and of the background work that it sets off.
 
-import { REQUESTS_ATOMIC, SQLITE_COMMIT, type Interruption } from '../../scenario/model/experiment.ts';
+import {
+  REQUESTS_ATOMIC,
+  SQLITE_COMMIT,
+  type Interruption,
+} from '../../scenario/model/experiment.ts';
 import { isBookkeeping, mayWrite } from './call-relations.ts';
 import { choose, chooseCall, MAX_CALLS, toCandidate, type Candidate } from './candidate.ts';
 import type { Job } from './jobs.ts';

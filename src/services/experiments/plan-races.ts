@@ -1,7 +1,11 @@
 // Plans the overlaps of requests that touch the same data.
 
 import type { Call } from '../../sim/index.ts';
-import { REQUESTS_LINEARIZABLE, type CallChoice, type Race } from '../../scenario/model/experiment.ts';
+import {
+  REQUESTS_LINEARIZABLE,
+  type CallChoice,
+  type Race,
+} from '../../scenario/model/experiment.ts';
 import { getStatus } from '../fault-tolerance/service-state.ts';
 import {
   conflicts,

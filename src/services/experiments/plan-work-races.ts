@@ -1,7 +1,11 @@
 // Plans the overlaps of background work with requests, with other work, and with itself.
 
 import type { Call } from '../../sim/index.ts';
-import { REQUESTS_LINEARIZABLE, type CallChoice, type Race } from '../../scenario/model/experiment.ts';
+import {
+  REQUESTS_LINEARIZABLE,
+  type CallChoice,
+  type Race,
+} from '../../scenario/model/experiment.ts';
 import {
   conflictsInKind,
   conflictsOnKey,

@@ -1,6 +1,11 @@
+// Overview: Explains the failure of a run with services as a bug report. `report/replay-story.ts` repeats
+// the run with its calls and source lines. `lead.ts` finds what the failed check read, and
+// `slice.ts` walks backwards from there. `causes/` looks for the decisive event in that slice,
+// `select-calls.ts` and `select-events.ts` choose the rows around it, and `steps.ts` puts them in
+// order. The story states only what the run recorded.
+
 import { toRelativeFrame } from '../../report/text/property-text.ts';
 import {
-  findInvariantRun,
   NO_EXCEPTIONS,
   listUserFrames,
   type PropertyResult,
@@ -17,7 +22,8 @@ import { selectCalls } from './select-calls.ts';
 import { selectEvents, type StoryEvents } from './select-events.ts';
 import { findSlice, type Slice } from './slice.ts';
 import { createSteps } from './steps.ts';
-import type { FailureStory, SourceLine, StoryStep } from '../../report/failure-story.ts';
+import type { FailureStory, SourceLine, StoryStep } from '../../scenario/run/failure-story.ts';
+import { findInvariantRun } from '../invariants/run-state.ts';
 
 const MAX_SOURCE_LENGTH = 200;
 

@@ -1,4 +1,4 @@
-import type { Call } from '../../sim/index.ts';
+import { type Call, getRequestText } from '../../sim/index.ts';
 
 /** An id or a value that a failure names, and that calls may mention. */
 export interface Clue {
@@ -71,10 +71,6 @@ export function containsValue(text: string, value: string): boolean {
     if (!/[\w.$-]/.test(before) && !/^(?:[\w-]|\.\d| (?:rows?|bytes?)\b)/.test(after)) return true;
   }
   return false;
-}
-
-export function getRequestText({ text, body }: Call): string {
-  return body === null ? text : `${text} ${body}`;
 }
 
 /** Returns the response without an HTTP status, which is never the user's value. */

@@ -7,7 +7,7 @@ import {
 } from '../../scenario/index.ts';
 import { formatCount } from '../../report/text/format.ts';
 import { shortenFrame } from '../../report/text/property-text.ts';
-import type { FailureStory } from '../../report/failure-story.ts';
+import type { FailureStory } from '../../scenario/run/failure-story.ts';
 
 /** Reasons that only say what the diagram shows. */
 const REPLACED_REASONS = [

@@ -2,16 +2,15 @@ import { listFactValues } from '../../util/index.ts';
 import {
   NO_EXCEPTIONS,
   NO_HUNG_REQUESTS,
-  SERVICE_RECOVERS,
   WORKERS_RECOVER,
   type PropertyResult,
   isReferenceTo,
+  SERVICE_RECOVERS,
 } from '../../scenario/index.ts';
-import { SOCKET, type Call, type NodeId } from '../../sim/index.ts';
+import { SOCKET, type Call, type NodeId, getRequestText } from '../../sim/index.ts';
 import { findOperationRows } from '../../report/trace/operation-rows.ts';
 import {
   extractClues,
-  getRequestText,
   isDistinctive,
   isIdentifier,
   mentions,

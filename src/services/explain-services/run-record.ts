@@ -1,9 +1,4 @@
-import {
-  findInvariantRun,
-  getServerName,
-  ServiceActivity,
-  type RunResult,
-} from '../../scenario/index.ts';
+import { type RunResult } from '../../scenario/index.ts';
 import {
   CallLog,
   Kind,
@@ -18,6 +13,9 @@ import {
 import { isRedirection } from '../../services/wire/index.ts';
 import { SpanLog } from '../../report/trace/fault-spans.ts';
 import { containsValue } from './clues.ts';
+import { findInvariantRun } from '../invariants/run-state.ts';
+import { getServerName } from '../fault-tolerance/service-state.ts';
+import { ServiceActivity } from '../activity/service-activity.ts';
 
 export type IndexedRow = TraceRow & { readonly index: number };
 

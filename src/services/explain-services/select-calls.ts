@@ -1,8 +1,7 @@
-import { isWrite, type Call } from '../../sim/index.ts';
+import { isWrite, type Call, getRequestText } from '../../sim/index.ts';
 import { groupBy } from '../../util/index.ts';
 import { listSlowingFaults } from './call-faults.ts';
 import type { Explanation } from './causes/explain.ts';
-import { getRequestText } from './clues.ts';
 import { changesData, hasTakenEffect } from './data-flow.ts';
 import { getEndEvent, getRoot, hasFailed, isMessage } from './run-record.ts';
 import { listSubscriptions } from './service-history.ts';

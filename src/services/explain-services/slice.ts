@@ -1,7 +1,6 @@
-import { isWrite, type Call, type NodeId } from '../../sim/index.ts';
+import { isWrite, type Call, type NodeId, getRequestText } from '../../sim/index.ts';
 import {
   extractUniqueIds,
-  getRequestText,
   getResponseText,
   isIdentifier,
   mentions,

@@ -1,15 +1,9 @@
-import { isSqlStatement } from '../../scenario/index.ts';
-import { getRequestText } from './clues.ts';
 import type { IndexedRow, RunRecord } from './run-record.ts';
-import { CRASH_CAUSES, type Call } from '../../sim/index.ts';
+import { CRASH_CAUSES, type Call, isSqlStatement } from '../../sim/index.ts';
 
 const MAX_LOST_RESPONSE_LENGTH = 20;
-const SQL_TABLE = /^(?:\w+(?: ignore)? into|update|delete from|select\b.*?\bfrom) +([\w.]+)/i;
-const ENDINGS = { reset: 'was reset', closed: 'was closed', timeout: 'timed out' } as const;
 
-export function describeRequest(call: Call): string {
-  return isSqlStatement(call) ? simplifySql(call.text) : getRequestText(call);
-}
+const ENDINGS = { reset: 'was reset', closed: 'was closed', timeout: 'timed out' } as const;
 
 /** Whether the end of the call's text matters as much as its start. */
 export function isQuery(call: Call): boolean {
@@ -53,34 +47,4 @@ export function describeExit(run: RunRecord, { node, event, a: cause }: IndexedR
   const { signal, code } = activity?.exitStatuses.get(event) ?? {};
   if (signal !== undefined) return `was ended by ${signal}`;
   return code === undefined ? 'exited' : `exited with code ${code}`;
-}
-
-/**
- * Rewrites a statement as a person would type it: with its parameters in place, and without the
- * quotes, table prefixes and column lists that an ORM adds.
- */
-export function simplifySql(text: string): string {
-  const [, sql = text, list] = /^(.*) \[((?:'.*'|[^[\]'])*)\]$/.exec(text) ?? [];
-  const parameters = list?.match(/'.*?'(?=, |$)|[^, ][^,]*/g) ?? [];
-  let position = 0;
-  let isComplete = true;
-  const simple = sql
-    .replaceAll(/'[^']*'|["`](\w+)["`]/g, (literal, name?: string) => name ?? literal)
-    .replaceAll(/'[^']*'|\$(\d+)|\?/g, (match, number?: string) => {
-      if (match.startsWith("'") || list === undefined) return match;
-      const parameter = parameters[number === undefined ? position++ : Number(number) - 1];
-      isComplete &&= parameter !== undefined;
-      return parameter ?? match;
-    })
-    .replace(/^(select) [^()']{60,}? (from) /i, '$1 ... $2 ')
-    .replace(/^(insert into [\w.]+) \([^()]{60,}\)/i, '$1 (...)')
-    .replace(/ returning [^()']{24,}$/i, '');
-  const table = / join /i.test(simple) ? undefined : SQL_TABLE.exec(simple)?.[1];
-  const short =
-    table === undefined
-      ? simple
-      : simple.replaceAll(` ${table}.`, ' ').replaceAll(`(${table}.`, '(');
-  // The call log cuts a long statement off, which can remove its placeholders.
-  const isCut = sql.endsWith('...') || !/\$\d|\?/.test(sql);
-  return list !== undefined && (isCut || !(isComplete as boolean)) ? `${short} [${list}]` : short;
 }

@@ -4,7 +4,14 @@ import {
   formatRequest,
   STATUS_NAMES,
 } from '../../history/index.ts';
-import { CRASH, getFaultDefinition, type Call, type NodeId, type Point } from '../../sim/index.ts';
+import {
+  CRASH,
+  getFaultDefinition,
+  type Call,
+  type NodeId,
+  type Point,
+  describeRequest,
+} from '../../sim/index.ts';
 import { describeOutcome } from '../../report/text/describe-fault.ts';
 import { describeLoss } from '../../report/text/primary-lines.ts';
 import type { FaultSpan } from '../../report/trace/fault-spans.ts';
@@ -23,8 +30,8 @@ import {
 import type { Selection } from './select-calls.ts';
 import type { StoryEvents } from './select-events.ts';
 import { inOrder } from './slice.ts';
-import { describeExit, describeRequest, describeResult, isQuery } from './step-text.ts';
-import type { StoryStep } from '../../report/failure-story.ts';
+import { describeExit, describeResult, isQuery } from './step-text.ts';
+import type { StoryStep } from '../../scenario/run/failure-story.ts';
 
 /** A step before its time and the state of the nodes are filled in from its row. */
 type Draft = Omit<StoryStep, 'timeUs' | 'event' | 'down' | 'nodes'> & {

@@ -1,9 +1,9 @@
-import { listWorkSources } from '../../scenario/index.ts';
 import type { Call, NodeId } from '../../sim/index.ts';
 import type { Clue } from './clues.ts';
 import type { Lead } from './lead.ts';
 import { listSubscriptions } from './service-history.ts';
 import { getEndEvent, hasFailed, isMessage, isUnanswered, type RunRecord } from './run-record.ts';
+import { listWorkSources } from '../fault-tolerance/work-sources.ts';
 
 /** A service that takes jobs or messages from a server. */
 export interface Worker {

@@ -22,13 +22,14 @@ import { requireChecked } from '../../scenario/checks/check-run.ts';
 import { stripQuery } from '../activity/request-kinds.ts';
 import { WORKS_WITHOUT_FAULTS } from '../../scenario/model/resilience-checks.ts';
 import { getStatus, hasErrorStatus } from './service-state.ts';
-import { adviseOnDeclaring, expectsFailureOf } from '../checks/expected-failures.ts';
+import { expectsFailureOf } from '../checks/expected-failures.ts';
 import { ServiceActivity } from '../activity/service-activity.ts';
 import { findFirstFaultUs } from '../checks/service-coverage.ts';
 import { quoteCause, quoteLog } from '../activity/service-notes.ts';
 import type { FollowUps } from '../../scenario/run/follow-up.ts';
 import { withProperties } from '../../scenario/run/run-metrics.ts';
 import { DOES_NOT_LISTEN, EXITS } from '../../scenario/run/service-results.ts';
+import { adviseOnDeclaring } from '../../scenario/run/route-counts.ts';
 
 /** UNKNOWN, UNIMPLEMENTED, INTERNAL, UNAVAILABLE and DATA_LOSS. */
 const GRPC_SERVER_ERRORS = [2, 12, 13, 14, 15];

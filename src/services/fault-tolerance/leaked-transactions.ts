@@ -5,10 +5,10 @@
 import { because, fact } from '../../checker/index.ts';
 import type { NodeActivity } from '../runtime/index.ts';
 import { getRoute } from '../wire/index.ts';
-import { CallLog, type Call, type Simulation } from '../../sim/index.ts';
+import { CallLog, type Call, type Simulation, isSqlStatement } from '../../sim/index.ts';
 import { nameService, ServiceActivity } from '../activity/service-activity.ts';
 import type { Finding } from './finding.ts';
-import { formatTime, getServiceName, hasSucceeded, isSqlStatement } from './service-state.ts';
+import { formatTime, getServiceName, hasSucceeded } from './service-state.ts';
 
 /** A moment at which a service sent or read a message. */
 interface Step {

@@ -27,6 +27,6 @@ export function findTimerLevels(simulation: Simulation): TimerLevels | undefined
 }
 
 /** Makes a run find the source line and the request of each call. It never changes the run. */
-export function recordCallSites({ simulation, scenario }: World): void {
-  if (scenario.subject.kind === 'services') CallLog.of(simulation, { sites: true });
+export function recordCallSites({ simulation }: World): void {
+  CallLog.of(simulation, { sites: true });
 }

@@ -1,6 +1,6 @@
 import { because, fact } from '../../checker/index.ts';
 import type { NodeActivity } from '../runtime/index.ts';
-import type { Call } from '../../sim/index.ts';
+import { type Call, isSqlStatement } from '../../sim/index.ts';
 import { groupBy } from '../../util/index.ts';
 import { formatDuration } from '../../scenario/spec/units.ts';
 import { PATIENCE_US, type CheckPhase } from './check-phase.ts';
@@ -10,7 +10,6 @@ import {
   getServiceName,
   hasSucceeded,
   isPending,
-  isSqlStatement,
   listConnections,
 } from './service-state.ts';
 import { nameService } from '../activity/service-activity.ts';

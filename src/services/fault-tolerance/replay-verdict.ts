@@ -1,12 +1,6 @@
 // Decides what the response to a replayed request says about recovery.
 
-import {
-  findDoubt,
-  getRoute,
-  isClearSuccess,
-  readText,
-  type Doubt,
-} from '../wire/index.ts';
+import { findDoubt, getRoute, isClearSuccess, readText, type Doubt } from '../wire/index.ts';
 import type { Call, Exchange } from '../../sim/index.ts';
 import { groupBy } from '../../util/index.ts';
 import { NOT_FOUND, stripQuery } from '../activity/request-kinds.ts';

@@ -61,10 +61,6 @@ export function isWork({ kind, routine }: Call): boolean {
   return kind === 'request' && routine !== 'heartbeat' && routine !== 'optional';
 }
 
-export function isSqlStatement({ protocol, kind }: Call): boolean {
-  return kind === 'request' && (protocol === 'postgres' || protocol === 'mysql');
-}
-
 /** Returns NaN if the call has no HTTP response. */
 export function getStatus({ http, protocol }: Call): number {
   return (protocol === 'http' ? http!.status : null) ?? Number.NaN;

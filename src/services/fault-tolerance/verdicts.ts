@@ -41,8 +41,12 @@ import { checkWorkers } from './workers-recover.ts';
 import type { FollowUps } from '../../scenario/run/follow-up.ts';
 import type { RunOptions } from '../../scenario/run/run-options.ts';
 import { referToCall } from '../../scenario/run/evidence.ts';
-import { LIVENESS, NO_EXCEPTIONS, NO_HUNG_REQUESTS } from '../../scenario/model/property-names.ts';
-import { SERVICE_RECOVERS } from '../checks/service-monitor.ts';
+import {
+  LIVENESS,
+  NO_EXCEPTIONS,
+  NO_HUNG_REQUESTS,
+  SERVICE_RECOVERS,
+} from '../../scenario/model/property-names.ts';
 
 type Check = (phase: CheckPhase, earlier: CheckOutcome) => CheckOutcome;
 

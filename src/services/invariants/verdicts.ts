@@ -1,5 +1,10 @@
 import { because, fact, renderViolation } from '../../checker/index.ts';
-import { cutShort, skip, type CheckResult, type Findings } from '../../scenario/checks/check-result.ts';
+import {
+  cutShort,
+  skip,
+  type CheckResult,
+  type Findings,
+} from '../../scenario/checks/check-result.ts';
 import { locateAssertion } from '../../scenario/checks/failed-assertion.ts';
 import { STACK_FRAME, type FailurePlace } from '../../scenario/run/run-result.ts';
 import type { World } from '../../scenario/run/world.ts';

@@ -7,7 +7,11 @@ import {
   type ServiceOrigin,
 } from '../project/index.ts';
 import { withSentinels } from './clusters.ts';
-import { listNodeNames, type NodeBuilder, type NodeSources } from '../../scenario/model/node-source.ts';
+import {
+  listNodeNames,
+  type NodeBuilder,
+  type NodeSources,
+} from '../../scenario/model/node-source.ts';
 import type { ServiceOptions } from '../spec/service-options.ts';
 import { checkLifecycle, listDependencies } from './check-lifecycle.ts';
 import { createProbeBuilder, PROBE_NODE } from './command-probes.ts';

@@ -45,8 +45,9 @@ export class OnDemand<Value> {
 }
 
 /** Simulated processes, with their sockets and files. */
-export const runtime: OnDemand<typeof import('../runtime/processes.ts')> =
-  new OnDemand(() => import('../runtime/processes.ts').catch(rejectRuntime));
+export const runtime: OnDemand<typeof import('../runtime/processes.ts')> = new OnDemand(() =>
+  import('../runtime/processes.ts').catch(rejectRuntime),
+);
 
 /** Await this before running a simulation with services. */
 export async function waitForServices(): Promise<void> {

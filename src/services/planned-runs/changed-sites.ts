@@ -8,17 +8,12 @@ import { getBaseline, includeLateCalls, type Baseline } from '../auto/baseline.t
 import { findRoot } from './call-roles.ts';
 import { createStartUpTest, type CallSite } from './call-sites.ts';
 import { getPlan } from './plan.ts';
+import type { AffectedRuns } from '../../scenario/model/planner.ts';
 
 /** The part of the plans that a file can affect. */
-interface Affected {
-  /** The numbers of the planned runs. Empty if the file cannot be attributed to any. */
-  readonly runs: readonly number[];
-  /** The routes of the clients' requests, such as `POST /orders/*`. */
-  readonly routes: readonly string[];
-}
 
 /** Returns a function that finds what a file can affect, given its absolute path. */
-export function attributeFiles(scenario: Scenario, seed: string): (file: string) => Affected {
+export function attributeFiles(scenario: Scenario, seed: string): (file: string) => AffectedRuns {
   const baseline = includeLateCalls(getBaseline(scenario, seed, { files: true }));
   const { runSites } = getPlan(scenario, seed);
   const callsByFile = new Map<string, Call[]>();
@@ -29,17 +24,17 @@ export function attributeFiles(scenario: Scenario, seed: string): (file: string)
     }
   return (file) => {
     const calls = callsByFile.get(file) ?? [];
-    const isAffected = createSiteTest(baseline, calls);
-    const sites = new Set([...new Set(runSites)].filter(isAffected));
+    const isAffectedRuns = createSiteTest(baseline, calls);
+    const sites = new Set([...new Set(runSites)].filter(isAffectedRuns));
     return {
       runs: runSites.flatMap((site, index) => (sites.has(site) ? [index + 1] : [])),
-      routes: listAffectedRoutes(baseline, calls),
+      routes: listAffectedRunsRoutes(baseline, calls),
     };
   };
 }
 
 /** Start-up code and background work belong to no request, so they can affect every one. */
-function listAffectedRoutes({ nodes, calls: all }: Baseline, calls: readonly Call[]): string[] {
+function listAffectedRunsRoutes({ nodes, calls: all }: Baseline, calls: readonly Call[]): string[] {
   const isFromClient = ({ from }: Call): boolean => nodes[from]!.role === 'client';
   const roots = calls.map(findRoot);
   const requests = roots.every(isFromClient) ? roots : all.filter(isFromClient);

@@ -1,5 +1,4 @@
 import {
-  PackageCache,
   runInSteps,
   type RunOptions,
   type RunResult,
@@ -7,12 +6,17 @@ import {
   type World,
 } from '../../scenario/index.ts';
 import { CallLog } from '../../sim/index.ts';
+import { PackageCache } from '../lifecycle/package-cache.ts';
+import type { Shrinker, Shrunk } from '../../search/shrink/shrinker.ts';
+import type { ScenarioDocument } from '../../search/documents/document.ts';
+import { shrinkServices } from './shrink-services.ts';
+import { Trials } from '../../search/shrink/trials.ts';
 
 /**
  * Runs the candidates of a shrinker. Unlike a campaign it never repeats a run with fresh processes,
  * because only the last failing run is reported. The shrinker verifies that one.
  */
-export class ServiceRuns {
+export class ServiceRuns implements Shrinker {
   /** Whether runs reuse the packages that earlier runs have loaded. */
   reusesPackages = false;
   readonly #packages = new PackageCache();
@@ -22,6 +26,10 @@ export class ServiceRuns {
     this.#packages.prepare(world);
     CallLog.of(world.simulation);
   };
+
+  shrink(whole: ScenarioDocument, trials: Trials): Shrunk {
+    return shrinkServices(whole, trials, this);
+  }
 
   run(scenario: Scenario, options: RunOptions): Generator<unknown, RunResult> {
     return runInSteps(scenario, {

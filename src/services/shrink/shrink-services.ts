@@ -20,13 +20,11 @@ import { withoutNode } from '../../search/shrink/remove-node.ts';
 import type { Trial, Trials } from '../../search/shrink/trials.ts';
 import { minimizeFaults } from './minimize-faults.ts';
 import { RecordedFaults } from './recorded-faults.ts';
-import type { ServiceRuns } from './service-runs.ts';
+import type { Shrunk } from '../../search/shrink/shrinker.ts';
 
-interface ShrunkServices {
-  readonly last: Trial;
-  readonly minimal: boolean;
-  /** Whether each remaining fault is required. It is empty if the budget ran out. */
-  readonly required: readonly FaultNecessity[];
+/** Switches the cache of packages for the runs that follow. */
+interface PackageReuse {
+  reusesPackages: boolean;
 }
 
 /** The numbers of clients to try. A race needs two. */
@@ -37,8 +35,8 @@ const TIME_GRID_US = 10_000;
 export function shrinkServices(
   whole: ScenarioDocument,
   trials: Trials,
-  runs: ServiceRuns,
-): ShrunkServices {
+  runs: PackageReuse,
+): Shrunk {
   const original = trials.best;
   // `require` describes the run with all its faults.
   const base = original.failure?.property === EXPECTATIONS_MET ? whole : omit(whole, 'require');
@@ -52,11 +50,11 @@ export function shrinkServices(
 class ServiceShrinker {
   readonly #base: ScenarioDocument;
   readonly #trials: Trials;
-  readonly #runs: ServiceRuns;
+  readonly #runs: PackageReuse;
   readonly #original: Trial;
   readonly #recorded: RecordedFaults;
 
-  constructor(base: ScenarioDocument, trials: Trials, runs: ServiceRuns) {
+  constructor(base: ScenarioDocument, trials: Trials, runs: PackageReuse) {
     this.#base = base;
     this.#trials = trials;
     this.#runs = runs;
@@ -65,7 +63,7 @@ class ServiceShrinker {
   }
 
   /** Returns null if the result does not fail with fresh processes. */
-  shrink(mayReusePackages: boolean): ShrunkServices | null {
+  shrink(mayReusePackages: boolean): Shrunk | null {
     const trials = this.#trials;
     const fewestFaults = this.#removeFaults(mayReusePackages);
     if (fewestFaults === null) return { last: this.#original, minimal: false, required: [] };
@@ -105,7 +103,7 @@ class ServiceShrinker {
   #removeClients(document: ScenarioDocument): ScenarioDocument {
     const trials = this.#trials;
     const names = expandNames(document.topology.clients, 'c');
-    const fixed = trials.runSubject.fixedNodes ?? [];
+    const fixed = trials.runSubject.requiredNodes ?? [];
     for (const count of CLIENT_COUNTS) {
       const removed = names.slice(count).filter((name) => !fixed.includes(name));
       if (removed.length === 0) break;

@@ -7,6 +7,7 @@ import { addSynonyms, listSpellings } from './json-synonyms.ts';
 import { SYNONYMS } from '../../scenario/spec/spelling/synonyms.ts';
 import { scenarioSchema } from '../../scenario/spec/schema.ts';
 import { serviceSchema } from './service-schema.ts';
+import { toRunSubject } from '../../scenario/model/subject.ts';
 
 /**
  * Returns the JSON Schema (draft 2020-12) for editors. A file either has `services`, or names a
@@ -40,29 +41,31 @@ function toJsonSchema(shape: z.ZodType): object {
 
 function listConfigSchemas(): object[] {
   const { description } = scenarioSchema.shape.protocol;
-  return Object.values(PROTOCOLS).flatMap(({ name, configTable }) =>
-    configTable === undefined
-      ? []
-      : [
-          {
-            if: {
-              properties: {
-                protocol: { description, enum: [name, ...listProtocolSynonyms(name)] },
+  return Object.values(PROTOCOLS)
+    .map(toRunSubject)
+    .flatMap(({ name, options }) =>
+      options === undefined
+        ? []
+        : [
+            {
+              if: {
+                properties: {
+                  protocol: { description, enum: [name, ...listProtocolSynonyms(name)] },
+                },
+                required: ['protocol'],
               },
-              required: ['protocol'],
-            },
-            then: {
-              type: 'object',
-              properties: {
-                config: addSynonyms(
-                  addConfigAliases(createConfigSchema(name, configTable)),
-                  SYNONYMS.config,
-                ),
+              then: {
+                type: 'object',
+                properties: {
+                  config: addSynonyms(
+                    addConfigAliases(createConfigSchema(name, options)),
+                    SYNONYMS.config,
+                  ),
+                },
               },
             },
-          },
-        ],
-  );
+          ],
+    );
 }
 
 /** `protocol: cache` takes the keys of a cache under `config`, so the keys of `tiers` do not apply. */

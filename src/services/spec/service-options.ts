@@ -5,8 +5,6 @@ import type { NodeSource, NodeSources } from '../../scenario/model/node-source.t
 import type { Invariants } from './invariant-options.ts';
 import type { ReplayedSession, Service } from '../project/index.ts';
 
-export const MAX_CLIENTS = 512;
-
 export const VOLUME_SOURCE =
   "expected a volume's name such as uploads, or a path such as ./config, optionally with :ro";
 export const VOLUME_PATTERN = /^(?:([\w][\w.-]*)|([./].*?))(:ro)?$/s;

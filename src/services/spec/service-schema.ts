@@ -12,7 +12,8 @@ import { lifecycleShape } from './lifecycle-schema.ts';
 import { scenarioSchema } from '../../scenario/spec/schema.ts';
 import { count, nodeName } from '../../scenario/spec/schema-values.ts';
 import { specSchema } from '../../scenario/spec/spec-schema.ts';
-import { VOLUME_PATTERN, VOLUME_SOURCE, MAX_CLIENTS } from './service-options.ts';
+import { VOLUME_PATTERN, VOLUME_SOURCE } from './service-options.ts';
+import { MAX_CLIENTS } from '../../scenario/model/node-source.ts';
 
 const FRACTION = 'expected a fraction from 0 to 1, such as 0.1';
 const share = z.number(FRACTION).min(0, FRACTION).max(1, FRACTION);

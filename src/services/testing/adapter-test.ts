@@ -1,17 +1,14 @@
 // `simTest()` with the option `adapter`: a campaign of the simulation that the options define.
 
-import {
-  checkOptions,
-  isBasedOnBuiltIn,
-  simulation,
-  waitForServices,
-  type AdapterOptions,
-  type SimulationDefinition,
-} from '../../scenario/index.ts';
+import { isBasedOnBuiltIn } from '../../scenario/index.ts';
 import { omit } from '../../util/index.ts';
 import { checkCampaign, type CampaignFormatter } from './check-campaign.ts';
 import type { AdapterTest } from './declared-test.ts';
 import type { Environment, SeedOptions } from './runner.ts';
+import { checkOptions } from '../spec/program-options.ts';
+import { simulation, type SimulationDefinition } from '../define/define-simulation.ts';
+import { waitForServices } from '../lifecycle/service-runtime.ts';
+import type { AdapterOptions } from '../adapters/options.ts';
 
 /**
  * The options of a `simTest()` that runs your own code under a standard suite. It has no body.

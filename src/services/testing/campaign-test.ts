@@ -1,7 +1,6 @@
 import { existsSync, statSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 
-import { checkOptions } from '../../scenario/index.ts';
 import { checkKeys, type KeySet } from '../../util/index.ts';
 import {
   checkCampaign,
@@ -18,6 +17,7 @@ import {
   type Environment,
   type RegisterTest,
 } from './runner.ts';
+import { checkOptions } from '../spec/program-options.ts';
 
 const OPTION_KEYS: KeySet<CampaignTestOptions> = {
   seeds: true,

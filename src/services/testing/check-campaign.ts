@@ -1,9 +1,4 @@
-import {
-  runScenario,
-  type RunResult,
-  type ServiceFile,
-  type WrittenScenario,
-} from '../../scenario/index.ts';
+import { runScenario, type RunResult, type WrittenScenario } from '../../scenario/index.ts';
 import { onNextMacrotask } from '../../sim/index.ts';
 import {
   compileDocument,
@@ -33,6 +28,7 @@ import {
   type Environment,
   type SeedOptions,
 } from './runner.ts';
+import type { ServiceFile } from '../spec/service-schema.ts';
 
 /** The details of a failed `campaign()` test. */
 export interface FailedCampaign {

@@ -1,8 +1,11 @@
-import type { Expanded, ParsedSpec, ServiceNodes, SimulationModule } from '../../scenario/index.ts';
 import { slugify } from '../../util/index.ts';
 import type { CampaignTestOptions } from './check-campaign.ts';
 import type { SimTestOptions } from './sim-test.ts';
 import type { SimWorld } from './sim-world.ts';
+import type { Expanded } from '../define/expand-compose.ts';
+import type { ParsedSpec } from '../define/program-spec.ts';
+import type { ServiceNodes } from '../define/services.ts';
+import type { SimulationModule } from '../define/define-simulation.ts';
 
 /** The arguments of a `simTest` call. */
 export interface DeclaredTest extends Pick<ParsedSpec, 'spec' | 'numeric'> {

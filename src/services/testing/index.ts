@@ -1,11 +1,5 @@
-// `simTest`, matchers and the loading of user modules.
+// `simTest` and the loading of user modules.
 
-export type { HistoryEvent, HistoryInput } from '../../api/matchers/history-input.ts';
-export {
-  historyMatchers,
-  type MatcherOptions,
-  type MatcherResult,
-} from '../../api/matchers/history-matchers.ts';
 export { importFile } from './modules/import-file.ts';
 export { listLoaderFlags } from './node-flags.ts';
 export {

@@ -1,13 +1,7 @@
 import { existsSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 
-import {
-  compileServicesFile,
-  hasServices,
-  prepareChange,
-  prepareStoredChange,
-  waitForServices,
-} from '../../scenario/index.ts';
+import { hasServices, prepareChange, prepareStoredChange } from '../../scenario/index.ts';
 import { mapValues, readTextFile } from '../../util/index.ts';
 import {
   describeMismatch,
@@ -24,6 +18,8 @@ import {
 } from '../../search/index.ts';
 import { loadUserModule } from './modules/user-modules.ts';
 import { loadProtocolFile } from './modules/protocol-file.ts';
+import { compileServicesFile } from '../define/service-file.ts';
+import { waitForServices } from '../lifecycle/service-runtime.ts';
 
 interface SubjectOptions {
   /** The name for error messages. */

@@ -2,24 +2,17 @@ import { performance } from 'node:perf_hooks';
 
 import { visible, type KeySet } from '../../util/index.ts';
 import {
-  createServiceNodes,
-  expandCompose,
-  HISTORY_OPTION_KEYS,
-  PackageCache,
-  parseSpec,
-  SERVICE_OPTION_KEYS,
   SetupError,
-  toStoredDefinition,
-  waitForServices,
-  type ComposeServiceOptions,
-  type EntryPoint,
-  type HistoryOptions,
-  type MonitoredNodes,
   type OlderSpec,
   type Rules,
   type SimulationSpec,
 } from '../../scenario/index.ts';
-import { EndlessEventError, firstDivergence, onNextMacrotask, type RunNote } from '../../sim/index.ts';
+import {
+  EndlessEventError,
+  firstDivergence,
+  onNextMacrotask,
+  type RunNote,
+} from '../../sim/index.ts';
 import { formatDivergence } from '../../search/index.ts';
 import {
   declareAdapterTest,
@@ -52,6 +45,18 @@ import {
   type RegisterTest,
   type SeedOptions,
 } from './runner.ts';
+import { createServiceNodes } from '../define/services.ts';
+import { expandCompose, type ComposeServiceOptions } from '../define/expand-compose.ts';
+import {
+  HISTORY_OPTION_KEYS,
+  toStoredDefinition,
+  type HistoryOptions,
+} from '../define/history-options.ts';
+import { PackageCache } from '../lifecycle/package-cache.ts';
+import { parseSpec, type EntryPoint } from '../define/program-spec.ts';
+import { SERVICE_OPTION_KEYS } from '../define/check-services.ts';
+import { waitForServices } from '../lifecycle/service-runtime.ts';
+import type { MonitoredNodes } from '../checks/service-monitor.ts';
 
 /**
  * The options of `simTest()`: the code under test, the seeds, and a {@link SimulationSpec}.

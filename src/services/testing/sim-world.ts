@@ -4,17 +4,17 @@ import {
   assertSynchronous,
   checkNodes,
   checkRules,
-  instantiateRules,
   readRequestWindow,
-  SIMULATION_DEFAULTS,
   type Rule,
   type Rules,
   type RunningSimulation,
-  type SimulatedRun,
   type UnsupportedFeatureError,
+  type SimulatedRun,
 } from '../../scenario/index.ts';
 import type { Fault, Moment, NodeProgram, Trigger } from '../../sim/index.ts';
 import { durationUs, FaultPlan } from './fault-plan.ts';
+import { instantiateRules } from '../checks/rule-monitor.ts';
+import { SIMULATION_DEFAULTS } from '../define/program-spec.ts';
 
 /** The event that `sim.when()` waits for. `nth` selects an occurrence, and defaults to 1. */
 export type Happening =

@@ -4,8 +4,6 @@ import {
   COVERAGE,
   INFERRED_MODEL,
   isUserInvariant,
-  listNotesForSum,
-  listWarnings,
   UNCHECKED_HISTORY,
   type Experiment,
   type RunResult,
@@ -26,6 +24,8 @@ import type { DeclaredTest } from './declared-test.ts';
 import type { SimWorld } from './sim-world.ts';
 import type { Attempt } from './test-run.ts';
 import { displayName } from '../../util/index.ts';
+import { listNotesForSum } from '../activity/service-notes.ts';
+import { listWarnings } from '../define/program-spec.ts';
 
 /** The key under which a test records that some run checked something. */
 const ANY_RUN = 'any run';

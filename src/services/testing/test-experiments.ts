@@ -1,7 +1,11 @@
 // An experiment is several simulations, and sends its own requests. So it runs the test as a
 // scenario, and the assertions of the body, which describe the clients' run, do not apply to it.
 
-import { listExperimentChecks, matchExperimentName, type Experiment } from '../../scenario/index.ts';
+import {
+  listExperimentChecks,
+  matchExperimentName,
+  type Experiment,
+} from '../../scenario/index.ts';
 import { DEFAULT_PLAN, SeedRunner, type RunReport, type Subject } from '../../search/index.ts';
 import { onNextMacrotask } from '../../sim/index.ts';
 import type { DeclaredTest } from './declared-test.ts';

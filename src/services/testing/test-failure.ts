@@ -9,7 +9,12 @@ import type { FailedCampaign } from './check-campaign.ts';
 import type { FailedSeed } from './sim-test.ts';
 import { BrokenRule } from './sim-world.ts';
 import { listUserFrames } from './user-frames.ts';
-import { formatDuration, getProtocolFile, PROTOCOLS, type RunResult } from '../../scenario/index.ts';
+import {
+  formatDuration,
+  getProtocolFile,
+  PROTOCOLS,
+  type RunResult,
+} from '../../scenario/index.ts';
 import {
   formatCommand,
   formatFailureName,

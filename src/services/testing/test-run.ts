@@ -3,29 +3,23 @@ import { stripVTControlCharacters } from 'node:util';
 import { because, fact, isConsistency, renderViolation } from '../../checker/index.ts';
 import type { EndedRun, InvariantViolation } from '../../protocols/index.ts';
 import {
-  BASELINE_SEED,
   describeLines,
-  getPlan,
   isCheckName,
   listNodeNames,
   matchRunName,
   locateAssertion,
-  observeBaseline,
   PLAN_SEED,
   runScenarioAsync,
-  setBaseline,
   SetupError,
-  toSimulatedRun,
   UnsupportedFeatureError,
-  type Baseline,
   type PropertyResult,
   type RunOptions,
   type RunResult,
   type Scenario,
-  type SimulatedRun,
-  followUpServices,
-  SERVICE_RECOVERS,
   type Experiment,
+  type SimulatedRun,
+  SERVICE_RECOVERS,
+  toDefinition,
 } from '../../scenario/index.ts';
 import { isAutoProfile, onNextMacrotask, runPromiseJobs } from '../../sim/index.ts';
 import { measureExperimentPlan, nameRun, type Subject } from '../../search/index.ts';
@@ -35,6 +29,10 @@ import { EXPECTATIONS, createTestServices, type TestRun } from './test-services.
 import { compileTest, writeTestDocument } from './test-scenario.ts';
 import { listUserFrames } from './user-frames.ts';
 import { toError, omitUndefined } from '../../util/index.ts';
+import { BASELINE_SEED, observeBaseline, setBaseline, type Baseline } from '../auto/baseline.ts';
+import { getPlan } from '../planned-runs/plan.ts';
+import { toSimulatedRun } from '../define/simulate.ts';
+import { followUpServices } from '../define/service-checks.ts';
 
 /** The result of running a test body with one seed. */
 export interface Attempt {
@@ -315,7 +313,11 @@ export function createTestSubject(
     world.listRules(),
     (seed) => new ResumableTestBody(test, seed, checkEnd),
   );
-  return { document: writeTestDocument(test, world), file, protocols: { [test.name]: protocol } };
+  return {
+    document: writeTestDocument(test, world),
+    file,
+    protocols: { [test.name]: toDefinition(protocol) },
+  };
 }
 
 /** Runs the body up to `sim.run()`, and returns what it plans for a seed. */

@@ -1,14 +1,10 @@
 // Combines the options of a `simTest` with what its body planned for one seed.
 import { MAX_DURATION_US } from '../../protocols/index.ts';
 import {
-  compileProgram,
-  createDocument,
   parseDurationUs,
-  parseSpec,
   Problems,
   takeFaultId,
   toFaultEntry,
-  withProgramDefaults,
   writeDuration,
   writeNumericSpec,
   type NumericSpec,
@@ -19,6 +15,12 @@ import type { DeclaredTest } from './declared-test.ts';
 import { SimWorld } from './sim-world.ts';
 import { createTestServices } from './test-services.ts';
 import { getFaultDefinition, type Fault } from '../../sim/index.ts';
+import {
+  compileProgram,
+  createDocument,
+  parseSpec,
+  withProgramDefaults,
+} from '../define/program-spec.ts';
 
 const BODY = { name: 'sim.at() or sim.when()', keys: {}, advice: {}, olderKeys: [] };
 

@@ -1,14 +1,10 @@
 import type { EndedRun, InvariantViolation } from '../../protocols/index.ts';
-import {
-  createServicesSubject,
-  listNodeNames,
-  RuleMonitor,
-  SERVICE_INVARIANTS,
-  type Rule,
-  type ServicesSubject,
-} from '../../scenario/index.ts';
+import { listNodeNames, type Rule, type RunSubject } from '../../scenario/index.ts';
 import type { DeclaredTest } from './declared-test.ts';
 import type { SimWorld } from './sim-world.ts';
+import { createServicesSubject } from '../define/services-subject.ts';
+import { RuleMonitor } from '../checks/rule-monitor.ts';
+import { SERVICE_INVARIANTS } from '../checks/service-monitor.ts';
 
 /** The property that represents the assertions in a test body after `sim.run()`. */
 export const EXPECTATIONS = 'expectations';
@@ -34,7 +30,7 @@ export function createTestServices(
   { name, options }: DeclaredTest,
   rules: readonly string[],
   begin: (seed: string) => TestRun,
-): ServicesSubject<RuleMonitor> {
+): RunSubject<RuleMonitor> {
   const { nodes, watched, plan, model, promises, programs = [], clusters = [] } = options;
   const { hasCalendar, httpMocks, ownNodes, replicaGroups = [] } = options;
   const names = listNodeNames(nodes);
@@ -98,7 +94,7 @@ export function createTestServices(
       runs.set(watch, run);
       return watch;
     },
-    judgeEnd: (watch, ended) => {
+    checkRun: (watch, ended) => {
       const violations = watch.services?.checkEndOfTest(ended) ?? [];
       // In a runner, `sim.run()` throws after a failure, so the rest of the body does not run.
       if (ended.runsToEnd === true || violations.length + ended.failures.length === 0)

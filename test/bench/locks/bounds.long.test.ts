@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 
-import { measureBounds } from '../../../src/bench/locks/bounds.ts';
+import { measureBounds } from './measure-bounds.ts';
 import { LOCK_SCHEMES } from '../../../src/bench/locks/scheme.ts';
 
 it.each(LOCK_SCHEMES.map((scheme) => [scheme.title, scheme] as const))(

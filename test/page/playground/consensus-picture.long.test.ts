@@ -2,10 +2,7 @@ import { expect, it, vi } from 'vitest';
 
 import { Cluster as MonitoredCluster } from '../../../src/protocols/consensus/raft/ghost/cluster.ts';
 import { labelMessage } from '../../../src/page/model/message-label.ts';
-import {
-  getApplied,
-  getEntryTerm,
-} from '../../../src/page/pictures/consensus/replicas.ts';
+import { getApplied, getEntryTerm } from '../../../src/page/pictures/consensus/replicas.ts';
 import { RAFT } from '../../../src/page/pictures/consensus/vocabulary.ts';
 import { listFlights } from '../../../src/page/model/moment.ts';
 import { Cluster } from '../../../src/page/pictures/consensus/cluster.ts';

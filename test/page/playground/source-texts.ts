@@ -13,7 +13,7 @@ import { displayName, type Fact } from '../../../src/util/index.ts';
 const SOURCE = join(import.meta.dirname, '../../../src');
 /** Every template in these files needs a translation. The playground runs no services or adapters. */
 const SHOWN = [
-  /^(?:protocols|redis|report\/page|report\/past)\//,
+  /^(?:protocols|redis|page|report\/explain-protocols)\//,
   /^sim\/faults\/kinds\/(?!clusters|connections|mocks|sockets)/,
   /^scenario\/metrics\//,
   /^history\/formats\/operation-text/,
@@ -24,8 +24,7 @@ const SHOWN = [
   /^checker\/consistency\/lattice\/(?:explain-memory|verdict-factory)/,
 ];
 /** The texts in these files may have a translation. */
-const SEARCHED =
-  /^(?:checker|history|protocols|redis|report|scenario(?!\/services)|search|sim|util)\//;
+const SEARCHED = /^(?:checker|history|page|protocols|redis|report|scenario|search|sim|util)\//;
 
 /** Labels that the source composes from the name of an operation, a role or an outcome. */
 const COMPOSED_LABELS = [

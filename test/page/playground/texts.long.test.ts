@@ -6,11 +6,7 @@ import { describeCompletion } from '../../../src/history/index.ts';
 import { listStarters } from '../../../src/page/playground/lesson/starters.ts';
 import { SWITCHES } from '../../../src/page/playground/settings.ts';
 import { CATALOGUE } from '../../../src/page/texts/catalogue.ts';
-import {
-  PLACEHOLDER,
-  setLanguage,
-  translate,
-} from '../../../src/page/texts/translate.ts';
+import { PLACEHOLDER, setLanguage, translate } from '../../../src/page/texts/translate.ts';
 import { listClaims } from '../../../src/search/index.ts';
 import { fact, phrase } from '../../../src/util/index.ts';
 import { listEnglishWords } from './english-words.ts';

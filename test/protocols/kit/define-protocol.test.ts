@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 
-import { runTestCampaign } from '../../../src/services/testing/check-campaign.ts';
+import { parseSeeds, runCampaign } from '../../../src/search/index.ts';
 import { readSubject } from '../../../src/search/documents/document.ts';
 import { configOption } from '../../../src/protocols/kit/config/config-option.ts';
 import { defineProtocol } from '../../../src/protocols/kit/define-protocol.ts';
@@ -88,7 +88,7 @@ describe('a minimal protocol with only servers, clients and operations', () => {
 
   it('can be fuzzed like a built-in protocol', async () => {
     const subject = readSubject(scenario(VOTED), 'votes.yaml', { ballot: ballot(false) });
-    const { tally } = await runTestCampaign(subject, { seeds: 5, freshSeeds: 0 }, {});
+    const { tally } = await runCampaign({ subjects: [subject], seeds: parseSeeds('5') });
     expect([...Object.values(tally.buckets)].map(({ signature }) => signature)).toEqual([
       expect.stringMatching(/^linearizable/),
     ]);

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { bugLikelihood, type Likelihood } from '../../../src/search/shrink/likelihood.ts';
+import { likelihoodInSteps, type Likelihood } from '../../../src/search/shrink/likelihood.ts';
 import type { ProtocolDefinition, ReportViolation } from '../../../src/protocols/kit/protocol.ts';
 import { compileScenario } from '../../../src/scenario/compile/compile.ts';
 import { runScenario } from '../../../src/scenario/runner/run.ts';
@@ -46,6 +46,14 @@ function findFailingSeed(): { readonly seed: string; readonly event: number } {
     if (broken.verdict === 'violated') return { seed: String(seed), event: broken.event! };
   }
   throw new Error('no seed shows two heads');
+}
+
+function bugLikelihood(...input: Parameters<typeof likelihoodInSteps>): Likelihood {
+  const search = likelihoodInSteps(...input);
+  for (;;) {
+    const step = search.next();
+    if (step.done === true) return step.value;
+  }
 }
 
 const { seed, event } = findFailingSeed();

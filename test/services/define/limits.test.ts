@@ -2,7 +2,11 @@ import { join } from 'node:path';
 
 import { describe, expect, onTestFinished, test } from 'vitest';
 
-import { addLimits, mergeLimits, type LimitTally } from '../../../src/search/campaign/limit-tally.ts';
+import {
+  addLimits,
+  mergeLimits,
+  type LimitTally,
+} from '../../../src/search/campaign/limit-tally.ts';
 import { PLAIN } from '../../../src/report/text/format.ts';
 import { serializeRun } from '../../../src/report/export/run-json.ts';
 import { formatRun } from '../../../src/report/text/run-text.ts';

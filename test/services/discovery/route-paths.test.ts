@@ -1,6 +1,9 @@
 import { expect, it } from 'vitest';
 
-import { findById, inlineReferences } from '../../../src/services/discovery/probe/inline-references.ts';
+import {
+  findById,
+  inlineReferences,
+} from '../../../src/services/discovery/probe/inline-references.ts';
 import { toRoutes } from '../../../src/services/discovery/probe/routes/route-paths.ts';
 
 it.each([

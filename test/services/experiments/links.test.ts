@@ -6,10 +6,7 @@ import {
   followLinks,
   listResponseValues,
 } from '../../../src/services/experiments/links.ts';
-import {
-  listLocations,
-  omitLocations,
-} from '../../../src/services/experiments/locations.ts';
+import { listLocations, omitLocations } from '../../../src/services/experiments/locations.ts';
 import { parseRequest } from '../../../src/services/experiments/request-text.ts';
 
 const respond = (body: unknown) => ({

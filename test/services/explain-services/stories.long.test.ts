@@ -4,7 +4,7 @@ import { describe, expect, it } from 'vitest';
 import { http, redis } from '../../../src/api/services.ts';
 import { serializeRun } from '../../../src/report/export/run-json.ts';
 import { replayStory, toFailedRun } from '../../../src/report/replay-story.ts';
-import type { FailureStory } from '../../../src/report/failure-story.ts';
+import type { FailureStory } from '../../../src/scenario/run/failure-story.ts';
 import { PLAIN } from '../../../src/report/text/format.ts';
 import { formatRun } from '../../../src/report/text/run-text.ts';
 import { formatStory } from './format-story.ts';

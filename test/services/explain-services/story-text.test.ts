@@ -4,7 +4,7 @@ import { containsValue, extractClues } from '../../../src/services/explain-servi
 import { simplifySql } from '../../../src/services/explain-services/step-text.ts';
 import { listLogEntries } from '../../../src/services/explain-services/log-text.ts';
 import type { IndexedRow } from '../../../src/services/explain-services/run-record.ts';
-import type { FailureStory } from '../../../src/report/failure-story.ts';
+import type { FailureStory } from '../../../src/scenario/run/failure-story.ts';
 import { excerpt } from '../../../src/report/text/excerpt.ts';
 import { PLAIN } from '../../../src/report/text/format.ts';
 import { formatStory } from './format-story.ts';

@@ -1,9 +1,6 @@
 import { expect, test } from 'vitest';
 
-import {
-  CHECK_NAMES,
-  listEnabledChecks,
-} from '../../../src/scenario/model/resilience-checks.ts';
+import { CHECK_NAMES, listEnabledChecks } from '../../../src/scenario/model/resilience-checks.ts';
 import { simulate } from '../../../src/services/define/simulate.ts';
 import type { ScenarioFile } from '../../../src/scenario/spec/schema.ts';
 import { prepareChange } from '../../../src/scenario/spec/split-faults.ts';

@@ -1,5 +1,8 @@
 import { findMissingMethods } from '../../../src/services/node-internals/library/handle-methods.ts';
-import { NodeLibrary, readLibraryFile } from '../../../src/services/node-internals/library/node-library.ts';
+import {
+  NodeLibrary,
+  readLibraryFile,
+} from '../../../src/services/node-internals/library/node-library.ts';
 import { onNextMacrotask } from '../../../src/sim/engine/promise-jobs.ts';
 import { serviceWorld } from '../runtime/service-world.ts';
 import { findLibraryUses } from './library-uses.ts';

@@ -2,7 +2,12 @@
 import { expect, it } from 'vitest';
 
 import { listBuckets, readSubject } from '../../../src/search/index.ts';
-import { enumerate, expectComplete, readBundled, SMALL_SCENARIOS } from '../../search/systematic/enumerate.ts';
+import {
+  enumerate,
+  expectComplete,
+  readBundled,
+  SMALL_SCENARIOS,
+} from '../../search/systematic/enumerate.ts';
 import { definePayment } from './payment.ts';
 
 it.each(SMALL_SCENARIOS)('%s survives every single fault', { timeout: 600_000 }, async (name) => {

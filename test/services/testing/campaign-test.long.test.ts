@@ -2,7 +2,10 @@ import { describe, expect, it } from 'vitest';
 
 import { writeScenario } from '../../../src/search/documents/write-scenario.ts';
 import { createCampaignTest } from '../../../src/services/testing/campaign-test.ts';
-import { runTestCampaign, type CampaignTestOptions } from '../../../src/services/testing/check-campaign.ts';
+import {
+  runTestCampaign,
+  type CampaignTestOptions,
+} from '../../../src/services/testing/check-campaign.ts';
 import { formatCampaignFailure } from '../../../src/services/testing/test-failure.ts';
 import { PROTOCOLS } from '../../../src/scenario/model/registry.ts';
 import { matchMessage } from '../../message.ts';

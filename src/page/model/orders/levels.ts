@@ -2,12 +2,7 @@
 // the checkers (`prefix-verdicts.ts`). `find-order.ts` and `find-cycle.ts` only illustrate them,
 // with the rules that also check the user's own order.
 
-import {
-  findConsistency,
-  impliedBy,
-  type Call,
-  type Consistency,
-} from '../../../checker/index.ts';
+import { findConsistency, impliedBy, type Call, type Consistency } from '../../../checker/index.ts';
 import type { OperationData, RunHead } from '../../../report/html/report-data.ts';
 
 /** Strongest first. */

@@ -210,13 +210,13 @@ function listStatements({ subject }: Scenario): Record<string, string> {
 function listRequests({ subject, config, script, workload }: Scenario): OperationRequest[] {
   const stream = new RandomStream('1', 'playground/requests/examples');
   return subject.operations
-    .filter((f) => (subject.unfit?.(config, f) ?? null) === null)
+    .filter((f) => (subject.validateOperation?.(config, f) ?? null) === null)
     .map((f) => {
       const key = script.find((step) => step.f === f)?.key ?? workload?.keyNames?.[0] ?? 'x';
       return {
         f,
         key,
-        value: subject.valueFor?.(f, key, [key, 'y'], stream) ?? EXAMPLE_VALUES[f] ?? null,
+        value: subject.generateValue?.(f, key, [key, 'y'], stream) ?? EXAMPLE_VALUES[f] ?? null,
       };
     });
 }

@@ -1,6 +1,6 @@
-// The flat form of a protocol. `defineProtocol` produces it and the simulator reads it. It is
-// public because existing programs write it, read it and override its members by spreading. Its
-// types and their documentation are derived from the groups.
+// The flat form of a protocol, which `defineProtocol` returns. Existing programs write it, read it
+// and override its members by spreading, so it keeps its released names. The simulator reads
+// `ProtocolMembers`, which has the documented names. Both types are derived from the groups.
 import type { Model, ModelName } from '../../../checker/index.ts';
 import type { NodeId, NodeProgram } from '../../../sim/index.ts';
 import type { BugDefinition } from './bugs.ts';
@@ -164,6 +164,43 @@ export interface ProtocolDefinition<Config = unknown, Monitor = unknown>
   readonly basedOn?: string;
   /** In a result of `extendProtocol`, the invariants that a safe change may violate. @internal */
   readonly mechanismChecks?: readonly string[];
+}
+
+type DocumentedName<Key, Names = FlatNames[keyof FlatNames]> = Names extends unknown
+  ? { [Name in keyof Names]: Names[Name] extends Key ? Name : never }[keyof Names]
+  : never;
+
+/** The members of a `ProtocolDefinition` under their documented names. @internal */
+export type ProtocolMembers<Monitor = unknown> = {
+  [
+    Key in keyof ProtocolDefinition<unknown, Monitor> as [DocumentedName<Key>] extends [never]
+      ? Key
+      : DocumentedName<Key>
+  ]: ProtocolDefinition<unknown, Monitor>[Key];
+};
+
+const NAME_PAIRS = Object.values(FLAT_NAMES).flatMap((names) => Object.entries<string>(names));
+const DOCUMENTED_NAMES = new Map(
+  NAME_PAIRS.map(([documented, released]) => [released, documented]),
+);
+const RELEASED_NAMES = new Map(NAME_PAIRS);
+
+/** @internal */
+export function withDocumentedNames<Monitor>(
+  definition: ProtocolDefinition<unknown, Monitor>,
+): ProtocolMembers<Monitor> {
+  return renameKeys(definition, DOCUMENTED_NAMES) as ProtocolMembers<Monitor>;
+}
+
+/** @internal */
+export function withReleasedNames(members: ProtocolMembers): ProtocolDefinition {
+  return renameKeys(members, RELEASED_NAMES) as ProtocolDefinition;
+}
+
+function renameKeys(members: object, names: ReadonlyMap<string, string>): object {
+  return Object.fromEntries(
+    Object.entries(members).map(([key, value]) => [names.get(key) ?? key, value]),
+  );
 }
 
 type RequiredMember = 'name' | 'createServer' | 'createClient' | 'operations';

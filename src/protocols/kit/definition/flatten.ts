@@ -1,5 +1,5 @@
 // Overview: The types of `defineProtocol`, one file per group. `validate.ts` checks a definition,
-// and this file converts it to the flat form that the simulator reads.
+// and this file converts it to the flat form.
 
 import { describeRows, readConfig } from '../config/config-table.ts';
 import type { PlantedBug, ProtocolBugs } from './bugs.ts';

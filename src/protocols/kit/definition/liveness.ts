@@ -125,6 +125,8 @@ export interface CoreRule<Config = unknown> {
   disturbed?(config: Config): boolean;
   /** The progress that the core must make during faults. Without it, none is required. */
   readonly commits?: CommitRule<Config>;
+  /** Selects the core again at the heal, when the leader and the voters are known. @internal */
+  readonly isSelectedAtHeal?: boolean;
 }
 
 /** The progress that a quorum core must make while faults hit only other servers. */

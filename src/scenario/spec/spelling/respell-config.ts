@@ -1,8 +1,8 @@
-import type { ProtocolDefinition } from '../../../protocols/index.ts';
 import { CONFIG_ALIASES, type Path } from '../../../util/index.ts';
 import type { Draft } from './draft.ts';
 import { expandList, respellDuration } from './respell-schema.ts';
 import { findStandardWord, SYNONYMS } from './synonyms.ts';
+import type { RunSubject } from '../../model/subject.ts';
 
 /** The part of JSON Schema that config rows use. */
 interface ValueSchema {
@@ -15,9 +15,9 @@ interface ValueSchema {
 }
 
 /** Respells the keys and values of `config`, at any depth, for a protocol with a config table. */
-export function respellConfig(draft: Draft, { configTable }: ProtocolDefinition): void {
-  if (configTable === undefined || !draft.has(['config'])) return;
-  const rows = Object.entries(configTable).map(([key, { schema }]) => [key, schema] as const);
+export function respellConfig(draft: Draft, { options }: RunSubject): void {
+  if (options === undefined || !draft.has(['config'])) return;
+  const rows = Object.entries(options).map(([key, { schema }]) => [key, schema] as const);
   respell(draft, ['config'], { properties: Object.fromEntries(rows) });
 }
 

@@ -1,4 +1,3 @@
-import type { ProtocolDefinition } from '../../../protocols/index.ts';
 import { displayName, type Path } from '../../../util/index.ts';
 import { DECLARABLE_PROPERTIES } from '../../model/property-names.ts';
 import type { Problems } from '../problems.ts';
@@ -6,15 +5,12 @@ import type { Draft } from './draft.ts';
 import { listFaultPaths } from './respell-faults.ts';
 import { ADVICE, findAdvice, findStandardWord, SYNONYMS } from './synonyms.ts';
 import { listMetricNames } from '../../metrics/metric-definitions.ts';
+import type { RunSubject } from '../../model/subject.ts';
 
 const ACCOUNTS = 4;
 
 /** Respells the names that the protocol defines: operations, marks, messages and properties. */
-export function respellProtocolNames(
-  draft: Draft,
-  protocol: ProtocolDefinition,
-  problems: Problems,
-): void {
+export function respellProtocolNames(draft: Draft, protocol: RunSubject, problems: Problems): void {
   const { operations, marks, onDemandMarks = [], messageTypes, invariants, bugs } = protocol;
   respellMix(draft, operations, problems);
   draft.respellValue(['require', 'okDuringFaults'], operations, SYNONYMS.operations);

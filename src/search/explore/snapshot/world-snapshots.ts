@@ -114,7 +114,7 @@ export class WorldSnapshots {
 
   #writesHistory(node: number): boolean {
     const { servers, subject } = this.#world.scenario;
-    return node >= servers.length || subject.kind !== 'protocol';
+    return node >= servers.length || subject.selfDriven;
   }
 
   /** Returns null if the world contains an object that cannot be restored. */

@@ -19,7 +19,7 @@ export function listOperationSets(
   const own = all.filter(({ invokeTimeUs }) => invokeTimeUs < scenario.durationUs);
   const core = all.filter(({ index }) => cited.includes(index)).slice(-MAX_OPERATIONS);
   const isWrite = ({ f }: Operation): boolean =>
-    f !== 'read' && scenario.subject.looks?.includes(f) !== true;
+    f !== 'read' && scenario.subject.readOnlyOperations?.includes(f) !== true;
   const last = core.at(-1) ?? own.findLast(isWrite) ?? own.at(-1);
   if (last === undefined) return [];
   const related = own.filter(({ key, index }) => key === last.key && index < last.index);

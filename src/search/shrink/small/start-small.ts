@@ -141,7 +141,7 @@ function withScript(
   script: StepEntry[],
   { scenario: { clients, subject } }: RunResult,
 ): ScenarioDocument {
-  const needed = [...script.map(({ client }) => client), ...(subject.fixedNodes ?? [])];
+  const needed = [...script.map(({ client }) => client), ...(subject.requiredNodes ?? [])];
   return clients
     .filter((name) => !needed.includes(name))
     .reduce(withoutNode, { ...document, script });
@@ -154,7 +154,7 @@ function listSpareServers(
   trials: Trials,
 ): string[] {
   const { servers, subject } = trials.best.result.scenario;
-  const spare = servers.slice(minServers).filter((name) => !subject.fixedNodes?.includes(name));
+  const spare = servers.slice(minServers).filter((name) => !subject.requiredNodes?.includes(name));
   while (spare.length > 0 && trials.compile(spare.reduce(withoutNode, document)) === null)
     spare.shift();
   return spare;

@@ -1,11 +1,12 @@
 import { stripVTControlCharacters } from 'node:util';
 
-import { ServiceActivity, type ServiceClient } from '../../../scenario/index.ts';
 import type { NodeActivity } from '../../runtime/index.ts';
 import { isClearSuccess } from '../../wire/index.ts';
 import { CallLog, PRINT, type Call, type Simulation } from '../../../sim/index.ts';
 import type { ServiceProbe } from '../probe/service-probe.ts';
 import { NO_OUTCOME, type Outcome, type SentRequest, type Session } from './session.ts';
+import { ServiceActivity } from '../../activity/service-activity.ts';
+import type { ServiceClient } from '../../spec/service-options.ts';
 
 /** A response that takes longer than this without faults is a stream or a long poll. */
 const RESPONSE_TIMEOUT_MS = 4_000;

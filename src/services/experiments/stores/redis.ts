@@ -1,18 +1,8 @@
 import { isUtf8 } from 'node:buffer';
 
-import {
-  encodeRedisCommand,
-  parseExactNumber,
-  type ServerSocket,
-} from '../../queries/index.ts';
+import { encodeRedisCommand, parseExactNumber, type ServerSocket } from '../../queries/index.ts';
 import type { DatabaseEndpoint } from '../../servers/index.ts';
-import {
-  isError,
-  listItems,
-  measureValue,
-  parseValue,
-  type Value,
-} from '../../wire/index.ts';
+import { isError, listItems, measureValue, parseValue, type Value } from '../../wire/index.ts';
 import { MAX_ROWS, type Row, type Table } from './table.ts';
 
 type Command = readonly (string | number | Buffer)[];

@@ -1,8 +1,4 @@
-import {
-  getMachines,
-  RunDatabases,
-  type SqliteConnection,
-} from '../../runtime/index.ts';
+import { getMachines, RunDatabases, type SqliteConnection } from '../../runtime/index.ts';
 import { FileError, type MachineFiles, type Simulation } from '../../../sim/index.ts';
 import { getOrCreate } from '../../../util/index.ts';
 import { ServiceActivity } from '../../activity/service-activity.ts';

@@ -1,19 +1,17 @@
 // Causes in which a call failed, or a service lost its connection or its subscription.
 
-import { describeWorker } from '../../../scenario/index.ts';
-import type { Call, NodeId } from '../../../sim/index.ts';
+import { type Call, type NodeId, getRequestText, describeRequest } from '../../../sim/index.ts';
 import { excerpt } from '../../../report/text/excerpt.ts';
 import { formatSeconds } from '../../../report/text/format.ts';
 import { listFaultsOfCall, listFaultsOfConnection, listSlowingFaults } from '../call-faults.ts';
-import { getRequestText } from '../clues.ts';
 import { getEndEvent, getRoot, hasFailed, isMessage, isUnanswered } from '../run-record.ts';
 import { findOnset, listOutage, listSubscriptions } from '../service-history.ts';
 import type { Slice } from '../slice.ts';
-import { describeRequest } from '../step-text.ts';
 import { listLastCalls } from '../workers.ts';
 import type { Cause, CauseFinder } from './cause.ts';
 import type { Phrases } from './phrases.ts';
 import { findMissingWrite } from './writes.ts';
+import { describeWorker } from '../../fault-tolerance/describe-worker.ts';
 
 const MAX_FATE_LENGTH = 280;
 const MIN_SLOW_CALL_US = 1_000_000;

@@ -1,11 +1,17 @@
-import type { Call, DataAccess, NodeId, Point } from '../../../sim/index.ts';
+import {
+  type Call,
+  type DataAccess,
+  type NodeId,
+  type Point,
+  describeRequest,
+} from '../../../sim/index.ts';
 import { excerpt, shortenIds } from '../../../report/text/excerpt.ts';
 import { formatSeconds } from '../../../report/text/format.ts';
 import type { FaultSpan } from '../../../report/trace/fault-spans.ts';
 import { findFaultOfExit, listFaultsOfCall } from '../call-faults.ts';
 import type { IndexedRow, RunRecord } from '../run-record.ts';
 import type { Slice } from '../slice.ts';
-import { describeEnding, describeExit, describeRequest, isQuery } from '../step-text.ts';
+import { describeEnding, describeExit, isQuery } from '../step-text.ts';
 
 const MAX_QUOTE_LENGTH = 56;
 const MAX_QUERY_LENGTH = 160;

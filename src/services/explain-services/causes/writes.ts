@@ -1,16 +1,16 @@
 // Causes in which a write was lost, repeated, or separated from the writes that belong with it.
 
-import { isInForeignTransaction } from '../../../scenario/index.ts';
-import { CRASH, isWrite, Primaries, type Call } from '../../../sim/index.ts';
+import { CRASH, isWrite, Primaries, type Call, getRequestText } from '../../../sim/index.ts';
 import { groupBy } from '../../../util/index.ts';
 import { describeLoss } from '../../../report/text/primary-lines.ts';
-import { getRequestText, isIdentifier, mentions } from '../clues.ts';
+import { isIdentifier, mentions } from '../clues.ts';
 import { getEffectEvent, getExecutionEvent, hasTakenEffect } from '../data-flow.ts';
 import { getEndEvent, getRoot, hasFailed, isUnanswered } from '../run-record.ts';
 import { listShutdownCalls, listSubscriptions } from '../service-history.ts';
 import type { Slice } from '../slice.ts';
 import type { Cause, CauseFinder } from './cause.ts';
 import type { Phrases } from './phrases.ts';
+import { isInForeignTransaction } from '../../fault-tolerance/leaked-transactions.ts';
 
 /** A statement ran in another request's transaction, or was acknowledged without a commit. */
 export const findOpenTransaction: CauseFinder = ({ run, lead, writes }, say) => {

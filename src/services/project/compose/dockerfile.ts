@@ -1,3 +1,5 @@
+// Not `dockerfile-ast`: it would replace only `listInstructions`, and takes about 20 ms to load.
+
 import { join, posix } from 'node:path';
 
 import { suggest } from '../../../util/index.ts';

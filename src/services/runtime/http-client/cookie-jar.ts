@@ -1,3 +1,5 @@
+// Not `tough-cookie`: its jar expires cookies by the host's clock, and this one needs the simulated clock.
+
 interface Cookie {
   readonly name: string;
   readonly value: string;

@@ -1,10 +1,6 @@
 import { dirname, join, relative } from 'node:path';
 
-import {
-  findWorkspaceRoot,
-  listWorkspaces,
-  tryReadManifest,
-} from '../../project/files/index.ts';
+import { findWorkspaceRoot, listWorkspaces, tryReadManifest } from '../../project/files/index.ts';
 import { isRecord, listAncestors } from '../../../util/index.ts';
 import { getPackageName } from './module-error.ts';
 import {

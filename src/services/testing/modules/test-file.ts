@@ -6,12 +6,7 @@ import { resolve } from 'node:path';
 import { setImmediate } from 'node:timers/promises';
 import { isDeepStrictEqual } from 'node:util';
 
-import {
-  SetupError,
-  switchVariables,
-  type HostVariables,
-  type SimulationModule,
-} from '../../../scenario/index.ts';
+import { SetupError, switchVariables, type HostVariables } from '../../../scenario/index.ts';
 import { ModuleError, type Omission } from '../../../search/index.ts';
 import { toError } from '../../../util/index.ts';
 import type { AnyTest, DeclaredTest } from '../declared-test.ts';
@@ -26,6 +21,7 @@ import { getLoadedRunners } from './runner-stand-ins.ts';
 import { TestCollection } from '../test-collection.ts';
 import { applyHooks, hasHooks } from './test-hooks.ts';
 import { describeUnsupported, recordUnsupported, takeUnsupported } from './unsupported-features.ts';
+import type { SimulationModule } from '../../define/define-simulation.ts';
 
 export interface TestFile {
   readonly exported: Exported;

@@ -14,12 +14,9 @@ import {
 } from '../../../protocols/index.ts';
 import {
   addProtocol,
-  compileServicesFile,
   registerVariables,
   switchVariables,
-  waitForServices,
   type ScenarioSource,
-  type SimulationModule,
 } from '../../../scenario/index.ts';
 import { getValueAt, readTextFile } from '../../../util/index.ts';
 import { has, listExportedValues, type Exported } from './import-file.ts';
@@ -31,6 +28,9 @@ import {
   ModuleError,
   type UserModule,
 } from '../../../search/index.ts';
+import { compileServicesFile } from '../../define/service-file.ts';
+import { waitForServices } from '../../lifecycle/service-runtime.ts';
+import type { SimulationModule } from '../../define/define-simulation.ts';
 
 /**
  * Imports a TypeScript or JavaScript file and registers the protocols that it exports, so that

@@ -1,4 +1,4 @@
-import { loadBuiltIn, toOneLine } from '../../../util/index.ts';
+import { loadBuiltIn, cutToLine } from '../../../util/index.ts';
 
 const buffer = loadBuiltIn('node:buffer');
 
@@ -9,8 +9,7 @@ const MAX_LISTED_VALUES = 12;
 
 /** Returns the text on one line, and cuts it off after `maxLength` characters. */
 export function shorten(text: string, maxLength: number = MAX_VALUE_LENGTH): string {
-  const line = toOneLine(text);
-  return line.length > maxLength ? `${line.slice(0, maxLength)}...` : line;
+  return cutToLine(text, maxLength);
 }
 
 /**

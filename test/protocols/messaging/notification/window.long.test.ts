@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 
 import { notification } from '../../../../src/protocols/messaging/notification/index.ts';
-import { convergenceWindowUs } from '../../../../src/protocols/messaging/notification/schedule.ts';
+import { convergenceWindowUs } from './convergence-window.ts';
 import { getMetric, runWithMonitor, withVerdict } from '../../monitored-run.ts';
 
 const SHARED = { storage: 'shared', notifiers: 2 };

@@ -2,7 +2,10 @@ import { join } from 'node:path';
 
 import { expect, test } from 'vitest';
 
-import { resolveCommand, type StartOptions } from '../../../../src/services/project/command/resolve-command.ts';
+import {
+  resolveCommand,
+  type StartOptions,
+} from '../../../../src/services/project/command/resolve-command.ts';
 import { createProject } from './project.ts';
 
 const cwd = createProject({

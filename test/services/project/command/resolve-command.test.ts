@@ -5,7 +5,10 @@ import { afterAll, describe, expect, test } from 'vitest';
 
 import { ProjectError } from '../../../../src/services/project/files/project-error.ts';
 import { relocateStartOptions } from '../../../../src/services/define/start-options.ts';
-import { resolveCommand, type StartOptions } from '../../../../src/services/project/command/resolve-command.ts';
+import {
+  resolveCommand,
+  type StartOptions,
+} from '../../../../src/services/project/command/resolve-command.ts';
 import { compileServicesFile } from '../../../../src/services/define/service-file.ts';
 import { simulation } from '../../../../src/services/define/define-simulation.ts';
 import { waitForServices } from '../../../../src/services/lifecycle/service-runtime.ts';

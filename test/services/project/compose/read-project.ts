@@ -4,7 +4,10 @@ import { dirname, join } from 'node:path';
 
 import { onTestFinished } from 'vitest';
 
-import { readCompose, type ComposeInput } from '../../../../src/services/project/compose/read-compose.ts';
+import {
+  readCompose,
+  type ComposeInput,
+} from '../../../../src/services/project/compose/read-compose.ts';
 import type { Service } from '../../../../src/services/project/service.ts';
 
 export type Files = Readonly<Record<string, string | Uint8Array>>;

@@ -1,6 +1,9 @@
 import { expect, test } from 'vitest';
 
-import { findSources, inspectProject } from '../../../../src/services/project/inspect/inspect-project.ts';
+import {
+  findSources,
+  inspectProject,
+} from '../../../../src/services/project/inspect/inspect-project.ts';
 import { createProject, generate, MINIMAL, SERVER, type Files } from './project-folder.ts';
 
 const DOCKERFILE = 'FROM node:22\nWORKDIR /app\nCOPY . .\n';

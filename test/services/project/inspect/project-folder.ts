@@ -7,7 +7,10 @@ import { onTestFinished } from 'vitest';
 import type { ClientPlan } from '../../../../src/services/discovery/client-plan.ts';
 import { describeClient } from '../../../../src/services/discovery/discover.ts';
 import type { Findings } from '../../../../src/services/project/inspect/deployment/deployment.ts';
-import { findSources, inspectProject } from '../../../../src/services/project/inspect/inspect-project.ts';
+import {
+  findSources,
+  inspectProject,
+} from '../../../../src/services/project/inspect/inspect-project.ts';
 import { generatePart } from '../../../../src/cli/init/generate/learned-part.ts';
 import { SimulationText } from '../../../../src/cli/init/simulation-text.ts';
 import { generateSimulation } from '../../../../src/cli/init/generate/simulation-file.ts';

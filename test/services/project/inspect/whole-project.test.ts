@@ -1,7 +1,10 @@
 import { describe, expect, test } from 'vitest';
 
 import type { Findings } from '../../../../src/services/project/inspect/deployment/deployment.ts';
-import { findSources, inspectProject } from '../../../../src/services/project/inspect/inspect-project.ts';
+import {
+  findSources,
+  inspectProject,
+} from '../../../../src/services/project/inspect/inspect-project.ts';
 import { createProject, MINIMAL, SERVER, type Files } from './project-folder.ts';
 
 const START = { start: 'node server.js' };

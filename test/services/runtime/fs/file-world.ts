@@ -2,7 +2,11 @@ import type { NodeEnv } from '../../../../src/sim/engine/env.ts';
 import type { FileSystemOptions } from '../../../../src/sim/files/file-system.ts';
 import type { MachineFiles } from '../../../../src/sim/files/machine-files.ts';
 import { SimulatedFiles } from '../../../../src/sim/files/simulated-files.ts';
-import { createFs, type FsOptions, type NodeFs } from '../../../../src/services/node-internals/fs/fs.ts';
+import {
+  createFs,
+  type FsOptions,
+  type NodeFs,
+} from '../../../../src/services/node-internals/fs/fs.ts';
 import {
   buildWorld,
   starting,

@@ -2,7 +2,10 @@ import { truncateSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 
-import { findRecordingFiles, readRecordedRequests } from '../../../../../src/services/project/index.ts';
+import {
+  findRecordingFiles,
+  readRecordedRequests,
+} from '../../../../../src/services/project/index.ts';
 import { listProjectFiles } from '../../../../../src/services/project/inspect/list-files.ts';
 import { createProject } from '../project-folder.ts';
 import { read, readError, summarize } from './read.ts';

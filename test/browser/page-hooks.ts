@@ -1,18 +1,15 @@
-import { drawScene, type FrameStats } from '../draw/draw-scene.ts';
-import { findVisibleSends } from '../draw/messages.ts';
-import { measureFaultExtent } from '../draw/bands.ts';
-import { computeCausalCone, PAST } from '../model/causality.ts';
-import { Kind } from '../../sim/index.ts';
-import type { MetricsPanel } from '../view/metrics-panel.ts';
-import type { SpaceTime } from '../view/space-time.ts';
-import type { ViewState } from './state.ts';
-import type { Store } from './store.ts';
+import { drawScene, type FrameStats } from '../../src/page/draw/draw-scene.ts';
+import { findVisibleSends } from '../../src/page/draw/messages.ts';
+import { measureFaultExtent } from '../../src/page/draw/bands.ts';
+import { computeCausalCone, PAST } from '../../src/page/model/causality.ts';
+import { Kind } from '../../src/sim/index.ts';
+import type { MetricsPanel } from '../../src/page/view/metrics-panel.ts';
+import type { SpaceTime } from '../../src/page/view/space-time.ts';
+import type { ViewState } from '../../src/page/app/state.ts';
+import type { Store } from '../../src/page/app/store.ts';
 
-/**
- * Exposes the page's state as `window.__r`, so that browser tests can assert on data instead of
- * pixels. It also allows scripting the page from the console.
- */
-export class TestHooks {
+/** `window.__r`, with which tests assert on data instead of pixels. `inject-hooks.mjs` adds it to a page. */
+class TestHooks {
   readonly #store: Store;
   readonly #diagram: SpaceTime;
   readonly #metrics: MetricsPanel;
@@ -21,10 +18,6 @@ export class TestHooks {
     this.#store = store;
     this.#diagram = diagram;
     this.#metrics = metrics;
-  }
-
-  open(): void {
-    (window as unknown as { __r: TestHooks }).__r = this;
   }
 
   state(): ViewState & { readonly event: number } {
@@ -158,3 +151,9 @@ function waitForPaint(): Promise<void> {
     });
   });
 }
+
+Object.defineProperty(window, '__report', {
+  set({ store, diagram, metrics }) {
+    Object.assign(window, { __r: new TestHooks(store, diagram, metrics) });
+  },
+});

@@ -1,12 +1,11 @@
 import { expect, test } from 'vitest';
 
-import { findExpectedFailuresProblem } from '../../../src/services/checks/expected-failures.ts';
 import {
   listFailingRoutes,
   listUncalledRoutes,
   mergeRoutes,
   type RouteCount,
-} from '../../../src/services/checks/route-counts.ts';
+} from '../../../src/scenario/run/route-counts.ts';
 
 function fail(route: string, statuses: RouteCount['statuses'], seed = '1'): RouteCount {
   const example = { seed, advice: route };
@@ -46,14 +45,6 @@ test.for<[string, RouteCount[], boolean]>([
   ],
 ])('decides whether a route is failing: %s', ([, counts, isFailing]) => {
   expect(listFailingRoutes(mergeRoutes(counts), 2).length > 0).toBe(isFailing);
-});
-
-test('expectedFailures takes routes and the names of services', () => {
-  const valid = ['api', 'GET /a/:id', '* /b/*', 'POST /graphql addItem'];
-  expect(findExpectedFailuresProblem(valid, ['api'])).toBeNull();
-  for (const entry of ['ap', '/orders', 'post /orders'])
-    expect(findExpectedFailuresProblem([entry], ['api'])).toContain(entry);
-  expect(findExpectedFailuresProblem('api', ['api'])).toContain('list');
 });
 
 test('an entry of skippedRoutes may name one GraphQL field', () => {

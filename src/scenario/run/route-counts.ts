@@ -140,3 +140,9 @@ export function describeFailingRoutes(counts: readonly RouteCount[]): string {
 export function serializeRoute({ service, route, succeeded, statuses }: RouteCount): object {
   return { service, route, succeeded, statuses };
 }
+
+/** Returns the sentence that tells the user how to declare these routes and services. */
+export function adviseOnDeclaring(entries: readonly string[]): string {
+  const list = [...new Set(entries)].map((entry) => `'${entry}'`).join(', ');
+  return `If this is intended, add \`expectedFailures: [${list}]\` to the simulation.`;
+}

@@ -1,9 +1,3 @@
-// Overview: Explains the failure of a run with services as a bug report. `replay-story.ts` repeats
-// the run with its calls and source lines. `lead.ts` finds what the failed check read, and
-// `slice.ts` walks backwards from there. `causes/` looks for the decisive event in that slice,
-// `select-calls.ts` and `select-events.ts` choose the rows around it, and `steps.ts` puts them in
-// order. The story states only what the run recorded.
-
 /** A failure of a run with services, as plain data for the terminal, the HTML report and JSON. */
 export interface FailureStory {
   /** The stored name of the violated property. */

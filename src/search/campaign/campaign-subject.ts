@@ -1,0 +1,61 @@
+import type {
+  PropertyResult,
+  RunResult,
+  RunSubject,
+  Scenario,
+  World,
+} from '../../scenario/index.ts';
+import type { RunNote } from '../../sim/index.ts';
+import type { HandlerCounts } from './handler-tally.ts';
+import { PLAIN_RUNS, type SearchRuns } from './search-runs.ts';
+import { type Subject, getRunSubject } from '../documents/document.ts';
+import { CampaignError } from './seeds.ts';
+
+/** An aspect of coverage, with the reasons why a run did not test it, or null if it did. */
+export type Aspect = readonly [name: string, reasons: readonly string[] | null];
+
+/** What a subject adds to the counts of a campaign. */
+export interface Tallies {
+  /** Lists the goals of the subject, which a campaign must reach in some run. */
+  listGoals?(world: World): readonly (readonly [name: string, isReached: boolean])[];
+  /** Splits a property into aspects. Returns undefined if the property is counted as it is. */
+  listAspects?(
+    world: World,
+    property: PropertyResult,
+    reasons: Aspect[1],
+  ): readonly Aspect[] | undefined;
+  /** Returns the notes of a run in a form that can be added up. */
+  listNotes?(result: RunResult): readonly RunNote[];
+  /** Whether a campaign names the properties that every run skipped. */
+  readonly countsSkips?: boolean;
+  /** Whether a campaign ends once a node has thrown as soon as it started. */
+  readonly stopsAtStartupFailure?: boolean;
+  readonly errorHandlers?: {
+    isOnByDefault(scenario: Scenario): boolean;
+    /** Starts to record the handlers that run. Returns the function that counts them. */
+    record(world: World): (() => HandlerCounts) | undefined;
+  };
+}
+
+/** `scenario` cannot declare these members, because their types belong to a campaign. */
+export interface CampaignSubject {
+  readonly tallies?: Tallies;
+  createRuns?(): SearchRuns;
+}
+
+export function getTallies(subject: RunSubject): Tallies {
+  return (subject as CampaignSubject).tallies ?? {};
+}
+
+export function createRuns(subject: RunSubject): SearchRuns {
+  return (subject as CampaignSubject).createRuns?.() ?? PLAIN_RUNS;
+}
+
+/** @throws CampaignError if a scenario has no code whose handlers could be recorded. */
+export function requireServices(subjects: readonly Subject[]): void {
+  const other = subjects.find((one) => getTallies(getRunSubject(one)).errorHandlers === undefined);
+  if (other !== undefined)
+    throw new CampaignError(
+      `--error-handlers applies to the code of Node.js services, but ${other.document.name} has ${getRunSubject(other).contract === undefined ? 'none' : 'an adapter'}. Remove the flag`,
+    );
+}

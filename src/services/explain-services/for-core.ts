@@ -1,2 +1,0 @@
-export { buildStory } from './build-story.ts';
-export { describeRequest } from './step-text.ts';

@@ -1,2 +1,0 @@
-export { ServiceRuns } from './service-runs.ts';
-export { shrinkServices } from './shrink-services.ts';
