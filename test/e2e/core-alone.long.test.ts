@@ -6,8 +6,6 @@ import { tmpdir } from 'node:os';
 import { basename, join } from 'node:path';
 import { afterAll, beforeAll, expect, it } from 'vitest';
 
-import { isForServices } from '../../tools/build/layers.mjs';
-
 const ROOT = join(import.meta.dirname, '../..');
 /** The bundler writes this comment before each module. */
 const MODULE_START = /^\/\/ src\/(\S+\.ts)$/gm;
@@ -18,7 +16,7 @@ let folder: string;
 function isNeeded(path: string): boolean {
   if (!path.endsWith('.js')) return basename(path) !== 'commonjs';
   const modules = [...readFileSync(path, 'utf8').matchAll(MODULE_START)];
-  return !modules.some(([, file]) => isForServices(file));
+  return !modules.some(([, file]) => file.startsWith('services/'));
 }
 
 beforeAll(() => {

@@ -10,11 +10,12 @@ const SCRIPT = join(import.meta.dirname, '../../tools/lint/layers.mjs');
 function checkLayers(files: Readonly<Record<string, string>>): string[] {
   const folder = mkdtempSync(join(tmpdir(), 'splitbrain-layers-'));
   onTestFinished(() => rmSync(folder, { recursive: true }));
+  const source = join(folder, 'src');
   for (const [file, text] of Object.entries(files)) {
-    mkdirSync(dirname(join(folder, file)), { recursive: true });
-    writeFileSync(join(folder, file), text);
+    mkdirSync(dirname(join(source, file)), { recursive: true });
+    writeFileSync(join(source, file), text);
   }
-  const { status, stderr } = spawnSync(process.execPath, [SCRIPT, folder], { encoding: 'utf8' });
+  const { status, stderr } = spawnSync(process.execPath, [SCRIPT, source], { encoding: 'utf8' });
   expect(status).toBe(stderr === '' ? 0 : 1);
   return stderr.split('\n').filter((line) => line !== '');
 }
@@ -32,30 +33,36 @@ it('accepts imports of lower layers, of shared protocol code, and cycles of type
   expect(checkLayers(files)).toEqual([]);
 });
 
-const HALVES = {
-  'scenario/index.ts':
-    "export { run } from './run/a.ts';\nexport {\n  plan as getPlan,\n  type Plan,\n} from './define/b.ts';",
-  'scenario/run/a.ts': '',
-  'scenario/define/b.ts': '',
-};
+const SERVICES = { 'services/index.ts': '', 'services/define/b.ts': '' };
 
-it('lets the core reach the code for services through types, import() and a seam', () => {
+it('lets a command reach the code for services through types and import()', () => {
   const files = {
-    ...HALVES,
-    'cli/a.ts': "import { run, type Plan } from '../scenario/index.ts';",
-    'cli/b.ts': "await import('../scenario/define/b.ts');",
-    'scenario/seam/load-services.ts': "import * as services from '../define/b.ts';",
+    ...SERVICES,
+    'api/a.ts': "export { simulate } from '../services/index.ts';",
+    'cli/a.ts': "import type { Plan } from '../services/index.ts';",
+    'cli/b.ts': "await import('../services/define/b.ts');",
   };
   expect(checkLayers(files)).toEqual([]);
 });
 
 it.each([
-  ['cli/a.ts', "import { run, getPlan as get } from '../scenario/index.ts';"],
-  ['cli/a.ts', "export * from '../scenario/index.ts';"],
-  ['scenario/seam/load-services.ts', "import { plan } from '../define/b.ts';"],
-])('rejects code for services in %s: %s', (file, text) => {
-  expect(checkLayers({ ...HALVES, [file]: text })).toEqual([
-    expect.stringContaining(`src/${file} imports src/services/define/b.ts`),
+  ['cli/a.ts', "import { simulate } from '../services/index.ts';", 'use import()'],
+  ['report/a.ts', "import type { Plan } from '../services/index.ts';", 'may not import services'],
+  ['search/a.ts', "await import('../services/define/b.ts');", 'may not import services'],
+  ['page/a.ts', "import '../services/index.ts';", 'may not import services'],
+])('rejects code for services in %s: %s', (file, text, problem) => {
+  expect(checkLayers({ ...SERVICES, [file]: text })).toEqual([expect.stringContaining(problem)]);
+});
+
+it('rejects a test of the core that needs services, however indirectly', () => {
+  const files = {
+    ...SERVICES,
+    'cli/b.ts': "await import('../services/define/b.ts');",
+    '../test/sim/a.test.ts': "import '../support/cli.ts';",
+    '../test/support/cli.ts': "import '../../src/cli/b.ts';",
+  };
+  expect(checkLayers(files)).toEqual([
+    expect.stringContaining('test/sim/a.test.ts needs src/services/define/b.ts'),
   ]);
 });
 
@@ -104,17 +111,14 @@ it.each([
     'export it from src/sim/index.ts',
   ],
   [
-    'a run that imports a check of services',
-    {
-      'scenario/runner/a.ts': "import type { B } from '../services/checks/b.ts';",
-      'scenario/services/checks/b.ts': '',
-    },
-    'scenario/runner may not import scenario/services/checks',
+    'a run that imports its checks',
+    { 'scenario/run/a.ts': "import type { B } from '../checks/b.ts';", 'scenario/checks/b.ts': '' },
+    'scenario/run may not import scenario/checks',
   ],
   [
     'a folder of scenario without a place in its order',
-    { 'scenario/services/misc/a.ts': '' },
-    'src/scenario/services/misc/a.ts is in no layer',
+    { 'scenario/misc/a.ts': '' },
+    'src/scenario/misc/a.ts is in no layer',
   ],
   ['a file outside all layers', { 'misc/a.ts': '' }, 'src/misc/a.ts is in no layer'],
 ])('rejects %s', (_, files, problem) => {

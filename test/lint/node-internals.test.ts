@@ -18,7 +18,7 @@ test('private parts of Node.js are reported outside src/services/node-internals 
   onTestFinished(() => {
     rmSync(folder, { recursive: true });
   });
-  for (const name of ['node-internals', 'services/runtime']) {
+  for (const name of ['services/node-internals', 'sim/host', 'services/runtime']) {
     mkdirSync(join(folder, name), { recursive: true });
     writeFileSync(join(folder, name, 'file.ts'), SOURCE);
   }

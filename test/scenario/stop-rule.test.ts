@@ -4,7 +4,7 @@ import { findLastEvent, shouldStop } from '../../src/scenario/run/stop-rule.ts';
 
 function createWorld({ violated = ['a'], awaited = [], idle = true, failures = [], ...keys } = {}) {
   return {
-    scenario: { declared: {}, subject: { kind: 'protocol' }, ...keys },
+    scenario: { declared: {}, subject: {}, ...keys },
     violations: violated.map((invariant) => ({ invariant })),
     simulation: { failures },
     required: { idle },
@@ -12,7 +12,7 @@ function createWorld({ violated = ['a'], awaited = [], idle = true, failures = [
   };
 }
 
-const OWN = { subject: { kind: 'nodes', ownProperties: ['b'] } };
+const OWN = { subject: { selfDriven: true, ownProperties: ['b'] } };
 const NO_EXCEPTIONS = { declared: { 'no-exceptions': 'holds' } };
 
 it.each([
@@ -29,7 +29,7 @@ it.each([
   [{ awaited: ['b'] }, false],
   [OWN, false],
   [{ ...OWN, violated: ['a', 'b'] }, true],
-  [{ subject: { kind: 'nodes' } }, true],
+  [{ subject: { selfDriven: true } }, true],
   [NO_EXCEPTIONS, false],
   [{ ...NO_EXCEPTIONS, failures: [{}] }, true],
 ])('a violation with %j stops the run: %s', (fields, stops) => {

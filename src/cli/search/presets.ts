@@ -33,7 +33,7 @@ export const listPresetGroups = async (): Promise<readonly PresetGroup[]> => [
     title: 'Backing services',
     where:
       'under `services:` in a scenario file (`cache: redis`), or imported from `splitbrain/services`',
-    presets: Object.entries((await import('../../services/servers/index.ts')).SERVERS).map(
+    presets: Object.entries((await import('../../services/servers/catalogue.ts')).SERVERS).map(
       ([name, { description, lacks }]) => ({
         name,
         description,

@@ -11,7 +11,7 @@ export interface AffectedRuns {
   readonly routes: readonly string[];
 }
 
-/** Supplies the runs with names such as `1.p12` and `1.e12`. A first call may run a baseline. @internal */
+/** Supplies the runs with names such as `1.p12` and `1.e12`. A first call may run a baseline. */
 export interface Planner {
   getPlan(scenario: Scenario, seed: string): Plan;
   /** Returns null for an ordinary seed. @throws ScenarioError if the plan has no such run. */

@@ -65,7 +65,7 @@ function recordHandlers({ scenario, simulation }: World): (() => HandlerCounts) 
 }
 
 /** Counts one run. A handler counts once, even if several services or bundles contain it. */
-function countHandlers({ handlers }: HandlerCoverage): HandlerCounts {
+export function countHandlers({ handlers }: HandlerCoverage): HandlerCounts {
   const counts: HandlerCounts = {};
   for (const [{ file, line, column, kind }, hasRun] of handlers) {
     const inFile = (counts[file] ??= {});

@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest';
 
+import { toRunSubject } from '../../../src/scenario/model/subject.ts';
 import { compileScenario } from '../../../src/scenario/compile/compile.ts';
 import { PROTOCOLS } from '../../../src/scenario/model/registry.ts';
 import { runScenario } from '../../../src/scenario/runner/run.ts';
@@ -55,7 +56,7 @@ describe('the liveness bound', () => {
     const stated = `${PAXOS}liveness: 6s`;
     expect(listViolated(run(stated))).toEqual(['servers-catch-up']);
     const { document } = readSubject(stated, 'backlog.yaml');
-    const { liveness } = adjustLivenessBound(document, PROTOCOLS['multi-paxos']);
+    const { liveness } = adjustLivenessBound(document, toRunSubject(PROTOCOLS['multi-paxos']));
     expect(listViolated(run(`${PAXOS}liveness: ${JSON.stringify(liveness)}`))).toEqual([]);
   });
 

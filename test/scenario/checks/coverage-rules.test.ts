@@ -22,7 +22,7 @@ function check(operations: readonly string[], options: Record<string, unknown> =
   const reports = spans.map(([startUs, endUs, effect = 1]) => ({ startUs, endUs, effect }));
   const world = {
     scenario: {
-      subject: { kind: 'protocol', looks: ['look'], ...subject },
+      subject: { readOnlyOperations: ['look'], ...subject },
       ...{ workload: {}, nemesis: null, script: [], declared: {}, requireOkDuringFaults: [] },
       durationUs: HEAL_US,
       ...keys,
@@ -48,7 +48,7 @@ it.each([
   [[], { workload: null, spans: [[0, 1]] }, undefined],
   [[], { workload: null, declared: { p: 'holds' } }, undefined],
   [[], { workload: null, definesCoverage: true }, undefined],
-  [[], { workload: null, subject: { kind: 'nodes' } }, undefined],
+  [[], { workload: null, subject: { selfDriven: true } }, undefined],
   [[], { workload: null, violation: 'unexpected', runsToEnd: true }, undefined],
   [[], { hasIdleClients: true }, 'vacuous'],
   [[], { hasIdleClients: true, definesCoverage: true }, undefined],

@@ -60,7 +60,7 @@ it.each([
 it.each([
   [7, {}, []],
   [8, {}, [1]],
-  [8, { adapter: {} }, []],
+  [8, { isOpaque: true }, []],
 ])('with %i timers on one of three nodes of %j, %j have too many', (timers, subject, nodes) => {
   expect(run(() => [], timers, subject)[0]).toEqual(nodes);
 });

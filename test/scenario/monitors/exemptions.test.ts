@@ -8,7 +8,7 @@ function create(keys = {}, reports: object[] = [], monitor: unknown = {}) {
     hosts: [{ incarnation: 1 }, { incarnation: 1 }],
     trace: { events: 0 },
   };
-  const subject = { excuse: (...args) => args[4].reason, mechanismChecks: ['mechanism'] };
+  const subject = { findExemption: (...args) => args[4].reason, mechanismChecks: ['mechanism'] };
   const exemptions = new Exemptions({
     scenario: { declared: {}, bug: null, network: {}, subject, ...keys },
     monitor,

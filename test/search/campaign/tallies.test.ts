@@ -10,7 +10,6 @@ import {
   measureExperiments,
   mergeExperiments,
 } from '../../../src/search/campaign/experiment-tally.ts';
-import { countHandlers, listHandlers } from '../../../src/search/campaign/handler-tally.ts';
 import { addLimits } from '../../../src/search/campaign/limit-tally.ts';
 import { listPlanCoverage } from '../../../src/search/campaign/plan-tally.ts';
 import { listUnchecked, measureSkips } from '../../../src/search/campaign/skip-tally.ts';
@@ -218,32 +217,9 @@ it('a property has one gap, if no run tested one of its aspects', () => {
   ]);
 });
 
-it('a handler counts once in a run, and handlers are listed by position', () => {
-  const at = (file: string, line: number, column: number) => ({
-    file,
-    line,
-    column,
-    kind: 'catch',
-  });
-  const handlers = new Map([
-    [at('b.js', 1, 1), true],
-    [at('b.js', 1, 1), false],
-    [at('a.js', 10, 1), false],
-    [at('a.js', 9, 10), true],
-    [at('a.js', 9, 10), true],
-    [at('a.js', 9, 2), false],
-  ]);
-  expect(listHandlers(countHandlers({ handlers }))).toEqual([
-    { ...at('a.js', 9, 2), runs: 0 },
-    { ...at('a.js', 9, 10), runs: 1 },
-    { ...at('a.js', 10, 1), runs: 0 },
-    { ...at('b.js', 1, 1), runs: 1 },
-  ]);
-});
-
 it.each([
   [{}, []],
-  [{ adapter: {} }, ['a', 'c']],
+  [{ tallies: { countsSkips: true } }, ['a', 'c']],
 ])('the subject %j has the unchecked properties %j', (subject, names) => {
   const properties = [
     { name: 'c', notJudged: 'off' },

@@ -3,8 +3,9 @@ import { expect, it } from 'vitest';
 import { fitSetup } from '../../../src/search/strategies/directed.ts';
 import type { ScenarioDocument } from '../../../src/search/documents/document.ts';
 import { PROTOCOLS } from '../../../src/scenario/model/registry.ts';
+import { toRunSubject } from '../../../src/scenario/model/subject.ts';
 
-const zookeeper = PROTOCOLS['zookeeper']!;
+const zookeeper = toRunSubject(PROTOCOLS['zookeeper']!);
 
 /** Builds a ZooKeeper scenario with the given configuration. */
 function createDocument(config: Record<string, unknown>): ScenarioDocument {

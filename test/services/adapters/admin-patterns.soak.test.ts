@@ -1,7 +1,8 @@
 import { expect, test } from 'vitest';
 
 import { simulation } from '../../../src/services/define/define-simulation.ts';
-import { runScenarioAsync, waitForServices } from '../../../src/scenario/index.ts';
+import { runScenarioAsync } from '../../../src/scenario/index.ts';
+import { waitForServices } from '../../../src/services/lifecycle/service-runtime.ts';
 import { compileDocument } from '../../../src/search/documents/document.ts';
 import { applySwarm } from '../../../src/search/strategies/swarm.ts';
 import { ADMIN_KINDS } from '../../../src/sim/index.ts';

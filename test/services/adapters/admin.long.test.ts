@@ -9,12 +9,9 @@ import {
   simulation,
   type SimulationDefinition,
 } from '../../../src/services/define/define-simulation.ts';
-import {
-  runScenarioAsync,
-  SetupError,
-  waitForServices,
-  type AdapterOptions,
-} from '../../../src/scenario/index.ts';
+import { runScenarioAsync, SetupError } from '../../../src/scenario/index.ts';
+import { waitForServices } from '../../../src/services/lifecycle/service-runtime.ts';
+import { type AdapterOptions } from '../../../src/services/adapters/options.ts';
 import { FAULTS_TOOK_EFFECT } from '../../../src/scenario/model/property-names.ts';
 import { compileDocument } from '../../../src/search/documents/document.ts';
 import { withExplicitFaults } from '../../../src/search/documents/explicit.ts';

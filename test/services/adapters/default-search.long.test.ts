@@ -4,11 +4,9 @@ import { pathToFileURL } from 'node:url';
 import { describe, expect, test } from 'vitest';
 
 import type { SimulationDefinition } from '../../../src/services/define/define-simulation.ts';
-import {
-  runScenarioAsync,
-  waitForServices,
-  type AdapterOptions,
-} from '../../../src/scenario/index.ts';
+import { runScenarioAsync } from '../../../src/scenario/index.ts';
+import { waitForServices } from '../../../src/services/lifecycle/service-runtime.ts';
+import { type AdapterOptions } from '../../../src/services/adapters/options.ts';
 import { ADMIN_KINDS } from '../../../src/sim/index.ts';
 import { writeAdapter } from './operations.ts';
 import { generate, listFailed, runAdapter } from './run-adapter.ts';

@@ -1,7 +1,8 @@
 import { describe, expect, test } from 'vitest';
 
 import type { SimulationDefinition } from '../../../src/services/define/define-simulation.ts';
-import type { AdapterOptions, RunResult } from '../../../src/scenario/index.ts';
+import type { AdapterOptions } from '../../../src/services/adapters/options.ts';
+import type { RunResult } from '../../../src/scenario/index.ts';
 import { listFailed, runAdapter } from './run-adapter.ts';
 
 const entry = new URL('programs/elections.mjs', import.meta.url);

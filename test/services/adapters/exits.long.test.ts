@@ -2,7 +2,8 @@ import { describe, expect, test } from 'vitest';
 
 import { redis } from '../../../src/api/services.ts';
 import type { SimulationDefinition } from '../../../src/services/define/define-simulation.ts';
-import type { AdapterOptions, RunResult } from '../../../src/scenario/index.ts';
+import type { AdapterOptions } from '../../../src/services/adapters/options.ts';
+import type { RunResult } from '../../../src/scenario/index.ts';
 import { listFailures } from '../../../src/search/campaign/signature.ts';
 import { listFailed, runAdapter } from './run-adapter.ts';
 

@@ -9,8 +9,10 @@ import {
   simulation,
   type SimulationDefinition,
 } from '../../../src/services/define/define-simulation.ts';
-import { PackageCache, runInSteps, waitForServices } from '../../../src/scenario/index.ts';
-import { SearchRuns } from '../../../src/search/campaign/search-runs.ts';
+import { PackageCache } from '../../../src/services/lifecycle/package-cache.ts';
+import { runInSteps } from '../../../src/scenario/index.ts';
+import { waitForServices } from '../../../src/services/lifecycle/service-runtime.ts';
+import { AdapterRuns } from '../../../src/services/adapters/adapter-runs.ts';
 import {
   DEFAULT_PLAN,
   SeedRunner,
@@ -61,7 +63,7 @@ function finish<Result>(steps: Generator<unknown, Result>): Promise<Result> {
 /** Runs two seeds as a search does before it confirms anything, and compares them with replays. */
 async function search(file: string, place: string, faults = KILL): Promise<string[][]> {
   const scenario = compileDocument(await define(file, place, faults));
-  const runs = new SearchRuns();
+  const runs = new AdapterRuns();
   const failed = [];
   for (const seed of ['1', '2']) {
     const found = await finish(runs.run(scenario, { seed }, () => false));
@@ -150,7 +152,7 @@ test('a failure that only a brief change of a built-in object causes is not repo
   );
   const scenario = compileDocument(await define('brief.mjs', 'disk', []));
   const run = async (matters: boolean) =>
-    listFailed(await finish(new SearchRuns().run(scenario, { seed: '1' }, () => matters)));
+    listFailed(await finish(new AdapterRuns().run(scenario, { seed: '1' }, () => matters)));
   expect(await run(false)).toContain('no-exceptions');
   expect(await run(true)).toEqual([]);
 });

@@ -9,10 +9,10 @@ import {
   getOutcome,
   runScenarioAsync,
   SetupError,
-  waitForServices,
-  type AdapterOptions,
   type RunResult,
 } from '../../../src/scenario/index.ts';
+import { waitForServices } from '../../../src/services/lifecycle/service-runtime.ts';
+import { type AdapterOptions } from '../../../src/services/adapters/options.ts';
 import { compileDocument, type ScenarioDocument } from '../../../src/search/documents/document.ts';
 import { replayStory, toFailedRun } from '../../../src/report/replay-story.ts';
 import { onNextMacrotask } from '../../../src/sim/engine/promise-jobs.ts';

@@ -4,7 +4,8 @@ import {
   simulation,
   type SimulationDefinition,
 } from '../../../src/services/define/define-simulation.ts';
-import { getOutcome, SetupError, type AdapterOptions } from '../../../src/scenario/index.ts';
+import { getOutcome, SetupError } from '../../../src/scenario/index.ts';
+import { type AdapterOptions } from '../../../src/services/adapters/options.ts';
 import { ScenarioError } from '../../../src/util/index.ts';
 import { runServices } from '../define/run-services.ts';
 import { generate } from './run-adapter.ts';

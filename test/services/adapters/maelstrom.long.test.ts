@@ -9,7 +9,7 @@ import {
   simulation,
   type SimulationDefinition,
 } from '../../../src/services/define/define-simulation.ts';
-import type { AdapterOptions, MaelstromOptions } from '../../../src/scenario/index.ts';
+import type { AdapterOptions, MaelstromOptions } from '../../../src/services/adapters/options.ts';
 import { applySwarm } from '../../../src/search/strategies/swarm.ts';
 import { listFailures } from '../../../src/search/campaign/signature.ts';
 import { ADMIN_KINDS } from '../../../src/sim/index.ts';

@@ -2,12 +2,8 @@ import {
   simulation,
   type SimulationDefinition,
 } from '../../../src/services/define/define-simulation.ts';
-import {
-  runScenarioAsync,
-  waitForServices,
-  type RunResult,
-  type Scenario,
-} from '../../../src/scenario/index.ts';
+import { runScenarioAsync, type RunResult, type Scenario } from '../../../src/scenario/index.ts';
+import { waitForServices } from '../../../src/services/lifecycle/service-runtime.ts';
 import { compileDocument } from '../../../src/search/documents/document.ts';
 import { applySwarm } from '../../../src/search/strategies/swarm.ts';
 

@@ -1,7 +1,8 @@
 import { expect, it } from 'vitest';
 
 import { simulation } from '../../../src/services/define/define-simulation.ts';
-import { runScenarioAsync, waitForServices, type RunResult } from '../../../src/scenario/index.ts';
+import { runScenarioAsync, type RunResult } from '../../../src/scenario/index.ts';
+import { waitForServices } from '../../../src/services/lifecycle/service-runtime.ts';
 import { DEFAULT_PLAN, SeedRunner } from '../../../src/search/campaign/seed-runner.ts';
 import {
   compileDocument,

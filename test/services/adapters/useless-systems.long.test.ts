@@ -5,7 +5,8 @@ import { describe, expect, test } from 'vitest';
 
 import { redis } from '../../../src/api/services.ts';
 import { simulation } from '../../../src/services/define/define-simulation.ts';
-import { PROTOCOLS, runScenarioAsync, waitForServices } from '../../../src/scenario/index.ts';
+import { PROTOCOLS, runScenarioAsync } from '../../../src/scenario/index.ts';
+import { waitForServices } from '../../../src/services/lifecycle/service-runtime.ts';
 import { compileDocument, readSubject } from '../../../src/search/documents/document.ts';
 import { applySwarm } from '../../../src/search/strategies/swarm.ts';
 import { listViolated, writeAdapter } from '../adapters/operations.ts';

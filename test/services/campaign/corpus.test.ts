@@ -13,16 +13,19 @@ import {
   runCampaign,
   withDocument,
 } from '../../../src/search/index.ts';
-import { loadServices, toFaultEntry } from '../../../src/scenario/index.ts';
+import { toFaultEntry } from '../../../src/scenario/index.ts';
+import { SERVICE_MEMBERS } from '../../../src/services/define/service-checks.ts';
 import { onNextMacrotask } from '../../../src/sim/engine/promise-jobs.ts';
 import { define } from '../lifecycle/support.ts';
 import { sendAll, withRoutes } from '../define/service-runs.ts';
 import { client } from '../campaign/lobby/client.js';
 
+const PLANNER = SERVICE_MEMBERS.planner;
+
 const listRelated = (subject, keys: object) =>
   onNextMacrotask(() => {
     const compile = (document) => compileDocument(withDocument(subject, document));
-    const runs = [...listPlannedRuns({ ...subject.document, ...keys }, compile)];
+    const runs = [...listPlannedRuns(PLANNER, { ...subject.document, ...keys }, compile)];
     return runs.map(({ document }) => document);
   });
 
@@ -40,7 +43,7 @@ describe('planned runs', () => {
   it('have the kind of the saved fault, and the most similar comes first', async () => {
     const subject = await defineApi(false, { faults: 'auto' });
     const all = await onNextMacrotask(() => {
-      const plan = loadServices().getPlan(compileDocument(subject), '1');
+      const plan = PLANNER.getPlan(compileDocument(subject), '1');
       return Array.from({ length: plan.runCount }, (_, index) =>
         toFaultEntry(plan.getRun(index + 1).faults[0]),
       );
@@ -96,9 +99,7 @@ describe('experiments', () => {
 
   it('on the same routes replace a saved one', async () => {
     const subject = await defineLobby();
-    const plan = await onNextMacrotask(() =>
-      loadServices().listExperiments(compileDocument(subject)),
-    );
+    const plan = await onNextMacrotask(() => PLANNER.listExperiments(compileDocument(subject)));
     const [experiment] = plan;
     expect((await listRelated(subject, { experiment }))[0]).toMatchObject({ experiment });
     const requests = experiment.requests.map((request) => ({ ...request, route: 'POST /gone' }));

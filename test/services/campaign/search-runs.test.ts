@@ -2,8 +2,9 @@
 import { afterEach, expect, it, vi } from 'vitest';
 
 import { simulation } from '../../../src/api/index.ts';
-import { loadServices, SetupError } from '../../../src/scenario/index.ts';
-import { SearchRuns } from '../../../src/search/campaign/search-runs.ts';
+import { PackageCache } from '../../../src/services/index.ts';
+import { SetupError } from '../../../src/scenario/index.ts';
+import { CachedPackageRuns } from '../../../src/services/campaign/cached-package-runs.ts';
 import { compileDocument } from '../../../src/search/index.ts';
 
 afterEach(() => {
@@ -12,7 +13,7 @@ afterEach(() => {
 
 /** @param cached What goes wrong in the first run, which is the one with the cache. */
 function run({ isUsed = true, isDue = false, matters = false, cached = '', isObserved = false }) {
-  const { prototype } = loadServices().PackageCache;
+  const { prototype } = PackageCache;
   vi.spyOn(prototype, 'isUsed', 'get').mockReturnValue(isUsed);
   vi.spyOn(prototype, 'needsComparison', 'get').mockReturnValue(isDue);
   const compare = vi.spyOn(prototype, 'recordComparison');
@@ -39,7 +40,7 @@ function run({ isUsed = true, isDue = false, matters = false, cached = '', isObs
     if (observed === 1 && cached.endsWith('Error'))
       throw cached === 'SetupError' ? new SetupError('stale state') : new RangeError('a bug');
   };
-  const search = new SearchRuns();
+  const search = new CachedPackageRuns();
   const steps = search.run(compiled, { seed: '1', ...(isObserved && { prepare }) }, () => matters);
   let step = steps.next();
   while (step.done !== true) step = steps.next();

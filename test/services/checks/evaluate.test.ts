@@ -3,7 +3,8 @@ import { describe, expect, it } from 'vitest';
 import { parseHistory } from '../../../src/history/formats/read-history.ts';
 import { evaluate } from '../../../src/scenario/runner/evaluate.ts';
 import type { NodeBuilder } from '../../../src/scenario/model/node-source.ts';
-import { simulate, type SimulatedRun } from '../../../src/services/define/simulate.ts';
+import { simulate } from '../../../src/services/define/simulate.ts';
+import { type SimulatedRun } from '../../../src/scenario/run/simulated-run.ts';
 import { runToy } from '../../scenario/run-toy.ts';
 
 const STALE = `

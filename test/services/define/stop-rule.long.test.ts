@@ -14,9 +14,9 @@ import {
   evaluate,
   getOutcome,
   runScenario,
-  simulate,
   type PropertyResult,
 } from '../../../src/scenario/index.ts';
+import { simulate } from '../../../src/services/define/simulate.ts';
 import { PROTOCOLS } from '../../../src/scenario/model/registry.ts';
 import {
   createSmallWorld,

@@ -35,8 +35,8 @@ describe('a protocol', () => {
     const { scenario } = compileSource(TOY, 'a.yaml', protocols);
     // With services, this seed would select a run of the systematic plan.
     const { plannedRun, trace } = runScenario(scenario, { seed: '1.p1' });
-    expect([scenario.subject.kind, plannedRun, trace.level]).toEqual([
-      'protocol',
+    expect([scenario.subject.planner, plannedRun, trace.level]).toEqual([
+      undefined,
       undefined,
       'events',
     ]);
@@ -74,10 +74,19 @@ describe('a set of services', () => {
       shop: { ...made.protocol },
     }).scenario;
     expect(subject).toMatchObject({
-      kind: 'services',
+      planner: expect.any(Object),
       serviceNodes: ['api1', 'api2'],
       clusters: [{ name: 'cache' }],
     });
+  });
+
+  it('has the released names of its members, and a copy can override them', () => {
+    const made = simulation({ name: 'own', nodes: { a: () => IDLE }, promises: ['sequential'] });
+    expect(made.protocol.promises!({})).toEqual(['sequential']);
+    const own = { ...made.protocol, unfinished: () => [], fixedNodes: ['other'] };
+    const { subject, protocol } = compileSource(made.scenario, 'a.js', { own }).scenario;
+    expect([subject.listPending, subject.requiredNodes]).toEqual([own.unfinished, ['other']]);
+    expect(protocol).toBe(own);
   });
 
   it('has its clusters in a simTest too', async () => {

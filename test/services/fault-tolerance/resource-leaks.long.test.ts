@@ -1,7 +1,7 @@
 import { expect, onTestFinished, test } from 'vitest';
 
 import { postgres, redis } from '../../../src/api/services.ts';
-import { recordCallSites } from '../../../src/scenario/index.ts';
+import { recordCallSites } from '../../../src/services/fault-tolerance/observations.ts';
 import { RunRecord } from '../../../src/services/explain-services/run-record.ts';
 import { runScenario } from '../../../src/scenario/index.ts';
 import { onNextMacrotask } from '../../../src/sim/engine/promise-jobs.ts';

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 
 import { redis } from '../../../src/api/services.ts';
 import { NO_EXCEPTIONS } from '../../../src/scenario/model/property-names.ts';
-import { SERVICE_RECOVERS } from '../../../src/services/checks/service-monitor.ts';
+import { SERVICE_RECOVERS } from '../../../src/scenario/model/property-names.ts';
 import { summarizeServices } from '../../../src/services/checks/service-summary.ts';
 import type { RestartPolicy } from '../../../src/services/project/service.ts';
 import type { RunResult } from '../../../src/scenario/run/run-result.ts';

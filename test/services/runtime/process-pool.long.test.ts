@@ -4,7 +4,7 @@ import { dirname, join } from 'node:path';
 
 import { afterAll, beforeAll, expect, test } from 'vitest';
 
-import { SearchRuns } from '../../../src/search/campaign/search-runs.ts';
+import { CachedPackageRuns } from '../../../src/services/campaign/cached-package-runs.ts';
 import { defineProtocol } from '../../../src/protocols/kit/define-protocol.ts';
 import { compileScenario } from '../../../src/scenario/compile/compile.ts';
 import { simulation } from '../../../src/services/define/define-simulation.ts';
@@ -129,7 +129,11 @@ async function scenarioWith(entry: string): Promise<Scenario> {
 const seeds = listSeeds({ gate: 6, soak: 12 }).map(String);
 
 /** Runs a scenario the way that a fuzz run does. */
-function search(runs: SearchRuns, scenario: Scenario, options: RunOptions): Promise<RunResult> {
+function search(
+  runs: CachedPackageRuns,
+  scenario: Scenario,
+  options: RunOptions,
+): Promise<RunResult> {
   return onNextMacrotask(() => {
     const steps = runs.run(scenario, options, () => false);
     for (;;) {
@@ -143,7 +147,7 @@ test.each(['tidy', 'counter', 'once'])(
   'pooled runs equal runs with fresh processes, even if a package keeps state: %s',
   async (entry) => {
     const scenario = await scenarioWith(entry);
-    const runs = new SearchRuns();
+    const runs = new CachedPackageRuns();
     for (const seed of seeds) {
       const found = await search(runs, scenario, { seed });
       const fresh = await onNextMacrotask(() => runScenario(scenario, { seed }));
@@ -157,7 +161,7 @@ test.each(['tidy', 'counter', 'once'])(
   'a repeated baseline shows whether a package keeps state: %s',
   async (entry) => {
     const scenario = await scenarioWith(entry);
-    const runs = new SearchRuns();
+    const runs = new CachedPackageRuns();
     await onNextMacrotask(() => runs.runBaseline(scenario, true));
     for (const seed of seeds.slice(0, 6)) {
       const found = await search(runs, scenario, { seed });
@@ -171,7 +175,7 @@ test("a set-up that fails on a package's kept state is repeated with fresh proce
   const services = { api: { entry: join(folder, 'registering.js'), ready: { port: 3000 } } };
   const client = sendAll('GET /');
   const scenario = compileDocument(await define({ services, client, duration: '1s' }));
-  const [runs, withBaseline] = [new SearchRuns(), new SearchRuns()];
+  const [runs, withBaseline] = [new CachedPackageRuns(), new CachedPackageRuns()];
   for (const seed of seeds.slice(0, 4))
     expect((await search(runs, scenario, { seed })).failures).toEqual([]);
   await onNextMacrotask(() => withBaseline.runBaseline(scenario, true));

@@ -3,7 +3,8 @@ import { expect, it } from 'vitest';
 
 import { redis } from '../../../src/api/services.ts';
 import { simulation } from '../../../src/services/define/define-simulation.ts';
-import { runScenario, waitForServices } from '../../../src/scenario/index.ts';
+import { runScenario } from '../../../src/scenario/index.ts';
+import { waitForServices } from '../../../src/services/lifecycle/service-runtime.ts';
 import { listViolations } from '../../../src/search/campaign/signature.ts';
 import {
   compileDocument,

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 
-import { compileServicesFile } from '../../../src/scenario/index.ts';
+import { compileServicesFile } from '../../../src/services/define/service-file.ts';
 
 it('reads `faults: none` in a services file as an empty list', () => {
   const text = 'name: quiet\nservices: { cache: redis }\nfaults: none';

@@ -170,7 +170,7 @@ type DocumentedName<Key, Names = FlatNames[keyof FlatNames]> = Names extends unk
   ? { [Name in keyof Names]: Names[Name] extends Key ? Name : never }[keyof Names]
   : never;
 
-/** The members of a `ProtocolDefinition` under their documented names. @internal */
+/** The members of a `ProtocolDefinition` under their documented names. */
 export type ProtocolMembers<Monitor = unknown> = {
   [
     Key in keyof ProtocolDefinition<unknown, Monitor> as [DocumentedName<Key>] extends [never]
@@ -185,14 +185,12 @@ const DOCUMENTED_NAMES = new Map(
 );
 const RELEASED_NAMES = new Map(NAME_PAIRS);
 
-/** @internal */
 export function withDocumentedNames<Monitor>(
   definition: ProtocolDefinition<unknown, Monitor>,
 ): ProtocolMembers<Monitor> {
   return renameKeys(definition, DOCUMENTED_NAMES) as ProtocolMembers<Monitor>;
 }
 
-/** @internal */
 export function withReleasedNames(members: ProtocolMembers): ProtocolDefinition {
   return renameKeys(members, RELEASED_NAMES) as ProtocolDefinition;
 }

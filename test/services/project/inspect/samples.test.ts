@@ -4,8 +4,8 @@ import {
   guessValue,
   parseOpenApi,
   sampleJsonSchema,
-  type RequestBody,
 } from '../../../../src/services/project/index.ts';
+import { type RequestBody } from '../../../../src/services/project/inspect/api/operation.ts';
 import { EPOCH_MS } from '../../../../src/sim/index.ts';
 import { show } from './recordings/read.ts';
 
