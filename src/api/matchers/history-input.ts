@@ -9,8 +9,6 @@ import {
   type HistoryEvent,
 } from '../../history/index.ts';
 
-export type { HistoryEvent };
-
 /**
  * A value that the history matchers accept: a `History`, an array of events, or the path of a
  * history file.
