@@ -206,6 +206,7 @@ export {
   type SetupContext,
   type LearnedPart,
   type SimulationDefinition,
+  type SimulationModule as OwnSimulation,
   type SimulationModule,
   type StubRequest,
   type AdapterContext,

@@ -24,7 +24,8 @@ const SHOWN = [
   /^checker\/consistency\/lattice\/(?:explain-memory|verdict-factory)/,
 ];
 /** The texts in these files may have a translation. */
-const SEARCHED = /^(?:checker|history|page|protocols|redis|report|scenario|search|sim|util)\//;
+const SEARCHED =
+  /^(?:checker|history|page|protocols|redis|report|scenario|services\/adapters|search|sim|util)\//;
 
 /** Labels that the source composes from the name of an operation, a role or an outcome. */
 const COMPOSED_LABELS = [

@@ -21,7 +21,7 @@ function writeStaleLog(): string {
   const folder = new URL('../../../examples/own-raft/', import.meta.url);
   return writeAdapter(
     readFileSync(new URL('../../templates/adapters/log/adapter.mjs', folder), 'utf8')
-      .replaceAll("from '../../search/shrink/", `from '${folder.href}`)
+      .replaceAll("from './", `from '${folder.href}`)
       .replace('propose:', 'prepareRead: () => true, propose:'),
   );
 }
