@@ -2,11 +2,12 @@ import {
   getOutcome,
   isFaultFreeOutage,
   runScenario,
+  findStoryteller,
   type PropertyResult,
   type RunOptions,
   type RunResult,
   type Scenario,
-  findStoryteller,
+  type FailureStory,
 } from '../scenario/index.ts';
 import { compileDocument, withDocument, type ShrunkRun } from '../search/index.ts';
 import type { Explanation } from './explanation.ts';
@@ -14,7 +15,6 @@ import { RunProbe } from './html/run-probe.ts';
 import { MAX_PAST_EVENTS } from './explain-protocols/causal-past.ts';
 import { findCausalPast } from './explain-protocols/find-past.ts';
 import { selectReportedProperties } from './text/run-text.ts';
-import type { FailureStory } from '../scenario/index.ts';
 import { describeFirstDifference } from './explain-protocols/first-difference.ts';
 
 /** The full trace of a longer run could exhaust the heap. */

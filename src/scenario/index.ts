@@ -97,7 +97,7 @@ export {
 export { UnsupportedFeatureError } from './run/unsupported-feature-error.ts';
 export { OperationSource } from './run/workload.ts';
 export { World } from './run/world.ts';
-export type { Scenario } from './model/scenario.ts';
+export { SUITE_TAG, type Scenario } from './model/scenario.ts';
 export {
   type RouteCount,
   listUnsuccessful,
@@ -109,17 +109,18 @@ export {
   adviseOnDeclaring,
   describeFailingRoutes,
 } from './run/route-counts.ts';
-export type { Experiment, ExperimentResult } from './model/experiment.ts';
+export {
+  formatAcceptance,
+  formatAcceptedDifferences,
+  REQUESTS_ATOMIC,
+  type Experiment,
+  type ExperimentResult,
+} from './model/experiment.ts';
 export {
   EXPERIMENT_CHECKS,
   isExperimentCheck,
   listExperimentChecks,
 } from './model/experiment-checks.ts';
-export {
-  formatAcceptance,
-  formatAcceptedDifferences,
-  REQUESTS_ATOMIC,
-} from './model/experiment.ts';
 export { SetupError, SetupHookError } from './run/setup-error.ts';
 export {
   adviseOnTurningOff,
@@ -194,6 +195,7 @@ export {
   type Protocols,
   type RunSubject,
   toDefinition,
+  listLinkedNodes,
 } from './model/subject.ts';
 export { extendProtocol, type ProtocolExtension } from './extend/extend-protocol.ts';
 export type {
@@ -222,7 +224,6 @@ export {
   type RaceSteps,
   type FailedAssertion,
 } from './run/evidence.ts';
-export { SUITE_TAG } from './model/scenario.ts';
 export { listUserFrames, RESTART_ADVICE } from './checks/exceptions.ts';
 export { formatMarkWords } from './monitors/key-events.ts';
 export {

@@ -16,9 +16,9 @@ import {
   withClientNames,
   type PropertyResult,
   type RunResult,
+  type FailureStory,
 } from '../../scenario/index.ts';
 import { writeScenario } from '../../search/index.ts';
-import type { FailureStory } from '../../scenario/index.ts';
 import { collectLoad } from '../load/load-data.ts';
 import { findCausalPast } from '../explain-protocols/find-past.ts';
 import { formatRunForFile, selectReportedProperties } from '../text/run-text.ts';

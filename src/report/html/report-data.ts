@@ -6,17 +6,21 @@ import type {
   PropertyVerdict,
   RaceSteps,
   RunOutcome,
+  FailureStory,
 } from '../../scenario/index.ts';
 import type { RunSelector } from '../replay-command.ts';
-import type { FigureSeries, LaneTone, LockTimeline } from '../../protocols/index.ts';
+import type {
+  FigureSeries,
+  LaneTone,
+  LockTimeline,
+  ViolationSubject,
+} from '../../protocols/index.ts';
 import type { ScenarioDocument } from '../../search/index.ts';
 import type { Status } from '../../history/index.ts';
 import type { Cuts, FaultKind } from '../../sim/index.ts';
 import type { LoadData } from '../load/load-data.ts';
 import type { TiersData } from '../load/tiers-probe.ts';
-import type { ViolationSubject } from '../../protocols/index.ts';
 import type { CausalPast } from '../explain-protocols/causal-past.ts';
-import type { FailureStory } from '../../scenario/index.ts';
 import type { LockWait } from '../trace/lock-waits.ts';
 import type { PrimaryTimeline } from '../trace/primary-timeline.ts';
 import type { ValueList } from './value-list.ts';

@@ -55,6 +55,7 @@ import {
   type RunSubject,
   type Protocols,
   toDefinition,
+  listLinkedNodes,
 } from '../model/subject.ts';
 import type { ScenarioSource } from '../spec/scenario-source.ts';
 import { checkStartDate } from './fault-requirements.ts';
@@ -217,7 +218,7 @@ class Compilation {
       admin: subject.admin,
       contract: subject.contract,
       clusters: subject.clusters,
-      linked: subject.listLinkedNodes({ servers: targets, clients }),
+      linked: listLinkedNodes(subject, targets, clients),
       faultIds: entries.map((fault) => fault.id),
       lastingFaultIds: entries
         .filter((fault) => fault.for === undefined && fault.until === undefined)

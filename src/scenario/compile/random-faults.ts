@@ -27,7 +27,7 @@ import { drawHolderOutage } from './holder-outage.ts';
 import { listProtocolRoles, type ProtocolRoles } from './protocol-roles.ts';
 import { getSystemTimes } from './system-times.ts';
 import { displayName } from '../../util/index.ts';
-import { omitSetupNodes } from '../model/subject.ts';
+import { omitSetupNodes, listLinkedNodes } from '../model/subject.ts';
 
 /** The faults that are known before a run, and how it draws further ones. */
 export interface FaultSchedule {
@@ -169,7 +169,7 @@ function omitImpossibleKinds(
   { limits }: Simulation,
 ): readonly NemesisKind[] {
   const servers = omitSetupNodes(subject, allServers);
-  const linked = subject.listLinkedNodes({ servers, clients }).length;
+  const linked = listLinkedNodes(subject, servers, clients).length;
   const isIndependent = subject.hasIndependentServers?.(config) ?? false;
   const size = { servers: servers.length, linked, isIndependent };
   const kinds = NEMESIS_KINDS.filter((kind) => (profile.weights[kind] ?? 0) > 0);

@@ -45,12 +45,6 @@ interface AdminOffer {
   getTimeoutUs(config: unknown): number;
 }
 
-/** The names of a scenario's nodes. */
-interface Topology {
-  readonly servers: readonly string[];
-  readonly clients: readonly string[];
-}
-
 /** The fixes that only the subject can name, because they are its own options. */
 interface Advice {
   /** A client changed servers before it saw an anomaly. */
@@ -114,10 +108,6 @@ export interface RunSubject<Monitor = unknown> extends Omit<
   readonly clusters: readonly ClusterLayout[];
   /** Lists the client nodes for another value of `clients`. Missing if that is not a count. */
   readonly listClients?: ((count: number) => readonly string[]) | undefined;
-  /** Lists the nodes that can record operations, in the order of their first process numbers. */
-  listRecordingNodes(topology: Topology): readonly string[];
-  /** Lists the nodes that a partition splits. The others reach both sides. */
-  listLinkedNodes(topology: Topology): readonly string[];
   /** Whether it has rules or pending work of its own that must finish within the liveness bound. */
   hasEventualChecks(monitor: Monitor | null): boolean;
   createRoles(hosts: readonly NodeHost[]): NodeRoles;
@@ -170,18 +160,6 @@ export interface RunSubject<Monitor = unknown> extends Omit<
   readonly advice?: Advice;
 }
 
-/** A self-driven client is an ordinary node, and a server may also record operations. */
-export const PEER_NODES: Pick<
-  RunSubject,
-  'selfDriven' | 'defaultProfile' | 'listRecordingNodes' | 'listLinkedNodes' | 'createRoles'
-> = {
-  selfDriven: true,
-  defaultProfile: 'nodes',
-  listRecordingNodes: ({ servers, clients }) => [...clients, ...servers],
-  listLinkedNodes: ({ servers, clients }) => [...servers, ...clients],
-  createRoles: (hosts) => new RoleTracker(hosts),
-};
-
 const subjects = new WeakMap<ProtocolDefinition, RunSubject>();
 const definitions = new WeakMap<RunSubject, ProtocolDefinition>();
 
@@ -206,6 +184,7 @@ function convertDefinition(definition: ProtocolDefinition): RunSubject {
   const members = withDocumentedNames(definition);
   // A program may have copied the `protocol` of a simulation.
   if ('createRoles' in members) return members as RunSubject;
+  const selfDriven = members.selfDriven === true;
   return {
     ...members,
     definition,
@@ -217,15 +196,20 @@ function convertDefinition(definition: ProtocolDefinition): RunSubject {
     httpMocks: [],
     setupNodes: [],
     clusters: [],
-    ...(members.selfDriven === true
-      ? PEER_NODES
-      : {
-          selfDriven: false,
-          listRecordingNodes: ({ clients }) => clients,
-          listLinkedNodes: ({ servers }) => servers,
-          createRoles: (hosts) => readRolesFromView(hosts, members.view),
-        }),
+    selfDriven,
+    ...(selfDriven && { defaultProfile: 'nodes' }),
+    createRoles: (hosts) =>
+      selfDriven ? new RoleTracker(hosts) : readRolesFromView(hosts, members.view),
   };
+}
+
+/** Lists the nodes that a partition splits. The others reach both sides. */
+export function listLinkedNodes(
+  { selfDriven }: RunSubject,
+  servers: readonly string[],
+  clients: readonly string[],
+): readonly string[] {
+  return selfDriven ? [...servers, ...clients] : servers;
 }
 
 /** Leaves out the nodes that run only during set-up. */

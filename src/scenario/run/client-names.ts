@@ -2,8 +2,8 @@ import { History } from '../../history/index.ts';
 import type { Scenario } from '../model/scenario.ts';
 
 /** Returns the nodes that can record operations, in the order of their first process numbers. */
-export function listRecordingNodes(scenario: Scenario): readonly string[] {
-  return scenario.subject.listRecordingNodes(scenario);
+export function listRecordingNodes({ subject, servers, clients }: Scenario): readonly string[] {
+  return subject.selfDriven ? [...clients, ...servers] : clients;
 }
 
 /**

@@ -9,7 +9,7 @@ import {
 import type { Supervision } from '../model/supervision.ts';
 import type { Scenario } from '../model/scenario.ts';
 import type { NodeRoles } from '../model/roles.ts';
-import { omitSetupNodes } from '../model/subject.ts';
+import { omitSetupNodes, listLinkedNodes } from '../model/subject.ts';
 
 /** The parts of `World` that decide which nodes a fault selects. */
 interface TargetContext extends Pick<FaultWorld, 'simulation' | 'network' | 'disks'> {
@@ -40,7 +40,7 @@ export function createFaultWorld(world: TargetContext): FaultWorld {
     servers: toIds(servers),
     quorum: toIds(omitSetupNodes(subject, quorum)),
     clients: toIds(clients),
-    linked: toIds(subject.listLinkedNodes({ servers, clients })),
+    linked: toIds(listLinkedNodes(subject, servers, clients)),
     replicaGroups: subject.replicaGroups?.map(toIds) ?? [],
     clientRole: createClientRole(world, moving),
     healUs: scenario.durationUs,

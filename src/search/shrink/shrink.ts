@@ -28,9 +28,8 @@ import {
   withExplicitOperations,
 } from '../documents/explicit.ts';
 import { findKeptRun, type CampaignResult } from '../campaign/campaign.ts';
-import type { Bucket } from '../campaign/bucket.ts';
+import { isSameFailure, type Bucket } from '../campaign/bucket.ts';
 import { CampaignError } from '../campaign/seeds.ts';
-import { isSameFailure } from '../campaign/bucket.ts';
 import { formatIdentity } from '../campaign/identity.ts';
 import { coversSignature, listViolationsByPriority, type Failure } from '../campaign/signature.ts';
 import { displayName } from '../../util/index.ts';

@@ -1,6 +1,11 @@
 // The nodes of a small run, in the groups that its faults select.
 
-import { listProtocolRoles, omitSetupNodes, type Scenario } from '../../scenario/index.ts';
+import {
+  listProtocolRoles,
+  omitSetupNodes,
+  type Scenario,
+  listLinkedNodes,
+} from '../../scenario/index.ts';
 import type { NodeId, TargetSelector } from '../../sim/index.ts';
 
 export type Nodes = readonly NodeId[];
@@ -28,7 +33,7 @@ export function readTopology(scenario: Scenario): SmallTopology {
   const toIds = (some: readonly string[]): Nodes =>
     omitSetupNodes(subject, some).map((name) => names.indexOf(name));
   const { fixed, quorum } = listProtocolRoles(subject, config, scenario.servers);
-  const linked = toIds(subject.listLinkedNodes({ servers: scenario.servers, clients }));
+  const linked = toIds(listLinkedNodes(subject, scenario.servers, clients));
   const peers = without(linked, toIds(fixed['resource'] ?? []));
   const expendable = subject.campaign?.expendableDisks?.(config as never, scenario.servers);
   return {

@@ -27,7 +27,6 @@ import { findPlannedRun } from '../planned-runs/find-run.ts';
 import { RuleMonitor } from '../checks/rule-monitor.ts';
 import { countRoutes } from '../checks/routes.ts';
 import { summarizeServices } from '../checks/service-summary.ts';
-import { PEER_NODES } from '../../scenario/model/subject.ts';
 import { NODE_TALLIES, SERVICE_TALLIES } from '../campaign/tallies.ts';
 import { CachedPackageRuns } from '../campaign/cached-package-runs.ts';
 import type { CampaignSubject } from '../../search/campaign/campaign-subject.ts';
@@ -57,14 +56,16 @@ const SERVICE_CHECKS: ServiceChecks = {
   countRoutes,
 };
 
-type Members = typeof PEER_NODES &
-  Pick<CheckedSubject, 'serviceChecks' | 'isSlow' | 'planner' | 'searchSettings' | 'advice'> &
+type Members = Partial<CheckedSubject> &
+  Pick<CheckedSubject, 'selfDriven' | 'createRoles' | 'serviceChecks'> &
   CampaignSubject &
   ShrinkableSubject;
 
 /** User-defined nodes may have servers and clients around them. */
 export const NODE_MEMBERS: Members = {
-  ...PEER_NODES,
+  selfDriven: true,
+  defaultProfile: 'nodes',
+  createRoles: (hosts) => new RoleTracker(hosts),
   serviceChecks: SERVICE_CHECKS,
   tallies: NODE_TALLIES,
   createRuns: () => new CachedPackageRuns(),

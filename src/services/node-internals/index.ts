@@ -8,7 +8,7 @@ export { createSystemError } from './fs/system-error.ts';
 export type { CallSites, TimerScope } from './library/binding-context.ts';
 export type { EventLoop } from './library/event-loop.ts';
 export { LibraryModules } from './library/library-modules.ts';
-export type { LoopPhases } from './library/loop-phases.ts';
+export { TIMERS, type LoopPhases } from './library/loop-phases.ts';
 export { reportMissingPartsTo } from './library/missing-parts.ts';
 export type { StreamSocketClass } from './library/stream-socket.ts';
 export type { PendingTimer, TimersBinding } from './library/timers-binding.ts';
@@ -23,4 +23,3 @@ export {
   type TlsOptions,
   type TlsSocketClass,
 } from './tls/tls-socket.ts';
-export { TIMERS } from './library/loop-phases.ts';

@@ -12,9 +12,14 @@ export {
 export { findCommandError } from './compose/program.ts';
 export { readCompose, type ComposeInput, type ComposeProject } from './compose/read-compose.ts';
 export { parseOpenApi, readOpenApi } from './inspect/api/openapi.ts';
-export { JSON_TYPE } from './inspect/api/operation.ts';
-export type { Api, Authentication, Method, Operation } from './inspect/api/operation.ts';
-export { METHODS } from './inspect/api/operation.ts';
+export {
+  JSON_TYPE,
+  METHODS,
+  type Api,
+  type Authentication,
+  type Method,
+  type Operation,
+} from './inspect/api/operation.ts';
 export { LargeInteger, RecordedValue, Reference, UniqueText } from './inspect/api/placeholders.ts';
 export { findRecordingFiles } from './inspect/api/recordings/find-recordings.ts';
 export { readRecordedRequests, readSession } from './inspect/api/recordings/read-requests.ts';

@@ -9,8 +9,13 @@ import { toError } from '../../../util/index.ts';
 import { packMessage } from '../globals/message-clone.ts';
 import type { Ports } from '../globals/message-ports.ts';
 import { getSignalName } from '../process/process-object.ts';
-import { createChildPrint, NO_PRELOADS, toEnv } from '../worker-threads/child-program.ts';
-import type { ChildDeps, ThreadStart } from '../worker-threads/child-program.ts';
+import {
+  createChildPrint,
+  NO_PRELOADS,
+  toEnv,
+  type ChildDeps,
+  type ThreadStart,
+} from '../worker-threads/child-program.ts';
 import type { WorkerThread } from '../worker-threads/worker-thread.ts';
 import { rejectFeature } from './unsupported-apis.ts';
 import { fileUrlToPosixPath } from '../../node-internals/index.ts';
