@@ -25,6 +25,8 @@ export interface PastStep {
   readonly text: Fact;
   /** 0 for the step that says most about the violation. Stored reports may lack it. */
   readonly rank?: number;
+  /** Set on at most one step: the one in which the run went wrong, as far as the trace shows. */
+  readonly isDeciding?: true;
   /** Set if the step is the effect of a fault. */
   readonly isFault?: true;
   /** Set if the run leaves the correct code in this step. These are the parts of `text`. */
