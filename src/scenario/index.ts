@@ -60,6 +60,9 @@ export {
 } from './metrics/by-operation.ts';
 export { formatMetric } from './spec/format-metric.ts';
 export type { RequestOutcome } from './metrics/request.ts';
+export type { Availability, ClientImpact } from './metrics/fault-impact.ts';
+export { measureClientImpact } from './run/client-impact.ts';
+export { assessData, findUntriedTiming, runToEnd, type DataSafety } from './runner/data-safety.ts';
 export { createStoreRun } from './run/run-metrics.ts';
 export { listServerMetrics } from './metrics/server-metrics.ts';
 export { STORE_METRICS, type StoreMetricName } from './metrics/store-metric-table.ts';

@@ -40,6 +40,7 @@ export {
   parseShardResult,
   type ShrunkEntry,
 } from './campaign/merge.ts';
+export type { FaultOutages } from './campaign/outage-tally.ts';
 export { getPercentile, type MetricTally } from './campaign/metric-tally.ts';
 export { listPlanCoverage, type PlanCoverage } from './campaign/plan-tally.ts';
 export { listExperimentCoverage, type ExperimentCoverage } from './campaign/experiment-tally.ts';

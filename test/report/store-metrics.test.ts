@@ -42,7 +42,7 @@ describe('the store metrics summary', () => {
     expect(lines(BUSY)).toEqual([
       matchMessage('1,234', '34,012', '410 ms', '1,203'),
       '                               behind',
-      matchMessage('45,001', '45,678', '12.35'),
+      matchMessage('45,001', '45,678'),
       '      partition: larger side   12,300 of 12,340',
       matchMessage(0, 13, '1.5 s'),
       '    read latency               median 12.3 ms, p99 1.23 s',
@@ -58,8 +58,9 @@ describe('the store metrics summary', () => {
   });
 
   it('reports an outage that is much longer than the median latency', () => {
-    const calm = { requests: 9, answered: 9, 'read-latency-median': 5_000 };
-    expect(lines({ ...calm, 'outage-max': 40_000 })).toEqual([]);
-    expect(lines({ ...calm, 'outage-max': 640_000 })).toEqual([matchMessage(9, 640)]);
+    const formatSide = (us: number) =>
+      lines({ ...BUSY, 'larger-side-outage-max': us }).find((line) => line.includes('12,300'));
+    expect(formatSide(40_000)).not.toContain('40 ms');
+    expect(formatSide(640_000)).toContain('640 ms');
   });
 });

@@ -17,6 +17,7 @@ import {
 } from '../../search/index.ts';
 import { getProtocolFile, toRunSubject, serializeRoute } from '../../scenario/index.ts';
 import { summarizeMetrics } from './metric-summary.ts';
+import { summarizeOutages } from './outage-summary.ts';
 import { ANY_NAME } from '../../protocols/index.ts';
 import { formatBucketCommand } from './bucket-text.ts';
 import { findOrigin, isInFile, projectPath, formatScenarioArgument } from '../reproduce.ts';
@@ -127,6 +128,7 @@ export function serializeCampaign(
     },
     properties: tally.verdicts,
     ...(tally.figures === undefined ? {} : { figures: summarizeMetrics(result) }),
+    ...(tally.outages !== undefined && { outages: summarizeOutages(result) }),
     pairs: Object.keys(tally.pairs).length,
     sinceNewMs: Math.round(result.sinceNewMs),
     ...(comparison === null ? {} : { comparison }),

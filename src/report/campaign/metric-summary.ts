@@ -1,6 +1,7 @@
 import { getPercentile, type CampaignResult, type MetricTally } from '../../search/index.ts';
 import { formatMetric, listMetricDefinitions } from '../../scenario/index.ts';
 import { formatCount, wrap } from '../text/format.ts';
+import { formatOutages } from './outage-summary.ts';
 import { displayName, formatTable } from '../../util/index.ts';
 
 const WIDTH = 100;
@@ -48,8 +49,12 @@ export function summarizeMetrics({ tally, subjects }: CampaignResult): MetricSum
   });
 }
 
-/** Formats the metric summary as a table. Returns no lines if metrics were not collected. */
+/** Formats the outages of the scheduled faults, and the metrics if they were collected. */
 export function formatMetricTable(result: CampaignResult): string[] {
+  return [...formatOutages(result), ...formatMetrics(result)];
+}
+
+function formatMetrics(result: CampaignResult): string[] {
   const all = summarizeMetrics(result);
   if (all.length === 0) return [];
   const getName = ({ scenario, name }: MetricSummary): string =>

@@ -1,5 +1,7 @@
 import {
+  assessData,
   getVerdictLabel,
+  measureClientImpact,
   type RunResult,
   serializeRoute,
   summarizeServices,
@@ -61,6 +63,7 @@ export function serializeRun(
     ...(services === null ? {} : { services }),
     messages: result.messages,
     faults: result.faults,
+    ...serializeImpact(result),
     ...(result.core === null ? {} : { core: result.core }),
     exceptions: result.failures.map(({ node, event, timeUs, error }) => ({
       node:
@@ -80,4 +83,13 @@ export function serializeRun(
 function serializeServices({ world }: RunResult): object | null {
   const summary = summarizeServices(world);
   return summary && { ...summary, routes: countRoutes(world).map(serializeRoute) };
+}
+
+function serializeImpact(result: RunResult): object {
+  const impact = measureClientImpact(result);
+  if (impact === null) return {};
+  const { startupUs, faults, withoutFault } = impact;
+  const { status, properties, isContinued } = assessData(result);
+  const data = { status, properties: properties.map(({ name }) => name), isContinued };
+  return { impact: { startupUs, faults, withoutFault, data } };
 }

@@ -1,4 +1,4 @@
-import { runScenario, type PropertyResult, type RunResult } from '../../scenario/index.ts';
+import { runToEnd, type PropertyResult, type RunResult } from '../../scenario/index.ts';
 import { displayName, PROPERTY_ALIASES } from '../../util/index.ts';
 import { wrapAfterLabel } from './format.ts';
 
@@ -24,7 +24,7 @@ export function formatConsequences(result: RunResult, width: number): string[] {
   const failedAt = result.properties
     .filter(({ name, verdict }) => verdict === 'violated' && declared[name] === 'holds')
     .map(({ event }) => event ?? Infinity);
-  const further = (failedAt.length > 0 ? result : finishRun(result)).properties.filter(
+  const further = (failedAt.length > 0 ? result : runToEnd(result)).properties.filter(
     (one) =>
       isFurtherViolation(one) &&
       declared[one.name] === undefined &&
@@ -46,13 +46,6 @@ export function formatConsequences(result: RunResult, width: number): string[] {
     `  ${advice}`,
     ...further.map(({ name }) => `    ${displayName(name)}: violated`),
   ];
-}
-
-/** Finds the violations after a stop. The user's own code is not run again: that may be slow. */
-function finishRun(result: RunResult): RunResult {
-  const { scenario, seed, schedule, world } = result;
-  if (!world.isStoppedByViolation || !scenario.subject.isBuiltIn) return result;
-  return runScenario({ ...scenario, runsToEnd: true }, { seed, schedule });
 }
 
 function isFurtherViolation({ name, verdict, declared }: PropertyResult): boolean {

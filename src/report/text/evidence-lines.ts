@@ -125,7 +125,7 @@ export function summarizeAdmin(counts: readonly (readonly [string, AdminCount])[
 }
 
 /** Returns the kind of a fault and the nodes that it hit. That would not identify a partition or a message fault. */
-function describeBriefly(report: FaultReport, schedule: RunResult['schedule']): string {
+export function describeBriefly(report: FaultReport, schedule: RunResult['schedule']): string {
   const action = schedule.find(({ id }) => id === report.id)?.action;
   return action?.kind === 'partition' || action?.kind === 'messages'
     ? describeAction(action, { resolved: report })

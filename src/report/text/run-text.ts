@@ -43,7 +43,8 @@ import { getPrimaryTimeline } from '../trace/primary-timeline.ts';
 import { describeProperty, formatPropertyBriefly } from './property-text.ts';
 import { splitExplanation, type Explanation } from '../explanation.ts';
 import { formatConsequences } from './consequence-lines.ts';
-import { reproduceCommand } from '../reproduce.ts';
+import { formatBeliefOutcome, formatImpact } from './impact-lines.ts';
+import { projectPath, reproduceCommand, sharedPath, type PathFormatter } from '../reproduce.ts';
 import { alignLeft, displayName, formatTable, measureWidest } from '../../util/index.ts';
 import {
   formatFailureName,
@@ -108,7 +109,7 @@ export function formatRunForFile(
   reproduce: string,
   story: Explanation | null = null,
 ): string[] {
-  const lines = formatInFull(listRunSections(result, PLAIN, false, story));
+  const lines = formatInFull(listRunSections(result, PLAIN, false, story, sharedPath));
   return getOutcome(result.properties) === 'passed'
     ? lines
     : [...lines, '', `  Reproduce   ${reproduce}`];
@@ -120,6 +121,7 @@ export function listRunSections(
   style: Style,
   verbose: boolean,
   explanation: Explanation | null,
+  formatPath: PathFormatter = projectPath,
 ): Section[] {
   const { properties, scenario } = result;
   const outcome = getOutcome(properties);
@@ -165,6 +167,7 @@ export function listRunSections(
   const causes = splitExplanation(explanation).past?.faults;
   const faults = listFaults(result, findCutoff(result, reported), style, verbose, causes);
   const isFailed = outcome === 'failed';
+  const belief = formatBeliefOutcome(result, getTextWidth(style, WIDTH), formatPath);
   const notes = result.notes
     .filter(({ kind }) => verbose || !isFailed || !NOTES_FOR_PASSES.includes(kind))
     .map(({ message }) => ({ lines: formatNotes([message], style) }));
@@ -177,7 +180,11 @@ export function listRunSections(
     createSection(isFailed ? 'details' : 'notes', summary, ['', '  Run summary']),
     createSection('faults', faults, ['', '  Injected faults']),
     createSection('notes', notes, ['']),
-    createSection('verdicts', formatOpenVerdicts(result, reported, style)),
+    createSection('verdicts', [
+      ...formatOpenVerdicts(result, reported, style),
+      ...(belief.length > 0 ? [] : formatCutShort(result, style, '  ')),
+    ]),
+    createSection('verdicts', belief.length > 0 ? [{ lines: belief }] : [], ['']),
     ...tables,
   ];
 }
@@ -207,6 +214,7 @@ function formatRunSummary(
           ),
         ]
       : []),
+    ...formatImpact(result, getTextWidth(style, WIDTH)),
     ...formatStoreMetrics(result, isPass),
     ...(verbose ? [] : formatMetrics(result, style, false)),
     ...formatCharts(result, style),
@@ -245,12 +253,9 @@ function formatOpenVerdicts(
     ['  Excused: ', open.filter(({ excused }) => excused).map(formatPropertyName)],
     ['  Not checked: ', open.filter(({ excused }) => !excused).map(formatPropertyName)],
   ] as const;
-  return [
-    ...rows.flatMap(([label, names]) =>
-      names.length === 0 ? [] : wrapAfterLabel(label, names.join(', '), getTextWidth(style, WIDTH)),
-    ),
-    ...formatCutShort(result, style, '  '),
-  ];
+  return rows.flatMap(([label, names]) =>
+    names.length === 0 ? [] : wrapAfterLabel(label, names.join(', '), getTextWidth(style, WIDTH)),
+  );
 }
 
 /**

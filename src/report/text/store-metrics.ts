@@ -51,12 +51,12 @@ function formatStaleReads(values: Values): string {
   return `${formatFraction(stale, reads)}${age}, ${versions} behind`;
 }
 
-/** Returns, for example, `412 of 430; longest outage 1.2 s`. */
+/** Returns, for example, `412 of 430`. */
 function formatAvailability(values: Values, invoked: number): string {
-  const { requests = 0, answered = 0, 'outage-max': outageUs = 0 } = values;
+  const { requests = 0, answered = 0 } = values;
   const isDivided = SIDES.some((side) => values[`${side}-side-requests`] !== undefined);
-  if (answered === requests && !isOutage(outageUs, values) && !isDivided) return '';
-  const served = formatServed(answered, requests, outageUs, values);
+  if (answered === requests && !isDivided) return '';
+  const served = formatFraction(answered, requests);
   // The end of the run or a crash of the client cut these requests short.
   const unfinished = invoked - requests;
   return unfinished > 0 ? `${served}; not counted: ${formatNumber(unfinished)} unfinished` : served;
@@ -67,19 +67,10 @@ function formatSideAvailability(values: Values, side: (typeof SIDES)[number]): s
   const requested = values[`${side}-side-requests`];
   if (requested === undefined) return '';
   const outageUs = values[`${side}-side-outage-max`]!;
-  return formatServed(values[`${side}-side-answered`]!, requested, outageUs, values);
-}
-
-function formatServed(
-  answered: number,
-  requested: number,
-  outageUs: number,
-  values: Values,
-): string {
   const outage = isOutage(outageUs, values)
     ? `; longest outage ${formatShortDuration(outageUs)}`
     : '';
-  return `${formatFraction(answered, requested)}${outage}`;
+  return `${formatFraction(values[`${side}-side-answered`]!, requested)}${outage}`;
 }
 
 function isOutage(outageUs: number, values: Values): boolean {

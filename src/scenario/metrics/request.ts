@@ -108,8 +108,13 @@ export function addCounts(a: OutcomeCounts, b: OutcomeCounts): OutcomeCounts {
 /**
  * Returns the longest time from a request to the next response to any client, or to the end of the
  * last failed request. Returns 0 if there were no requests. Time after `endUs` does not count.
+ * @param firstFaultUs A wait for the first response that ends by this time is start-up.
  */
-export function findMaxOutageUs(requests: readonly ClientRequest[], endUs: number): number {
+export function findMaxOutageUs(
+  requests: readonly ClientRequest[],
+  endUs: number,
+  firstFaultUs = -Infinity,
+): number {
   const responseTimes = requests.flatMap(({ outcome: outcome, endedUs }) =>
     outcome === 'answered' && endedUs <= endUs ? [endedUs] : [],
   );
@@ -118,7 +123,8 @@ export function findMaxOutageUs(requests: readonly ClientRequest[], endUs: numbe
   // The requests are sorted by invocation time.
   let next = 0;
   let waitsUntilUs = -Infinity;
-  for (let position = -1; position < responseTimes.length; position += 1) {
+  const hasStartup = responseTimes.length > 0 && responseTimes[0]! <= firstFaultUs;
+  for (let position = hasStartup ? 0 : -1; position < responseTimes.length; position += 1) {
     const responseUs = responseTimes[position] ?? -Infinity;
     for (; next < requests.length && requests[next]!.sentUs <= responseUs; next += 1)
       waitsUntilUs = Math.max(waitsUntilUs, requests[next]!.endedUs);

@@ -38,7 +38,7 @@ export function measureStore(run: StoreRun): Figure[] {
 function availability(
   all: readonly ClientRequest[],
   workloadRequests: readonly ClientRequest[],
-  { endUs }: StoreRun,
+  { endUs, firstDisturbanceUs }: StoreRun,
 ): Values {
   const served = countOutcomes(workloadRequests, endUs, findMaxLatencyUs(workloadRequests, endUs));
   if (served.sent === 0) return {};
@@ -48,7 +48,7 @@ function availability(
     refused: served.refused,
     unanswered: served.unanswered,
     availability: computeSuccessPercent(served),
-    'outage-max': findMaxOutageUs(all, endUs),
+    'outage-max': findMaxOutageUs(all, endUs, firstDisturbanceUs),
   };
 }
 

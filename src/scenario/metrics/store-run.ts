@@ -10,6 +10,8 @@ export interface StoreRun {
   readonly endUs: number;
   /** The start of the first fault that had an effect, or Infinity if none did. */
   readonly firstFaultUs: number;
+  /** The same, including the kinds that are harmless alone, such as a forced election. */
+  readonly firstDisturbanceUs: number;
   /** The periods in which the servers were partitioned. */
   readonly partitions: readonly PartitionPeriod[];
   /** Maps a process in the history to its node id. */

@@ -62,15 +62,15 @@ export function createStoreRun(world: World, history: History): StoreRun {
   const recorders = listRecordingNodes(scenario);
   const { hosts } = simulation;
   const nodes = new Map(hosts.map(({ id, name }) => [name, id]));
-  const harmed = world.faults
-    .reports()
-    .filter(({ effect, kind }) => effect > 0 && getFaultDefinition(kind).harmless !== true);
+  const effective = world.faults.reports().filter(({ effect }) => effect > 0);
+  const harmed = effective.filter(({ kind }) => getFaultDefinition(kind).harmless !== true);
   return {
     history,
     workloadStartUs: scenario.workload?.fromUs ?? 0,
     workloadEndUs,
     endUs,
     firstFaultUs: Math.min(...harmed.map(({ startUs }) => startUs ?? Infinity)),
+    firstDisturbanceUs: Math.min(...effective.map(({ startUs }) => startUs ?? Infinity)),
     partitions: findPartitionPeriods(network.cuts ?? [], servers, hosts.length, workloadEndUs),
     nodeOf: (process) => nodes.get(getClientName(process, recorders)) ?? -1,
     peers: world.partners?.all() ?? [],

@@ -29,11 +29,13 @@ export function addMetrics(
   seed: string,
   metrics: readonly Figure[],
 ): void {
-  for (const { name, unit, value } of metrics) {
-    const one = { value, seed };
-    const counts = { [String(roundValue(value))]: 1 };
-    addMetric(tallies, `${scenario}/${name}`, { unit, runs: 1, counts, lowest: one, highest: one });
-  }
+  for (const { name, unit, value } of metrics)
+    addMetric(tallies, `${scenario}/${name}`, toMetricTally(unit, value, seed));
+}
+
+export function toMetricTally(unit: Figure['unit'], value: number, seed: string): MetricTally {
+  const one = { value, seed };
+  return { unit, runs: 1, counts: { [String(roundValue(value))]: 1 }, lowest: one, highest: one };
 }
 
 export function mergeMetrics(total: MetricTallies, part: MetricTallies): void {

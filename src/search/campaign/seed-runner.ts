@@ -32,6 +32,7 @@ import { SystematicSearch } from '../systematic/search.ts';
 import type { Trial } from '../systematic/trial.ts';
 import { findDivergence } from './divergence.ts';
 import { type HandlerTally, type HandlerCounts } from './handler-tally.ts';
+import { measureOutages, type OutageTallies } from './outage-tally.ts';
 import { type SearchRuns } from './search-runs.ts';
 import { selectKnown, type KnownFailure } from './known-failure.ts';
 import {
@@ -92,6 +93,8 @@ export interface RunReport extends Readonly<HandlerTally> {
   readonly marks: ReadonlySet<string>;
   /** Missing unless the plan collects metrics. */
   readonly figures?: readonly Figure[];
+  /** Missing unless all seeds share the scenario's scheduled faults. @internal */
+  readonly outages?: OutageTallies;
   /** True if a service throws as soon as it starts, so that further seeds are pointless. */
   readonly failsAtStartup?: boolean;
   /** The scenario's experiments, if the campaign includes them or this run is one of them. */
@@ -243,7 +246,11 @@ export class SeedRunner {
 
   /** Like {@link run}, but yields so that the caller can do other work or abandon the run. */
   *runStepwise(seed: string): Generator<unknown, RunReport> {
-    return yield* this.#runScenario(this.getScenario(seed), seed);
+    const scenario = this.getScenario(seed);
+    const report = yield* this.#runScenario(scenario, seed);
+    const hasOutages =
+      scenario === this.#scenario && scenario.faults.length > 0 && !scenario.subject.selfDriven;
+    return hasOutages ? { ...report, outages: measureOutages(report.result) } : report;
   }
 
   *#runScenario(scenario: Scenario, seed: string): Generator<unknown, RunReport> {

@@ -23,6 +23,7 @@ import {
 } from './exemption-tally.ts';
 import { measureExperiments, mergeExperiments, type ExperimentTally } from './experiment-tally.ts';
 import { addMetrics, mergeMetrics, type MetricTallies } from './metric-tally.ts';
+import { mergeOutages, type OutageTallies } from './outage-tally.ts';
 import { mergeHandlers, type HandlerTally } from './handler-tally.ts';
 import { isKnown, type KnownFailure } from './known-failure.ts';
 import { addLimits, mergeLimits, type LimitTally } from './limit-tally.ts';
@@ -121,6 +122,8 @@ export interface Tally
   pairs: Record<string, 1>;
   /** Missing unless the plan collects metrics. */
   figures?: MetricTallies;
+  /** Missing unless a scenario has scheduled faults. @internal */
+  outages?: OutageTallies;
 }
 
 /** Maximum number of errors or divergences that are stored. All of them are counted. */
@@ -295,6 +298,7 @@ function addCoverage(tally: Tally, scenario: string, report: RunReport): void {
   addMarks(tally.marks, report.marks);
   mergeCoverage(tally, measureCoverage(scenario, result));
   mergeHandlers(tally, report);
+  if (report.outages !== undefined) mergeOutages((tally.outages ??= {}), report.outages);
   if (report.figures !== undefined)
     addMetrics((tally.figures ??= {}), scenario, report.seed, report.figures);
 }
@@ -358,6 +362,7 @@ export function mergeTally(total: Tally, part: Tally): void {
   mergeSmallRuns(total, part);
   mergeExperiments(total, part);
   Object.assign(total.pairs, part.pairs);
+  if (part.outages !== undefined) mergeOutages((total.outages ??= {}), part.outages);
   if (part.figures !== undefined) mergeMetrics((total.figures ??= {}), part.figures);
   addExamples(total.divergences, part.divergences, (text) => text);
 }

@@ -46,6 +46,7 @@ export function buildStoreRun(
     workloadEndUs: 500_000,
     endUs: 1_000_000,
     firstFaultUs: Infinity,
+    firstDisturbanceUs: Infinity,
     partitions: [],
     nodeOf: (process) => Number(process) + 2,
     peers: [],

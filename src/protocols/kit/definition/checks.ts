@@ -24,6 +24,8 @@ import type { OperationRequest } from './workload.ts';
  * }
  */
 export interface ProtocolChecks<Config = unknown, Monitor = unknown> {
+  /** Suggested after a violated belief that left the data unharmed. @internal */
+  readonly harmfulTiming?: HarmfulTiming<Monitor>;
   /**
    * The sequential data type that the history is checked against: a name or a custom model.
    * `null` leaves the history unchecked. By default, the model is inferred from the operations.
@@ -142,6 +144,18 @@ export interface InvariantDefinition {
    * It is one of a simulation's `invariants`, which no monitor reports.
    */
   readonly isAsync?: true;
+  /** It protects the users' data, or is only about what a client believes. @internal */
+  readonly concerns?: 'data' | 'belief';
+}
+
+/** The timing in which a client's wrong belief harms the data. @internal */
+export interface HarmfulTiming<Monitor> {
+  readonly description: string;
+  /** The values of `--set` that expose it. */
+  readonly settings: readonly string[];
+  /** The same settings, as members of the resolved configuration. */
+  readonly config: Readonly<Record<string, unknown>>;
+  isTried(monitor: Monitor): boolean;
 }
 
 /** A violation of an invariant, with the evidence. */

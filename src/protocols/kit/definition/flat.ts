@@ -39,6 +39,8 @@ export const FLAT_NAMES = {
   workload: {
     operations: 'operations',
     readOnlyOperations: 'looks',
+    /** @internal */
+    operationNouns: 'operationNouns',
     maxConcurrency: 'operationsAtATime',
     selfDriven: 'asksItself',
     generateValue: 'valueFor',
@@ -58,6 +60,8 @@ export const FLAT_NAMES = {
     listSkipped: 'unasked',
     hasTestedAbort: 'hasTestedAbort',
     listDelayBounds: 'listDelayBounds',
+    /** @internal */
+    harmfulTiming: 'harmfulTiming',
   },
   liveness: {
     recovery: 'recovery',

@@ -45,6 +45,7 @@ const GROUPS: { readonly [Name in GroupName]: Shape<NonNullable<AnyProtocolOptio
   workload: {
     operations: 'array',
     readOnlyOperations: 'array?',
+    operationNouns: 'object?',
     maxConcurrency: 'number?',
     selfDriven: 'boolean?',
     generateValue: 'function?',
@@ -65,6 +66,7 @@ const GROUPS: { readonly [Name in GroupName]: Shape<NonNullable<AnyProtocolOptio
     listSkipped: 'function?',
     hasTestedAbort: 'function?',
     listDelayBounds: 'function?',
+    harmfulTiming: 'object?',
   },
   liveness: {
     recovery: 'function?',
@@ -123,6 +125,7 @@ const INVARIANT: Shape<InvariantDefinition> = {
   atEnd: 'boolean?',
   from: 'string?',
   isAsync: 'boolean?',
+  concerns: 'string?',
 };
 
 const METRIC: Shape<MetricDefinition> = {

@@ -15,6 +15,8 @@ export interface ProtocolWorkload<Config = unknown> {
    * @defaultValue `[]`
    */
   readonly readOnlyOperations?: readonly string[];
+  /** What outages call the reads and the writes. Equal nouns make them one kind. @internal */
+  readonly operationNouns?: { readonly reads: string; readonly writes: string };
   /** The maximum number of operations that one client can have in progress. @defaultValue 1 */
   readonly maxConcurrency?: number;
   /**

@@ -27,6 +27,7 @@ interface LockMonitor {
 /** Clients increment and read a counter while they hold its lock. */
 export const lockWorkload: ProtocolWorkload = {
   operations: ['increment', 'read'],
+  operationNouns: { reads: 'lock operations', writes: 'lock operations' },
   createFinalWrite: createFinalSection,
   validateValue: (operation, _key, value) =>
     validateNoValue(

@@ -10,6 +10,7 @@ import {
   endLocks,
   enterLockPhase,
   getLockTimeline,
+  lateWrite,
   listFatalDelays,
   listLockDelayBounds,
   listSkipped,
@@ -88,6 +89,7 @@ export const etcd: ProtocolDefinition<EtcdConfig, EtcdMonitor> = defineProtocol(
   checks: {
     model: 'counter',
     invariants,
+    harmfulTiming: lateWrite,
     listSkipped,
     listDelayBounds: (config) =>
       listLockDelayBounds(config, { setting: 'ttl', maxUs: config.ttlUs }),

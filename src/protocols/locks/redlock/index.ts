@@ -12,6 +12,7 @@ import {
   enterLockPhase,
   getLockTimeline,
   hasLockQuorum,
+  lateWrite,
   listFatalDelays,
   listLockDelayBounds,
   listSkipped,
@@ -131,6 +132,7 @@ export const redlock: ProtocolDefinition<RedlockConfig, RedlockMonitor> = define
   checks: {
     model: 'counter',
     invariants,
+    harmfulTiming: lateWrite,
     findExemption: excuseWith((monitor, _property, { missedBound, violation }) =>
       missedBound === undefined
         ? (violation?.exemption ?? null)

@@ -11,6 +11,7 @@ import {
   enterLockPhase,
   getLockTimeline,
   hasLockQuorum,
+  lateWrite,
   listFatalDelays,
   listLockDelayBounds,
   listSkipped,
@@ -105,6 +106,7 @@ export const zookeeper: ProtocolDefinition<ZookeeperConfig, ZookeeperMonitor> = 
   checks: {
     model: 'counter',
     invariants,
+    harmfulTiming: lateWrite,
     findExemption: excuseWith(),
     listSkipped: (config, { features }) => [...listSkipped(config), ...features.listUnexercised()],
     listDelayBounds: (config) =>

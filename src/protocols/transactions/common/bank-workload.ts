@@ -10,6 +10,7 @@ import { generateBankValue, kindOf, MERCHANT } from './bank.ts';
 
 /** The bank operations. bank-model.ts says what they mean. */
 export const bankWorkload: ProtocolWorkload = {
+  operationNouns: { reads: 'reads', writes: 'transactions' },
   operations: ['transfer', 'order', 'audit', 'read'],
   generateValue: generateBankValue,
   validateValue: (operation, key, value) => validateBankValue(operation, key, value),

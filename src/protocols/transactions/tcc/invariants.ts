@@ -10,6 +10,7 @@ import { PROPERTY_ALIASES } from '../../../util/index.ts';
 export const invariants: readonly InvariantDefinition[] = [
   {
     name: 'one-outcome',
+    concerns: 'data',
     statement: 'No transaction is confirmed at one branch and cancelled at another.',
     source: 'Pardon & Pautasso 2014',
   },
@@ -30,6 +31,7 @@ export const invariants: readonly InvariantDefinition[] = [
   },
   {
     name: 'conservation',
+    concerns: 'data',
     statement:
       'Money and goods are conserved, counting reservations and pending confirms, and no account is overdrawn.',
     source: 'bank transfer invariant',

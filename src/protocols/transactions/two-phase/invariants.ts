@@ -8,6 +8,7 @@ import { PROPERTY_ALIASES } from '../../../util/index.ts';
 export const invariants: readonly InvariantDefinition[] = [
   {
     name: 'agreement',
+    concerns: 'data',
     statement:
       "All resource managers end a transaction with the same outcome, which matches the coordinator's decision.",
     source: 'AC1; Bernstein, Hadzilacos & Goodman 1987, §7.3',
@@ -73,6 +74,7 @@ export const invariants: readonly InvariantDefinition[] = [
   },
   {
     name: 'conservation',
+    concerns: 'data',
     statement:
       'Money and goods are conserved at all times, counting unapplied committed branches, and no account is overdrawn.',
     source: 'bank transfer invariant',

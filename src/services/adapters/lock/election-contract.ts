@@ -44,6 +44,7 @@ export function createElectionContract(settings: AdapterSettings): Contract<Elec
     },
     workload: {
       operations: ['task', 'read'],
+      operationNouns: { reads: 'reads', writes: 'tasks' },
       generateValue: () => null,
       createFinalWrite: ({ generate }) => generate(['task']),
     },

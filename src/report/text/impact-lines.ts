@@ -1,0 +1,149 @@
+// What the faults of a run did to its clients and its data.
+
+import {
+  assessData,
+  findUntriedTiming,
+  measureClientImpact,
+  SUITE_TAG,
+  type Availability,
+  type ClientImpact,
+  type DataSafety,
+  type RunResult,
+} from '../../scenario/index.ts';
+import { getFaultDefinition } from '../../sim/index.ts';
+import { alignLeft, measureWidest } from '../../util/index.ts';
+import { formatCommand } from '../replay-command.ts';
+import { selectScenario, type PathFormatter } from '../reproduce.ts';
+import { describeBriefly } from './evidence-lines.ts';
+import { formatCount, formatSeconds, visible, wrapAfterLabel } from './format.ts';
+import { formatShortDuration } from './store-metrics.ts';
+import { formatPropertyName } from './verdict-text.ts';
+
+const MAX_FAULT_ROWS = 3;
+const MAX_NAMED_OVERLAPS = 2;
+const MAX_LABEL_WIDTH = 28;
+const SEARCH_SEEDS = 100;
+
+type Row = readonly [label: string, text: string];
+type FaultImpact = ClientImpact['faults'][number];
+
+/** Formats the start-up, the outages of each fault, and whether the data stayed safe. */
+export function formatImpact(result: RunResult, width: number): string[] {
+  const impact = measureClientImpact(result);
+  if (impact === null) return [];
+  const faults = listFaultRows(result, impact);
+  const data = faults.length === 0 ? null : assessData(result);
+  const rows: Row[] = [
+    ['start-up', impact.isStartupSlow ? describeStartup(impact.startupUs!) : ''],
+    ...faults,
+    ['no fault active', describeClients(impact.withoutFault, true)],
+    ['data', data === null || data.isContinued ? '' : describeData(data)],
+  ];
+  const shown = rows.filter(([, text]) => text !== '');
+  const labelWidth = measureWidest(shown.map(([label]) => label));
+  return shown.flatMap(([label, text]) =>
+    wrapAfterLabel(`    ${alignLeft(label, labelWidth)}  `, visible(text), width),
+  );
+}
+
+const describeStartup = (us: number): string =>
+  `${formatShortDuration(us)} until the first success`;
+
+/** Of many faults, only those with the longest outages get a row, and one outage gets only one. */
+function listFaultRows(result: RunResult, impact: ClientImpact): Row[] {
+  const getReport = (id: string): RunResult['faults'][number] =>
+    result.faults.find((one) => one.id === id)!;
+  // A kind that is harmless alone, such as clock drift, needs an outage of its own to get a row.
+  const isHarmful = (id: string): boolean => getFaultDefinition(getReport(id).kind).harmless !== true;
+  const faults = impact.faults.filter(
+    ({ id, clients }) =>
+      isHarmful(id) ||
+      clients.some((one) => one.status === 'unavailable' && !one.overlaps.some(isHarmful)),
+  );
+  const toRow = ({ id, clients }: FaultImpact): Row => {
+    const label = visible(`${id} (${describeBriefly(getReport(id), result.schedule)})`);
+    return [label.length <= MAX_LABEL_WIDTH ? label : visible(id), describeClients(clients, false)];
+  };
+  const isScheduled = result.scenario.nemesis === null;
+  if (faults.length <= (isScheduled ? 2 : 1) * MAX_FAULT_ROWS) return faults.map(toRow);
+  const ends = new Set<number>();
+  const worst = faults
+    .filter((one) => getLongestUs(one) > 0)
+    .toSorted(
+      (a, b) =>
+        getLongestUs(b) - getLongestUs(a) || getReport(b.id).startUs! - getReport(a.id).startUs!,
+    )
+    .filter(({ clients }) => {
+      const own = clients.flatMap((one) =>
+        one.status === 'unavailable' ? one.startUs + one.durationUs : [],
+      );
+      const isNew = !own.some((endUs) => ends.has(endUs));
+      for (const endUs of own) ends.add(endUs);
+      return isNew;
+    })
+    .slice(0, MAX_FAULT_ROWS);
+  if (worst.length === 0) return [[formatCount(faults.length, 'fault'), 'no outage observed']];
+  return faults.filter((one) => worst.includes(one)).map(toRow);
+}
+
+function getLongestUs({ clients }: FaultImpact): number {
+  return Math.max(0, ...clients.map((one) => (one.status === 'unavailable' ? one.durationUs : 0)));
+}
+
+/** Returns, for example, `reads available; writes unavailable for 3.01 s (overlaps f2)`. */
+function describeClients(clients: readonly Availability[], hasTime: boolean): string {
+  const outages = clients.filter((one) => one.status === 'unavailable');
+  const parts = clients.map((one, index) => {
+    if (one.status !== 'unavailable') return `${one.operations} ${one.status}`;
+    const bound = one.endedBy === 'success' ? '' : 'at least ';
+    const time = hasTime ? ` from ${formatSeconds(one.startUs)}` : '';
+    const end = one.endedBy === 'end of run' ? ', with no later success' : '';
+    const verb = clients[index - 1]?.status === 'unavailable' ? 'for' : 'unavailable for';
+    return `${one.operations} ${verb} ${bound}${formatShortDuration(one.durationUs)}${time}${end}`;
+  });
+  const faults = [...new Set(outages.flatMap(({ overlaps }) => overlaps))];
+  const overlaps = [
+    ...(outages.some(({ includesStartup }) => includesStartup) ? ['start-up'] : []),
+    ...(faults.length > MAX_NAMED_OVERLAPS ? [formatCount(faults.length, 'fault')] : faults),
+  ];
+  return parts.join('; ') + (overlaps.length === 0 ? '' : ` (overlaps ${overlaps.join(', ')})`);
+}
+
+function describeData({ status, properties }: DataSafety): string {
+  const names = properties.map(formatPropertyName).join(', ');
+  if (status === 'unknown') return '';
+  if (status === 'unsafe') return `not safe: ${names} violated`;
+  return `${status === 'safe' ? 'safe' : 'safe as far as checked'}: ${names} passed`;
+}
+
+/**
+ * For a run that stopped at a violated belief: says what happens to the data if it continues, and
+ * how to try the harmful timing. Returns no lines for another run, or if that is not known.
+ */
+export function formatBeliefOutcome(
+  result: RunResult,
+  width: number,
+  formatPath: PathFormatter,
+): string[] {
+  const data = assessData(result);
+  if (!data.isContinued || data.status === 'unknown') return [];
+  const wrapped = wrapAfterLabel('  ', `If the run continues, the data is ${describeData(data)}.`, width);
+  const { name, file, subject, tags } = result.scenario;
+  const selector = selectScenario(name, file, subject.name, formatPath);
+  // Other settings would make the seed generate another scenario.
+  const isGenerated =
+    tags.includes(SUITE_TAG) || selector.swarm === true || selector.strategy !== undefined;
+  const untried = data.status === 'unsafe' || isGenerated ? null : findUntriedTiming(result);
+  if (untried === null) return wrapped;
+  const set = [...(selector.set ?? []), ...untried.settings];
+  const command =
+    untried.seed === null
+      ? formatCommand('fuzz', { ...selector, set }, { seeds: SEARCH_SEEDS })
+      : formatCommand('run', { ...selector, set, seed: untried.seed });
+  const action = untried.seed === null ? 'To search for it' : 'To try it';
+  return [
+    ...wrapped,
+    ...wrapAfterLabel('  ', `This run did not try ${untried.description}. ${action}:`, width),
+    `    ${command}`,
+  ];
+}

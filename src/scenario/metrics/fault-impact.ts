@@ -1,0 +1,166 @@
+// Relates the outages of a run to the faults that were active during them.
+
+import {
+  findPromptUs,
+  findThresholdUs,
+  isServed,
+  listIdlePeriods,
+  listWaits,
+  type Wait,
+} from './outages.ts';
+import type { ClientRequest } from './request.ts';
+
+/** The time in which a fault that had an effect was active. */
+export interface FaultPeriod {
+  readonly id: string;
+  readonly startUs: number;
+  readonly endUs: number;
+}
+
+export interface ImpactInput {
+  /** Sorted by invocation time. */
+  readonly requests: readonly ClientRequest[];
+  /** Returns the plural noun for the kind of a request, such as `writes`. */
+  readonly getKind: (request: ClientRequest) => string;
+  readonly faults: readonly FaultPeriod[];
+  readonly workloadEndUs: number;
+  readonly endUs: number;
+  /** Clients that have no request in progress for longer than this are idle. */
+  readonly maxPauseUs: number;
+}
+
+export interface Outage {
+  readonly startUs: number;
+  readonly durationUs: number;
+  readonly endedBy: Wait['endedBy'];
+  /** The other faults that were active, any of which may share in the outage. */
+  readonly overlaps: readonly string[];
+  /** No request had succeeded before it, so it includes some of the start-up. */
+  readonly includesStartup: boolean;
+}
+
+/** What one kind of request experienced. `not tried` means that no request could tell. */
+export type Availability = { readonly operations: string } & (
+  { readonly status: 'available' | 'not tried' } | ({ readonly status: 'unavailable' } & Outage)
+);
+
+export interface ClientImpact {
+  /** The time from the first request to the first success. Null if no request succeeded. */
+  readonly startupUs: number | null;
+  /** Whether that took much longer than a request, and no fault had a part in it. */
+  readonly isStartupSlow: boolean;
+  readonly faults: readonly { readonly id: string; readonly clients: readonly Availability[] }[];
+  /** The longest outage of each kind during which no fault was active. */
+  readonly withoutFault: readonly Availability[];
+}
+
+interface Kind {
+  readonly operations: string;
+  readonly requests: readonly ClientRequest[];
+  readonly waits: readonly Wait[];
+  readonly thresholdUs: number;
+}
+
+/** Without a fault, a wait must exceed the threshold by this factor, or chance could explain it. */
+const FAULT_FREE_FACTOR = 4;
+
+export function measureImpact(input: ImpactInput): ClientImpact {
+  const { requests, faults, endUs } = input;
+  const firstFaultUs = Math.min(...faults.map(({ startUs }) => startUs));
+  const servedUs = requests.reduce(
+    (first, one) => (isServed(one) ? Math.min(first, one.endedUs) : first),
+    Infinity,
+  );
+  const idle = listIdlePeriods(requests, input.maxPauseUs);
+  const fromUs = Math.min(servedUs, firstFaultUs);
+  const workload = requests.filter(({ sentUs }) => sentUs < input.workloadEndUs);
+  const kinds = [...new Set(workload.map(input.getKind))].sort().map((operations): Kind => {
+    const own = requests.filter((one) => input.getKind(one) === operations);
+    // The requests of the start-up, and those that a fault delayed, are no measure of latency.
+    const started = own.filter(({ sentUs }) => sentUs >= servedUs);
+    const promptUs = findPromptUs(started, firstFaultUs);
+    const waits = listWaits(own, { fromUs, endUs, idle, promptUs });
+    const thresholdUs = findThresholdUs(waits, promptUs, firstFaultUs);
+    return { operations, requests: own, waits, thresholdUs };
+  });
+  const toOutage = (wait: Wait, kind: Kind, fault?: FaultPeriod): Availability => ({
+    operations: kind.operations,
+    status: 'unavailable',
+    startUs: wait.startUs,
+    durationUs: getLengthUs(wait),
+    endedBy: wait.endedBy,
+    overlaps: faults.filter((one) => one !== fault && isDuring(wait, one, kind)).map(({ id }) => id),
+    includesStartup: wait.startUs < servedUs,
+  });
+  const startupUs = servedUs === Infinity ? null : servedUs - requests[0]!.sentUs;
+  const usualUs = Math.max(0, ...kinds.map(({ thresholdUs }) => thresholdUs));
+  return {
+    startupUs,
+    isStartupSlow: servedUs <= firstFaultUs && usualUs > 0 && (startupUs ?? 0) > usualUs,
+    faults: faults.map((fault) => {
+      const outages = kinds.map((kind) => findOutage(kind, fault));
+      const longest = findLongest(outages.filter((one) => one !== undefined));
+      const clients = kinds.map((kind, index): Availability => {
+        const outage = outages[index];
+        if (outage !== undefined) return toOutage(outage, kind, fault);
+        // Clients that all wait for one kind of request do not try the other.
+        const wasServed =
+          longest === undefined
+            ? listSent(kind, fault).some(isServed)
+            : kind.requests.some(
+                (one) =>
+                  isServed(one) && one.sentUs >= longest.startUs && one.endedUs < longest.endUs,
+              );
+        return { operations: kind.operations, status: wasServed ? 'available' : 'not tried' };
+      });
+      return { id: fault.id, clients };
+    }),
+    withoutFault: kinds.flatMap((kind) => {
+      const longest = findLongest(
+        kind.waits.filter(
+          (wait) =>
+            kind.thresholdUs > 0 &&
+            getLengthUs(wait) > FAULT_FREE_FACTOR * kind.thresholdUs &&
+            wait.startUs < input.workloadEndUs &&
+            !faults.some((fault) => isDuring(wait, fault, kind)),
+        ),
+      );
+      return longest === undefined ? [] : toOutage(longest, kind);
+    }),
+  };
+}
+
+/** Returns the longest outage during a fault, without any part that preceded the fault. */
+function findOutage(kind: Kind, fault: FaultPeriod): Wait | undefined {
+  const longest = findLongest(
+    kind.waits
+      .filter((wait) => isDuring(wait, fault, kind))
+      .map((wait) => ({ ...wait, startUs: Math.max(wait.startUs, fault.startUs) })),
+  );
+  if (longest === undefined || getLengthUs(longest) > kind.thresholdUs) return longest;
+  // A system that refuses every request at once is unavailable too.
+  const sent = listSent(kind, { ...fault, endUs: fault.endUs - kind.thresholdUs });
+  const isRefused =
+    sent.some(({ endedUs }) => endedUs < Infinity) && !listSent(kind, fault).some(isServed);
+  return isRefused ? longest : undefined;
+}
+
+/** Clients may notice a fault only with their next request, even if it has ended by then. */
+function isDuring({ startUs, endUs }: Wait, fault: FaultPeriod, { thresholdUs }: Kind): boolean {
+  return endUs > fault.startUs && startUs <= fault.endUs + thresholdUs;
+}
+
+function listSent({ requests, thresholdUs }: Kind, fault: FaultPeriod): ClientRequest[] {
+  return requests.filter(
+    ({ sentUs }) => sentUs >= fault.startUs && sentUs <= fault.endUs + thresholdUs,
+  );
+}
+
+function findLongest(waits: readonly Wait[]): Wait | undefined {
+  return waits.reduce<Wait | undefined>(
+    (longest, wait) => (longest && getLengthUs(longest) >= getLengthUs(wait) ? longest : wait),
+    undefined,
+  );
+}
+
+const getLengthUs = ({ startUs, endUs }: Wait): number => endUs - startUs;

@@ -1,0 +1,58 @@
+import { expect, it } from 'vitest';
+
+import { measureImpact } from '../../../src/scenario/metrics/fault-impact.ts';
+import { listClientRequests } from '../../../src/scenario/metrics/request.ts';
+import { measureStore } from '../../../src/scenario/metrics/store-metrics.ts';
+import { buildStoreRun, type RequestRow } from './store-run.ts';
+
+/** Writes of 10 ms, one after another. */
+const serve = (fromMs: number): RequestRow[] =>
+  [0, 11, 22, 33].map((ms) => [0, 'write', 1, fromMs + ms, fromMs + ms + 10]);
+
+function measure(rows: RequestRow[], ...faults: [string, number, number][]) {
+  return measureImpact({
+    requests: listClientRequests(buildStoreRun(rows).history, Infinity, 'crashed'),
+    getKind: ({ isRead }) => (isRead ? 'reads' : 'writes'),
+    faults: faults.map(([id, from, to]) => ({ id, startUs: from * 1_000, endUs: to * 1_000 })),
+    workloadEndUs: 9_000_000,
+    endUs: 9_000_000,
+    maxPauseUs: 1_000_000,
+  });
+}
+
+it('start-up is not an outage', () => {
+  const rows: RequestRow[] = [[0, 'write', 1, 0, 300], ...serve(301)];
+  expect(measure(rows)).toMatchObject({ startupUs: 300_000, withoutFault: [] });
+  const metric = measureStore(buildStoreRun(rows)).find(({ name }) => name === 'outage-max');
+  expect(metric!.value).toBe(10_000);
+  expect(measure(rows, ['f1', 100, 200]).faults[0]!.clients).toMatchObject([
+    { durationUs: 200_000, includesStartup: true },
+  ]);
+});
+
+it.each<[string, RequestRow[], object]>([
+  ['a late response', [[0, 'write', 1, 60, 560]], { durationUs: 500_000, endedBy: 'success' }],
+  ['no response', [[0, 'write', 1, 60]], { durationUs: 8_940_000, endedBy: 'end of run' }],
+  [
+    'a refusal before idle time',
+    [[0, 'write', 1, 60, 62, 'fail'], ...serve(5_000)],
+    { durationUs: 2_000, endedBy: 'idle clients' },
+  ],
+  ['prompt responses', serve(60), { status: 'available' }],
+  ['no request', serve(5_000), { status: 'not tried' }],
+])('a fault with %s', (_, rows, expected) => {
+  const { faults } = measure([...serve(0), ...rows], ['f1', 50, 400]);
+  expect(faults[0]!.clients).toMatchObject([expected]);
+});
+
+it('faults share an outage, and reads that nobody sent during it are not available', () => {
+  const { faults } = measure(
+    [...serve(0), [1, 'read', 1, 20, 30], [0, 'write', 1, 60, 560], [0, 'read', 1, 561, 570]],
+    ['f1', 50, 600],
+    ['f2', 360, 400],
+  );
+  expect(faults.map(({ clients }) => clients)).toMatchObject([
+    [{ status: 'not tried' }, { durationUs: 500_000, overlaps: ['f2'] }],
+    [{ status: 'not tried' }, { durationUs: 200_000, overlaps: ['f1'] }],
+  ]);
+});
