@@ -85,6 +85,17 @@ function findTimed(actions: readonly Action[], facts: readonly Fact[]): Action[]
   });
 }
 
+/** Returns the action in which another node sent the result of an operation. */
+export function findResponse(
+  actions: readonly Action[],
+  index: number,
+  result: RunResult,
+): Action | undefined {
+  const [{ cause, trigger, effects } = {}] = findOperations(actions, [index], result);
+  const isComplete = effects?.some(({ kind }) => kind === Kind.COMPLETE) === true;
+  return isComplete && cause?.trigger.node !== trigger?.node ? cause : undefined;
+}
+
 /** An operation is cited by its result, or by its invocation if it has none. */
 function findOperations(
   actions: readonly Action[],

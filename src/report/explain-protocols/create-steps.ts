@@ -21,6 +21,7 @@ interface Candidates {
   /** These fill the remaining room. */
   readonly ranked: readonly Action[];
   readonly departure: Departure | undefined;
+  readonly deciding: Action | undefined;
 }
 
 interface Group {
@@ -30,7 +31,7 @@ interface Group {
 
 /** Returns the steps in the order of the trace. */
 export function createSteps(
-  { cited, ranked, departure }: Candidates,
+  { cited, ranked, departure, deciding }: Candidates,
   { subject, last, quoted }: Focus,
   result: RunResult,
 ): PastStep[] {
@@ -57,7 +58,7 @@ export function createSteps(
     // The receivers of a broadcast share a step if they react alike, as do nodes that restart together.
     const origin =
       trigger.kind === Kind.START ? `start ${trigger.timeUs}` : (cause?.row ?? `at ${row}`);
-    const key = action === departure?.action ? '' : `${origin} ${factText(words)}`;
+    const key = action === deciding ? '' : `${origin} ${factText(words)}`;
     if (groups.get(key)?.nodes.add(nodes[0]!) !== undefined) continue;
     // Heartbeats recur, and replicas make the same change one after the other.
     const content =
@@ -79,6 +80,7 @@ export function createSteps(
       nodes,
       text: fault ?? fact`${nodes[0]!} ${words}`,
       rank: groups.size,
+      ...(action === deciding && { isDeciding: true as const }),
       ...(isFault(action) && { isFault: true as const }),
       ...(action === departure?.action && describeDeparture(departure, result)),
     };

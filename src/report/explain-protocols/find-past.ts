@@ -7,7 +7,7 @@ import { collectSpans } from '../trace/fault-spans.ts';
 import { findOperationRows } from '../trace/operation-rows.ts';
 import { isImplied, listActions, type Action } from './actions.ts';
 import { MAX_PAST_EVENTS, type CausalPast } from './causal-past.ts';
-import { listCitedActions, listQuoted } from './citations.ts';
+import { findResponse, listCitedActions, listQuoted } from './citations.ts';
 import { createSteps } from './create-steps.ts';
 import { listDepartures, type Departure } from './departure.ts';
 import { LightCone } from './light-cone.ts';
@@ -19,6 +19,7 @@ import {
   withoutBystanders,
   withoutIdleEnd,
 } from './select-actions.ts';
+import { findWrongValue } from './wrong-value.ts';
 
 const MAX_SHOWN_OPERATIONS = 5;
 
@@ -67,8 +68,11 @@ export function findCausalPast(
   // The runs may have parted long ago. The bug then probably acted again in an action of that shape.
   const shape = departure && getShape(departure.action);
   const repetition = departure && last && actions.findLast((action) => getShape(action) === shape);
+  const { observer } = findWrongValue(history, property.operations);
+  const response = observer && findResponse(all, observer.index, result);
+  const deciding = departure?.action ?? (property.operations.length > 0 ? response : last);
   const cited = [
-    departure?.action,
+    deciding,
     last,
     ...listCitedActions(all, property, focus, result),
     ...(departure === undefined ? listElections(actions, focus) : [repetition]),
@@ -84,7 +88,7 @@ export function findCausalPast(
   );
   return {
     property: property.name,
-    steps: createSteps({ cited, ranked, departure }, focus, result),
+    steps: createSteps({ cited, ranked, departure, deciding }, focus, result),
     faults: [...new Set([...rankedFaults, ...faults.map(({ fault }) => fault.id).reverse()])],
   };
 }

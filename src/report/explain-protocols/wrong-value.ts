@@ -1,0 +1,64 @@
+// Finds the operation of a counterexample that saw a wrong value, and the write that it missed.
+
+import type { History, Operation } from '../../history/index.ts';
+
+export interface WrongValue {
+  /** The operation that saw it, if the counterexample singles one out. */
+  readonly observer: Operation | undefined;
+  /** An acknowledged write that the observer did not see. */
+  readonly missed: Operation | undefined;
+  /** The writes whose values are worth following, the missed one first. */
+  readonly writes: readonly Operation[];
+}
+
+const MAX_WRITES = 2;
+
+/** @guess Chooses the steps to show. */
+export function findWrongValue(history: History, indexes: readonly number[]): WrongValue {
+  const witness = indexes.map((index) => history.operation(index));
+  const observers = witness.filter(({ f, status }) => f !== 'write' && status !== 'info');
+  const all = history.operations().filter(({ f }) => f !== 'read');
+  const listWrites = ({ key }: Operation): Operation[] => all.filter((one) => one.key === key);
+  const stale = observers
+    .map((one) => [one, findMissed(one, listWrites(one), witness)] as const)
+    .find(([, write]) => write !== undefined);
+  const reads = observers.filter(({ f }) => f === 'read' || f === 'cas');
+  const [observer, missed] = stale ?? [reads.length === 1 ? reads[0] : undefined, undefined];
+  const seen = reads.flatMap((read) =>
+    all.filter((write) => getWritten(write) === getSeen(read) && write.invoke < read.complete),
+  );
+  const cited = witness.filter(({ f }) => f !== 'read').reverse();
+  const writes = missed === undefined ? new Set([...cited, ...seen]) : [missed];
+  return { observer, missed, writes: [...writes].slice(0, MAX_WRITES) };
+}
+
+export function getWritten({ f, input }: Operation): unknown {
+  return f === 'cas' && Array.isArray(input) ? input[1] : input;
+}
+
+function getSeen({ f, input, output, status }: Operation): unknown {
+  if (status !== 'ok') return undefined;
+  return f === 'cas' && Array.isArray(input) ? input[0] : f === 'read' ? output : undefined;
+}
+
+function findMissed(
+  observer: Operation,
+  writes: readonly Operation[],
+  witness: readonly Operation[],
+): Operation | undefined {
+  const seen = getSeen(observer);
+  const before = writes.filter(
+    ({ status, complete }) => status === 'ok' && complete < observer.invoke,
+  );
+  if (Array.isArray(seen))
+    return before.find(
+      (write) => witness.some(({ index }) => index === write.index) && !seen.includes(write.input),
+    );
+  if (seen === undefined) return undefined;
+  const sources = writes.filter((write) => getWritten(write) === seen && write.status !== 'fail');
+  if (sources.length === 0 && seen !== null) return undefined;
+  return before.findLast(
+    ({ f, invoke }) =>
+      (f === 'write' || f === 'cas') && sources.every(({ complete }) => complete < invoke),
+  );
+}
