@@ -40,7 +40,7 @@ it.each([
 ])('%s gives the outage of each fault', async (name, clients) => {
   const [{ impact }] = (await readJson(`run ${copyQuestion(name)}`)).runs;
   expect(impact.faults.map((fault) => fault.clients)).toMatchObject(clients);
-  expect(['safe', 'consistent']).toContain(impact.data.status);
+  expect(impact.data.status).toBe(name.startsWith('store') ? 'partly checked' : 'safe');
 });
 
 it('a campaign gives the median and the worst seed, also from shards and after a resume', async () => {
@@ -61,18 +61,21 @@ it.each([
   ['redlock', 'ttl: 2s', 'quorum-max-writeback'],
   ['zookeeper', 'sessionTimeout: 4s', 'czxid'],
   ['etcd', 'ttl: 2s', 'revision'],
-])('after a violated belief, the command for %s shows what fencing does', async (protocol, lease, token) => {
-  for (const [fence, status] of [
-    ['none', 'unsafe'],
-    [token, 'safe'],
-  ]) {
-    shop.write(
-      'lock.yaml',
-      `protocol: ${protocol}\nconfig: { ${lease}, fence: ${fence} }\nfaults: [{ at: 2s, kind: pause, target: holder, for: 8s }]\n`,
-    );
-    const [stopped] = (await readJson('run lock.yaml')).runs;
-    expect(stopped.impact.data).toMatchObject({ status: 'safe', isContinued: true });
-    const [, command] = /splitbrain (run .*)/.exec((await cli('run lock.yaml')).stdout)!;
-    expect((await readJson(command!)).runs[0].impact.data.status).toBe(status);
-  }
-});
+])(
+  'after a violated belief, the command for %s shows what fencing does',
+  async (protocol, lease, token) => {
+    for (const [fence, status] of [
+      ['none', 'unsafe'],
+      [token, 'safe'],
+    ]) {
+      shop.write(
+        'lock.yaml',
+        `protocol: ${protocol}\nconfig: { ${lease}, fence: ${fence} }\nfaults: [{ at: 2s, kind: pause, target: holder, for: 8s }]\n`,
+      );
+      const [stopped] = (await readJson('run lock.yaml')).runs;
+      expect(stopped.impact.data).toMatchObject({ status: 'safe', isContinued: true });
+      const [, command] = /splitbrain (run .*)/.exec((await cli('run lock.yaml')).stdout)!;
+      expect((await readJson(command!)).runs[0].impact.data.status).toBe(status);
+    }
+  },
+);

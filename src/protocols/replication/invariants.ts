@@ -23,6 +23,7 @@ export const invariants: readonly InvariantDefinition[] = [
   },
   {
     name: 'copies-agree',
+    concerns: 'data',
     statement:
       'After the last write and the last fault, all replicas eventually have the same writes.',
     source: 'Terry et al. 1995 (Bayou), eventual consistency',

@@ -54,7 +54,8 @@ function listFaultRows(result: RunResult, impact: ClientImpact): Row[] {
   const getReport = (id: string): RunResult['faults'][number] =>
     result.faults.find((one) => one.id === id)!;
   // A kind that is harmless alone, such as clock drift, needs an outage of its own to get a row.
-  const isHarmful = (id: string): boolean => getFaultDefinition(getReport(id).kind).harmless !== true;
+  const isHarmful = (id: string): boolean =>
+    getFaultDefinition(getReport(id).kind).harmless !== true;
   const faults = impact.faults.filter(
     ({ id, clients }) =>
       isHarmful(id) ||
@@ -113,7 +114,7 @@ function describeData({ status, properties }: DataSafety): string {
   const names = properties.map(formatPropertyName).join(', ');
   if (status === 'unknown') return '';
   if (status === 'unsafe') return `not safe: ${names} violated`;
-  return `${status === 'safe' ? 'safe' : 'safe as far as checked'}: ${names} passed`;
+  return `${status === 'safe' ? 'safe' : 'only partly checked'}: ${names} passed`;
 }
 
 /**
@@ -127,7 +128,11 @@ export function formatBeliefOutcome(
 ): string[] {
   const data = assessData(result);
   if (!data.isContinued || data.status === 'unknown') return [];
-  const wrapped = wrapAfterLabel('  ', `If the run continues, the data is ${describeData(data)}.`, width);
+  const wrapped = wrapAfterLabel(
+    '  ',
+    `If the run continues, the data is ${describeData(data)}.`,
+    width,
+  );
   const { name, file, subject, tags } = result.scenario;
   const selector = selectScenario(name, file, subject.name, formatPath);
   // Other settings would make the seed generate another scenario.

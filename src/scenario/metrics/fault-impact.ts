@@ -41,7 +41,8 @@ export interface Outage {
 
 /** What one kind of request experienced. `not tried` means that no request could tell. */
 export type Availability = { readonly operations: string } & (
-  { readonly status: 'available' | 'not tried' } | ({ readonly status: 'unavailable' } & Outage)
+  | { readonly status: 'available' | 'not tried' }
+  | ({ readonly status: 'unavailable' } & Outage)
 );
 
 export interface ClientImpact {
@@ -89,7 +90,9 @@ export function measureImpact(input: ImpactInput): ClientImpact {
     startUs: wait.startUs,
     durationUs: getLengthUs(wait),
     endedBy: wait.endedBy,
-    overlaps: faults.filter((one) => one !== fault && isDuring(wait, one, kind)).map(({ id }) => id),
+    overlaps: faults
+      .filter((one) => one !== fault && isDuring(wait, one, kind))
+      .map(({ id }) => id),
     includesStartup: wait.startUs < servedUs,
   });
   const startupUs = servedUs === Infinity ? null : servedUs - requests[0]!.sentUs;

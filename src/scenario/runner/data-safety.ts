@@ -6,8 +6,8 @@ import type { PropertyResult, RunResult } from '../run/run-result.ts';
 import { runScenario } from './run.ts';
 
 export interface DataSafety {
-  /** `consistent` means that only levels weaker than linearizability passed. */
-  readonly status: 'safe' | 'consistent' | 'unsafe' | 'unknown';
+  /** `partly checked` means that only properties weaker than linearizability passed. */
+  readonly status: 'safe' | 'partly checked' | 'unsafe' | 'unknown';
   /** The properties that were violated, or else those that passed. */
   readonly properties: readonly PropertyResult[];
   /** The answer comes from continuing the run beyond a violated belief. */
@@ -56,7 +56,7 @@ export function assessData(result: RunResult): DataSafety {
     );
   if (isOpen) return { status: 'unknown', properties: [], isContinued };
   const isStrong = properties.some(({ name }) => name === 'linearizable');
-  return { status: isStrong ? 'safe' : 'consistent', properties, isContinued };
+  return { status: isStrong ? 'safe' : 'partly checked', properties, isContinued };
 }
 
 /** For a run that stopped at a violated belief. Returns null if it tried the harmful timing. */
