@@ -9,6 +9,7 @@ import './style/campaign.css';
 import './style/experiment.css';
 import './style/logs.css';
 import './style/opening.css';
+import './style/first-screen.css';
 import './style/story.css';
 import { startPage } from './app/start-page.ts';
 import { loadReport } from './data/unpack-text.ts';

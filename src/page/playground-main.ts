@@ -2,6 +2,7 @@ import 'uplot/dist/uPlot.min.css';
 import './style/page.css';
 import './style/logs.css';
 import './style/opening.css';
+import './style/first-screen.css';
 import './style/playground.css';
 import './style/desk.css';
 import './style/stage.css';

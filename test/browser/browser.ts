@@ -32,6 +32,8 @@ export interface PageOptions {
   readonly scale?: number;
   /** Installs `page.clock`, so that a test can advance time without waiting. */
   readonly clock?: boolean;
+  /** Stays on the first screen of a report. By default, its details are shown. */
+  readonly firstScreen?: boolean;
   /** A script that runs in the page before it loads. */
   readonly init?: () => void;
 }
@@ -83,6 +85,10 @@ export class Browser {
       () =>
         '__r' in window || '__playground' in window || document.querySelector('.failure') !== null,
     );
+    if (options.firstScreen !== true) {
+      await page.evaluate('window.__playground || window.__r?.set({ isExpanded: true })');
+      await waitForRedraw(page);
+    }
     return { page, errors, requests };
   }
 

@@ -202,11 +202,11 @@ describe('the violation', () => {
       hash: '#e=1',
     });
     expect(await page.getByTestId('cause').textContent()).toMatch(
-      /^Proven cause: cut \(isolate n1\)\./,
+      /^The violation needs fault cut \(isolate n1\)\./,
     );
     await page.keyboard.press('n');
     await waitForRedraw(page);
-    expect(await page.locator('.fault-line').textContent()).toContain('proven cause: cut');
+    expect(await page.locator('.fault-line').textContent()).toContain('the violation needs: cut');
     await page.keyboard.press('f');
     await waitForRedraw(page);
     expect(await page.getByTestId('inspected').textContent()).toContain('fault starts: cut');

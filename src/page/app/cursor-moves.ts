@@ -93,7 +93,7 @@ export function findEffectRow({ model }: OpenRun, row: number): number {
   return findEffects(model, row, 1)[0] ?? -1;
 }
 
-/** Returns the first row of the violation's proven cause, or else of a fault that led to the row. */
+/** Returns the first row of a fault that the violation needs, or else of a fault that led to the row. */
 export function findFaultRow({ model }: OpenRun, row: number): number {
   const { head } = model.data;
   const [cause] =

@@ -93,7 +93,7 @@ export const KEYS: readonly Key[] = [
   {
     keys: ['f'],
     label: 'f',
-    description: 'go to the proven cause, or else the fault that led to the event',
+    description: 'go to a fault that the violation needs, or else the one that led to the event',
     act: step(findFaultRow),
   },
   {
@@ -238,6 +238,9 @@ export function cycleAxis(store: Store): void {
   store.set({ axis: mode, from: start, to: Math.max(end, start + 5) });
 }
 
+/** The other keys act on the details, and therefore show them. */
+const FIRST_SCREEN_KEYS: readonly string[] = ['y', 't', '?', 'Escape'];
+
 /** Handles keyboard shortcuts, except while the user types in a form field. */
 export function listenToKeys(store: Store, actions: KeyActions): void {
   document.addEventListener('keydown', (event) => {
@@ -254,6 +257,7 @@ export function listenToKeys(store: Store, actions: KeyActions): void {
     const key = KEYS.find(({ keys }) => keys.includes(name));
     if (key === undefined) return;
     event.preventDefault();
+    if (!FIRST_SCREEN_KEYS.includes(name)) store.expand();
     key.act(store, actions);
   });
 }

@@ -10,6 +10,7 @@ import { mountCampaign } from '../view/campaign-panel.ts';
 import { mountCompare } from '../view/compare-panel.ts';
 import { byId, mountLiveRegion } from '../view/dom.ts';
 import { EventsTable } from '../view/events-table.ts';
+import { mountFirstScreen } from '../view/first-screen.ts';
 import { mountHeader } from '../view/header.ts';
 import { mountHelp } from '../view/help.ts';
 import { mountInspector } from '../view/inspector.ts';
@@ -39,8 +40,10 @@ export function startPage(report: ReportData, openPlayground?: () => void): Stor
   document.title = report.title;
   const store = new Store(report.runs, location.hash);
   syncWithHash(store);
-  if (report.divergence !== null && !location.hash.includes('v=')) store.set({ tab: 'compare' });
+  if (report.divergence !== null && !location.hash.includes('v='))
+    store.set({ tab: 'compare', isExpanded: true });
   if (report.campaign !== null && !location.hash.includes('v=')) store.set({ tab: 'campaign' });
+  mountFirstScreen(store, (text) => void copyText(text));
   mountViews(report, store, new Theme(), openPlayground);
   byId('loading').remove();
   return store;

@@ -17,6 +17,8 @@ export type Tab = (typeof TABS)[number];
 export interface ViewState {
   /** Index of the displayed run. */
   readonly run: number;
+  /** False while the report shows only its first screen. */
+  readonly isExpanded: boolean;
   /** The selected row, or -1. */
   readonly cursor: number;
   /** The selected operation, or -1. */
@@ -40,6 +42,8 @@ export interface ViewState {
 /** The value in a URL hash that stands for no selection. */
 const NO_SELECTION = '-';
 
+const FIRST_SCREEN = 'summary';
+
 /**
  * Formats the state as a URL hash, such as `#e=1203.2&t=3900000-4700000&v=events`. `e` is an event
  * number and a row offset, so a link is valid in every report of the same run.
@@ -47,6 +51,8 @@ const NO_SELECTION = '-';
 export function formatHash(state: ViewState, eventOfRow: (row: number) => string): string {
   const parts: string[] = [];
   if (state.run !== 0) parts.push(`r=${state.run}`);
+  if (!state.isExpanded)
+    return `#${[...parts, `v=${state.tab === 'campaign' ? state.tab : FIRST_SCREEN}`].join('&')}`;
   parts.push(`e=${state.cursor >= 0 ? eventOfRow(state.cursor) : NO_SELECTION}`);
   parts.push(`op=${state.operation >= 0 ? state.operation : NO_SELECTION}`);
   parts.push(`t=${Math.round(state.from)}-${Math.round(state.to)}`);
@@ -96,7 +102,10 @@ export function parseHash(
       found.to = Number(range[2]);
     }
   }
-  return found;
+  // A link to anything but a run or the campaign leads into the details.
+  const isDetail = (key: string): boolean =>
+    key !== 'run' && (key !== 'tab' || found.tab !== 'campaign');
+  return Object.keys(found).some(isDetail) ? { ...found, isExpanded: true } : found;
 }
 
 function decodeComponent(text: string): string {

@@ -57,8 +57,8 @@ export class Store {
   /** Replaces a run after the page has rerun the scenario. */
   replace(run: number, opened: OpenRun): void {
     this.#runs[run] = opened;
-    const { tab, axis } = this.#state;
-    this.#state = { ...this.#initial(run), tab, axis: axis === 'rank' ? 'time' : axis };
+    const { tab, axis, isExpanded } = this.#state;
+    this.#state = { ...this.#initial(run), tab, isExpanded, axis: axis === 'rank' ? 'time' : axis };
     this.#schedule();
   }
 
@@ -68,10 +68,16 @@ export class Store {
 
   set(change: Partial<ViewState>): void {
     const run = change.run ?? this.#state.run;
-    const base =
-      run === this.#state.run ? this.#state : { ...this.#initial(run), tab: this.#state.tab };
+    const { tab, isExpanded } = this.#state;
+    const base = run === this.#state.run ? this.#state : { ...this.#initial(run), tab, isExpanded };
     this.#state = { ...base, ...change };
     this.#schedule();
+  }
+
+  /** Shows the views below the first screen at once, so that the caller can scroll to one. */
+  expand(): void {
+    this.set({ isExpanded: true });
+    this.flush();
   }
 
   /** Moves the cursor to a row and pans the view if the row is not visible. */
@@ -128,6 +134,7 @@ export class Store {
       (row < 0 ? [0, axis.end] : findViolationWindow(model, row, model.endUs));
     return {
       run,
+      isExpanded: false,
       cursor: findInitialRow(model),
       operation: head.culprit ?? -1,
       from,
@@ -173,7 +180,7 @@ function findFaultWindow({ data }: RunModel, endUs: number): [number, number] {
 
 /**
  * Returns the initial cursor row, or -1 if nothing was violated. For a check at the end of the run,
- * this is the proven cause, or else the last fault that had an effect. For an experiment, it is
+ * this is a fault that it needs, or else the last fault that had an effect. For an experiment, it is
  * the call that was paused or interrupted.
  */
 function findInitialRow(model: RunModel): number {

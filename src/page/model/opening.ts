@@ -14,6 +14,10 @@ export interface OpeningStep {
   readonly timeUs: number;
   readonly text: string;
   readonly nodes: readonly string[];
+  /** 0 for the step that says most about the violation. */
+  readonly rank?: number;
+  /** Set on the step in which the run went wrong. */
+  readonly isDeciding?: true;
 }
 
 export interface Opening {

@@ -3,7 +3,7 @@ import type { CauseData, FaultData, PropertyData, RunHead } from '../../report/h
 const NOT_CHECKED: CauseData = {
   faults: [],
   sentence:
-    'The cause was not checked: this report was written without rerunning the scenario for each fault.',
+    'Which faults the violation needs was not checked: this report was written without rerunning the scenario.',
 };
 
 /** Returns the cause to display, or null if nothing was violated or the run has no faults. */

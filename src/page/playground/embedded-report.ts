@@ -16,6 +16,7 @@ export function embedReport(bench: Workbench, theme: Theme): void {
   const mount = ({ run }: OpenScenario): Store => {
     const runs = [run.model.data];
     const created = new Store(runs, '');
+    created.set({ isExpanded: true });
     mountViews(
       {
         format: REPORT_FORMAT,

@@ -29,7 +29,7 @@ function renderLongText(text: string): HTMLElement {
 }
 
 const MAX_EFFECTS = 6;
-/** A longer list of proven causes starts collapsed. */
+/** A longer list of needed faults starts collapsed. */
 const MAX_OPEN_CAUSES = 3;
 
 /**
@@ -170,7 +170,7 @@ function renderCauses(store: Store, row: number): HTMLElement {
 }
 
 /**
- * Renders the related faults. At the violation, these are only causes that reruns have proven.
+ * Renders the related faults. At the violation, these are only those that reruns have shown it to need.
  * Elsewhere it is the fault that triggered the event.
  */
 function createFaultLines(store: Store, row: number): HTMLElement[] {
@@ -191,18 +191,18 @@ function createFaultLines(store: Store, row: number): HTMLElement[] {
       h(
         'details',
         { class: 'fault-line' },
-        h('summary', {}, `⚡ ${proven.length} proven causes`),
+        h('summary', {}, `⚡ ${proven.length} faults that the violation needs`),
         ...proven.map(({ startRow, text }) => h('p', {}, renderFaultLink(store, startRow, text))),
       ),
     ];
   if (cause !== null)
     return proven.length === 0
       ? [h('p', { class: 'fault-line' }, escapeControls(cause.sentence))]
-      : proven.map((fault, index) => createLine('proven cause', fault, index));
+      : proven.map((fault, index) => createLine('the violation needs', fault, index));
   const fault = findTriggeringFault(model, row);
   if (fault === null) return [];
   const isProvenFaultStart = fault.startRow === row && proven.includes(fault);
-  return [createLine(isProvenFaultStart ? 'proven cause of the violation' : 'triggered by', fault)];
+  return [createLine(isProvenFaultStart ? 'the violation needs' : 'triggered by', fault)];
 }
 
 function renderEffects(store: Store, row: number): HTMLElement | null {

@@ -135,13 +135,18 @@ function renderFaults(store: Store): HTMLElement[] {
 }
 
 function renderStep(
-  { kind, timeUs, text }: Pick<OpeningStep, 'kind' | 'timeUs' | 'text'>,
+  { kind, timeUs, text, isDeciding }: Omit<OpeningStep, 'row' | 'nodes'>,
   onclick: () => void,
 ): HTMLElement {
   const sign = { event: '', fault: '⚡ ', violation: '✗ ' }[kind];
   return h(
     'button',
-    { type: 'button', class: 'opening-step', 'data-kind': kind, onclick },
+    {
+      type: 'button',
+      class: isDeciding === true ? 'opening-step deciding-step' : 'opening-step',
+      'data-kind': kind,
+      onclick,
+    },
     h('span', {}, formatSeconds(timeUs)),
     ` ${sign}${escapeControls(text)}`,
   );

@@ -59,7 +59,7 @@ function renderStory(store: Store, head: RunHead, story: FailureStory): (HTMLEle
       { class: 'step names', 'aria-hidden': 'true' },
       h('span', {}),
       h('span', { class: 'lanes' }, ...names),
-      h('span', { class: 'hint' }, 'Select a row to see it in the timeline below.'),
+      h('span', { class: 'hint' }, 'Select a row to see it in the timeline.'),
     ),
     h('ol', {}, ...steps.map((step) => h('li', {}, renderStep(store, story, step)))),
   );
@@ -183,6 +183,7 @@ function showInTimeline(store: Store, { row, event }: Pick<StoryStep, 'row' | 'e
   const { model } = store.current;
   // The report of a very long run leaves rows out.
   store.moveTo(model.data.rows.event[row] === event ? row : model.rowOfEvent(event));
+  store.expand();
   byId('picture').scrollIntoView({ block: 'start' });
   byId('space-time').focus({ preventScroll: true });
 }

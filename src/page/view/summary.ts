@@ -34,7 +34,8 @@ function mountHeadline(store: Store, head: RunHead, difference?: string): void {
   // The headline of a failure replaces the scenario's title. A story is complete without it.
   const title = byId('title');
   const opening = head.story ?? head.experiment;
-  title.hidden = (difference ?? opening) !== undefined || ['', summary].includes(head.title);
+  title.hidden =
+    (difference ?? opening) !== undefined || ['', summary, head.scenario].includes(head.title);
   title.textContent = escapeControls(head.title);
   // Hide the cause when comparing runs, because it would read as the cause of their difference.
   const cause = difference === undefined ? getCause(head) : null;
@@ -50,6 +51,8 @@ function mountHeadline(store: Store, head: RunHead, difference?: string): void {
       ? null
       : h('span', { class: 'source' }, ` Source: ${escapeControls(head.source)}`),
   );
+  // Only the text says why a run was inconclusive.
+  byId('findings').classList.toggle('is-needed', status === 'unknown');
   mountKeyMetrics(head);
   mountKeyEvents(store, head);
   mountPrimaries(store, head.primaries);

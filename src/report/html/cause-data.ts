@@ -2,11 +2,11 @@ import { proveCause, type CauseProof, type RerunLimits } from '../../search/inde
 import type { RunResult } from '../../scenario/index.ts';
 import type { FaultData, RunData } from './report-data.ts';
 
-/** More causes are only counted. The inspector lists them all. */
+/** More faults are only counted. The inspector lists them all. */
 const MAX_NAMED_FAULTS = 4;
 
 /**
- * Reruns the scenario to find the cause of its violation and adds the result. Call this last,
+ * Reruns the scenario to find the faults that its violation needs, and adds the result. Call this last,
  * because reruns reset the database servers of the original run.
  */
 export function addCause(data: RunData, result: RunResult, limits?: Partial<RerunLimits>): RunData {
@@ -26,21 +26,23 @@ function describeProof(proof: CauseProof | null, schedule: readonly FaultData[])
   if (proof === null) return 'No fault was injected before the violation.';
   const { faults, isReduced, occursWithoutFaults, candidates, checked } = proof;
   if (occursWithoutFaults)
-    return 'No fault was proven to be the cause: a rerun without any fault has the same kind of violation.';
+    return 'The violation needs no fault: a rerun without any has the same kind of violation.';
   if (checked === 0)
-    return 'The cause was not checked: this run is too long to rerun once for each fault.';
+    return 'Which faults the violation needs was not checked: this run is too long to rerun once for each.';
   const rest =
     checked === candidates
       ? ''
       : ` ${candidates - checked} of ${candidates} faults were not checked, because the rerun limit was reached.`;
   if (faults.length === 0)
-    return `No single fault was proven to be the cause: no rerun with one fault removed passed the check.${rest}`;
-  const [label, which] = faults.length === 1 ? ['cause', 'it'] : ['causes', 'any one of them'];
+    return `No single fault is needed: no rerun with one fault removed passed the check.${rest}`;
+  const which = faults.length === 1 ? 'it' : 'any one of them';
   const evidence = isReduced
-    ? `The same violation occurs without the unrelated faults, and disappears when ${which} is left out too. The other faults cause a different violation.`
-    : `The violation disappears in a rerun without ${which}.`;
+    ? `The same violation occurs without the unrelated faults, and disappears when ${which} is left out too. The other faults lead to a different violation.`
+    : `It disappears in a rerun without ${which}.`;
   const names = faults.map((id) => schedule.find((fault) => fault.id === id)?.label ?? id);
   const list =
-    names.length > MAX_NAMED_FAULTS ? `${names.length} faults together` : names.join(', ');
-  return `Proven ${label}: ${list}. ${evidence}${rest}`;
+    names.length > MAX_NAMED_FAULTS
+      ? `${names.length} faults together`
+      : `${names.length === 1 ? 'fault' : 'faults'} ${names.join(', ')}`;
+  return `The violation needs ${list}. ${evidence}${rest}`;
 }

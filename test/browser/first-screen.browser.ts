@@ -1,0 +1,85 @@
+import type { Page } from 'playwright-core';
+import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+
+import { Browser, waitForRedraw } from './browser.ts';
+import { getFixturePath, Reports } from './reports.ts';
+
+const browser = new Browser();
+const reports = new Reports();
+afterAll(async () => {
+  await browser.close();
+  reports.close();
+});
+
+const listControls = (page: Page): Promise<string[]> =>
+  page.locator('button:visible, input:visible, select:visible').allTextContents();
+
+describe('the first screen of a stale read', () => {
+  let file: string;
+  beforeAll(async () => {
+    reports.workshop.write(
+      'reads.yaml',
+      'protocol: raft\nconfig: { reads: anyLocal }\nduration: 2s\nworkload: default\nfaults: default\n',
+    );
+    file = await reports.write('reads', ['reads.yaml', '--seed', '10']);
+  });
+  const open = (options = {}) => browser.open(file, { firstScreen: true, height: 720, ...options });
+
+  it.each([1280, 390])(
+    'has the verdict, the deciding step and the command at %i px',
+    async (width) => {
+      const { page, errors } = await open({ width });
+      const parts = [
+        page.getByTestId('headline'),
+        page.locator('#deciding > .deciding-step'),
+        page.getByTestId('reproduce'),
+      ];
+      for (const part of parts) {
+        const { y, height } = (await part.boundingBox())!;
+        expect(y + height).toBeLessThanOrEqual(720);
+      }
+      expect(await parts[1].textContent()).toMatch(/serves a read .* as follower/);
+      expect(await page.locator('#deciding [data-role=follower]').count()).toBeGreaterThan(0);
+      expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBe(width);
+      expect((await listControls(page)).length).toBeLessThanOrEqual(3);
+      expect(await page.locator('#page').innerText()).not.toMatch(/\bcause/i);
+      expect(errors).toEqual([]);
+    },
+  );
+
+  it('gives a command that reproduces the failure', async () => {
+    const command = await (await open()).page.getByTestId('reproduce').textContent();
+    expect((await reports.cli(command!.split(' ').slice(2))).code).toBe(1);
+  });
+
+  it('stays after a reload, until the reader asks for more', async () => {
+    const { page } = await open();
+    const reload = async (hash: RegExp): Promise<boolean> => {
+      await page.waitForURL(hash);
+      await page.reload();
+      await page.getByTestId('badge').waitFor();
+      return page.locator('#space-time').isVisible();
+    };
+    expect(await reload(/v=summary/)).toBe(false);
+    await page.locator('#expand').click();
+    await waitForRedraw(page);
+    expect((await listControls(page)).length).toBeGreaterThan(20);
+    expect(await page.locator('#opening .deciding-step').count()).toBe(1);
+    expect(await reload(/v=events/)).toBe(true);
+  });
+
+  it('gives way to a link to an event, and to a key that moves the cursor', async () => {
+    expect(await (await open({ hash: '#e=20' })).page.locator('#space-time').isVisible()).toBe(
+      true,
+    );
+    const { page } = await open();
+    await page.keyboard.press('ArrowLeft');
+    expect(await page.locator('#space-time').isVisible()).toBe(true);
+  });
+});
+
+it('shows the text of a run that has no picture', async () => {
+  const file = await reports.write('inconclusive', [getFixturePath('inconclusive')]);
+  const { page } = await browser.open(file, { firstScreen: true });
+  expect(await page.getByTestId('cli-text').isVisible()).toBe(true);
+});
