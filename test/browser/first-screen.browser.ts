@@ -83,3 +83,11 @@ it('shows the text of a run that has no picture', async () => {
   const { page } = await browser.open(file, { firstScreen: true });
   expect(await page.getByTestId('cli-text').isVisible()).toBe(true);
 });
+
+it('opens Figure 8 on the step in which the planted bug acts', async () => {
+  const file = await reports.write('figure8', ['figure8-bug']);
+  const { page } = await browser.open(file, { firstScreen: true, width: 1100, height: 760 });
+  expect(await page.locator('#deciding > .deciding-step').textContent()).toMatch(/commits index 2/);
+  if (process.env['UPDATE_SCREENSHOTS'] !== undefined)
+    await page.screenshot({ path: 'docs/guides/report.png' });
+});

@@ -61,10 +61,8 @@ describe('the log picture', () => {
     expect(await violation.locator('[data-node=s5][data-role=leader] .log-lost').count()).toBe(1);
     expect(await violation.locator('[data-role=down]').getAttribute('data-node')).toBe('s1');
     expect(await violation.locator('.log-subject + text').textContent()).toBe('2');
-    expect(await page.getByTestId('cause').textContent()).toMatch(/: \d+ faults together/);
+    expect(await page.getByTestId('cause').textContent()).toMatch(/needs \d+ faults together/);
     expect(await page.locator('#inspector .fault-line').count()).toBe(1);
-    if (process.env['UPDATE_SCREENSHOTS'] !== undefined)
-      await page.locator('#summary').screenshot({ path: 'docs/guides/report.png' });
     await expectAccessible(page);
 
     const commit = page.locator('.opening-step', { hasText: 'commits index 2' }).first();

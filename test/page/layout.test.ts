@@ -96,6 +96,7 @@ describe('the visible range', () => {
 describe('the URL hash', () => {
   const state: ViewState = {
     run: 0,
+    isExpanded: true,
     cursor: 17,
     operation: 3,
     from: 100,
@@ -109,6 +110,14 @@ describe('the URL hash', () => {
     logNode: 'api1',
     logFilter: 'error & retry',
   };
+
+  it.each(['events', 'campaign'] as const)('keeps the first screen from the tab %s', (tab) => {
+    const back = parseHash(
+      formatHash({ ...state, run: 2, isExpanded: false, tab }, String),
+      () => 0,
+    );
+    expect(back).toEqual({ run: 2, ...(tab === 'campaign' && { tab }) });
+  });
 
   it('round-trips the whole view state', () => {
     const hash = formatHash(state, (row) => `${row}.2`);

@@ -32,6 +32,7 @@ test('a link keeps the filters of the log', () => {
     unfolded: false,
     hidden: new Set(),
     filter: '',
+    isExpanded: true,
     ...view,
   };
   expect(parseHash(formatHash(state, String), () => -1)).toMatchObject(view);
