@@ -109,3 +109,4 @@ export {
   type ViolationSubject,
 } from './kit/violation-subject.ts';
 export { describeExemption, type Exemption, type Revision } from './kit/exemption.ts';
+export type { HarmfulTiming } from './kit/definition/checks.ts';

@@ -24,7 +24,7 @@ describe('splitbrain run', () => {
     const { code, stdout, stderr } = await shop.cli(['run', 'passes.yaml']);
     expect(code).toBe(0);
     expect(stdout).toMatch(
-      /^✓ passes › all \d+ properties passed {3}seed 1 {3}[\d.]+ m?s virtual {3}\d+ events {3}trace [0-9a-f]{8}\n {2}for a test\n {4}\d+ of \d+ operations succeeded \(\d+ .*\n(?: {4}(?:read|write) latency .*\n)*1 passed, 0 failed, 0 inconclusive\n$/,
+      /^✓ passes › all \d+ properties passed {3}seed 1 {3}[\d.]+ m?s virtual {3}\d+ events {3}trace [0-9a-f]{8}\n {2}for a test\n {4}\d+ of \d+ operations succeeded \(\d+ .*\n(?: {4}(?:start-up|read latency|write latency) .*\n)*1 passed, 0 failed, 0 inconclusive\n$/,
     );
     expect(stderr).toBe('');
   });

@@ -1,4 +1,4 @@
-// What the faults of a run did to its clients and its data.
+// Formats the effect of a run's faults on its clients and its data.
 
 import {
   assessData,
@@ -49,7 +49,7 @@ export function formatImpact(result: RunResult, width: number): string[] {
 const describeStartup = (us: number): string =>
   `${formatShortDuration(us)} until the first success`;
 
-/** Of many faults, only those with the longest outages get a row, and one outage gets only one. */
+/** Lists a row for each fault. With many faults, it lists the longest outages, each once. */
 function listFaultRows(result: RunResult, impact: ClientImpact): Row[] {
   const getReport = (id: string): RunResult['faults'][number] =>
     result.faults.find((one) => one.id === id)!;

@@ -1,5 +1,6 @@
 // Relates the outages of a run to the faults that were active during them.
 
+import { compareText } from '../../util/index.ts';
 import {
   findPromptUs,
   findThresholdUs,
@@ -17,7 +18,7 @@ export interface FaultPeriod {
   readonly endUs: number;
 }
 
-export interface ImpactInput {
+interface ImpactInput {
   /** Sorted by invocation time. */
   readonly requests: readonly ClientRequest[];
   /** Returns the plural noun for the kind of a request, such as `writes`. */
@@ -29,7 +30,7 @@ export interface ImpactInput {
   readonly maxPauseUs: number;
 }
 
-export interface Outage {
+interface Outage {
   readonly startUs: number;
   readonly durationUs: number;
   readonly endedBy: Wait['endedBy'];
@@ -39,7 +40,7 @@ export interface Outage {
   readonly includesStartup: boolean;
 }
 
-/** What one kind of request experienced. `not tried` means that no request could tell. */
+/** The result for one kind of request. `not tried` means that no request could tell. */
 export type Availability = { readonly operations: string } & (
   | { readonly status: 'available' | 'not tried' }
   | ({ readonly status: 'unavailable' } & Outage)
@@ -75,15 +76,17 @@ export function measureImpact(input: ImpactInput): ClientImpact {
   const idle = listIdlePeriods(requests, input.maxPauseUs);
   const fromUs = Math.min(servedUs, firstFaultUs);
   const workload = requests.filter(({ sentUs }) => sentUs < input.workloadEndUs);
-  const kinds = [...new Set(workload.map(input.getKind))].sort().map((operations): Kind => {
-    const own = requests.filter((one) => input.getKind(one) === operations);
-    // The requests of the start-up, and those that a fault delayed, are no measure of latency.
-    const started = own.filter(({ sentUs }) => sentUs >= servedUs);
-    const promptUs = findPromptUs(started, firstFaultUs);
-    const waits = listWaits(own, { fromUs, endUs, idle, promptUs });
-    const thresholdUs = findThresholdUs(waits, promptUs, firstFaultUs);
-    return { operations, requests: own, waits, thresholdUs };
-  });
+  const kinds = [...new Set(workload.map(input.getKind))]
+    .sort(compareText)
+    .map((operations): Kind => {
+      const own = requests.filter((one) => input.getKind(one) === operations);
+      // The requests of the start-up, and those that a fault delayed, are no measure of latency.
+      const started = own.filter(({ sentUs }) => sentUs >= servedUs);
+      const promptUs = findPromptUs(started, firstFaultUs);
+      const waits = listWaits(own, { fromUs, endUs, idle, promptUs });
+      const thresholdUs = findThresholdUs(waits, promptUs, firstFaultUs);
+      return { operations, requests: own, waits, thresholdUs };
+    });
   const toOutage = (wait: Wait, kind: Kind, fault?: FaultPeriod): Availability => ({
     operations: kind.operations,
     status: 'unavailable',

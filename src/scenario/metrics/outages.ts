@@ -11,7 +11,7 @@ export interface Wait {
   readonly endedBy: 'success' | 'idle clients' | 'end of run';
 }
 
-export interface WaitLimits {
+interface WaitLimits {
   /** Earlier time is start-up. */
   readonly fromUs: number;
   readonly endUs: number;

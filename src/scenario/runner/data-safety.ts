@@ -1,7 +1,7 @@
 // Says whether the data of a run stayed safe. This informs the reader, and never changes a verdict.
 
 import { isConsistency } from '../../checker/index.ts';
-import type { InvariantDefinition } from '../../protocols/index.ts';
+import type { HarmfulTiming, InvariantDefinition } from '../../protocols/index.ts';
 import type { PropertyResult, RunResult } from '../run/run-result.ts';
 import { runScenario } from './run.ts';
 
@@ -15,7 +15,7 @@ export interface DataSafety {
 }
 
 /** Another run that tries the timing in which a wrong belief harms the data. */
-export interface UntriedTiming {
+interface UntriedTiming {
   readonly description: string;
   readonly settings: readonly string[];
   /** A seed that is known to hit the timing with these settings, or null if none was found. */
@@ -62,14 +62,14 @@ export function assessData(result: RunResult): DataSafety {
 /** For a run that stopped at a violated belief. Returns null if it tried the harmful timing. */
 export function findUntriedTiming(result: RunResult): UntriedTiming | null {
   const { scenario } = result;
-  const timing = scenario.subject.harmfulTiming;
-  if (timing === undefined || !isStoppedByBelief(result)) return null;
-  const finished = runToEnd(result);
-  const isTried = ({ world }: RunResult): boolean => timing.isTried(world.monitor);
-  if (finished === result || isTried(finished)) return null;
+  const finished = isStoppedByBelief(result) ? runToEnd(result) : result;
+  const findTiming = ({ world }: RunResult): HarmfulTiming | null =>
+    scenario.subject.findUntriedTiming?.(world.monitor) ?? null;
+  const timing = finished === result ? null : findTiming(finished);
+  if (timing === null) return null;
   const exposed = { ...scenario, config: { ...(scenario.config as object), ...timing.config } };
-  const seed = [...new Set([result.seed, ...OTHER_SEEDS])].find((one) =>
-    isTried(runScenario(exposed, { seed: one, judgeBug: false })),
+  const seed = [...new Set([result.seed, ...OTHER_SEEDS])].find(
+    (one) => findTiming(runScenario(exposed, { seed: one, judgeBug: false })) === null,
   );
   return { description: timing.description, settings: timing.settings, seed: seed ?? null };
 }

@@ -45,7 +45,7 @@ it.each<[string, RequestRow[], object]>([
   expect(faults[0]!.clients).toMatchObject([expected]);
 });
 
-it('faults share an outage, and reads that nobody sent during it are not available', () => {
+it('faults share an outage, and reads that no client sent during it are not tried', () => {
   const { faults } = measure(
     [...serve(0), [1, 'read', 1, 20, 30], [0, 'write', 1, 60, 560], [0, 'read', 1, 561, 570]],
     ['f1', 50, 600],

@@ -24,8 +24,8 @@ import type { OperationRequest } from './workload.ts';
  * }
  */
 export interface ProtocolChecks<Config = unknown, Monitor = unknown> {
-  /** Suggested after a violated belief that left the data unharmed. @internal */
-  readonly harmfulTiming?: HarmfulTiming<Monitor>;
+  /** Returns the timing that could harm the data, unless the run tried it. @internal */
+  findUntriedTiming?(monitor: Monitor): HarmfulTiming | null;
   /**
    * The sequential data type that the history is checked against: a name or a custom model.
    * `null` leaves the history unchecked. By default, the model is inferred from the operations.
@@ -149,13 +149,12 @@ export interface InvariantDefinition {
 }
 
 /** The timing in which a client's wrong belief harms the data. @internal */
-export interface HarmfulTiming<Monitor> {
+export interface HarmfulTiming {
   readonly description: string;
   /** The values of `--set` that expose it. */
   readonly settings: readonly string[];
   /** The same settings, as members of the resolved configuration. */
   readonly config: Readonly<Record<string, unknown>>;
-  isTried(monitor: Monitor): boolean;
 }
 
 /** A violation of an invariant, with the evidence. */

@@ -61,7 +61,7 @@ export const FLAT_NAMES = {
     hasTestedAbort: 'hasTestedAbort',
     listDelayBounds: 'listDelayBounds',
     /** @internal */
-    harmfulTiming: 'harmfulTiming',
+    findUntriedTiming: 'findUntriedTiming',
   },
   liveness: {
     recovery: 'recovery',

@@ -66,7 +66,7 @@ const GROUPS: { readonly [Name in GroupName]: Shape<NonNullable<AnyProtocolOptio
     listSkipped: 'function?',
     hasTestedAbort: 'function?',
     listDelayBounds: 'function?',
-    harmfulTiming: 'object?',
+    findUntriedTiming: 'function?',
   },
   liveness: {
     recovery: 'function?',

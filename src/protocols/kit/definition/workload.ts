@@ -15,7 +15,7 @@ export interface ProtocolWorkload<Config = unknown> {
    * @defaultValue `[]`
    */
   readonly readOnlyOperations?: readonly string[];
-  /** What outages call the reads and the writes. Equal nouns make them one kind. @internal */
+  /** The names of reads and writes in outages. Equal nouns make them one kind. @internal */
   readonly operationNouns?: { readonly reads: string; readonly writes: string };
   /** The maximum number of operations that one client can have in progress. @defaultValue 1 */
   readonly maxConcurrency?: number;

@@ -5,9 +5,16 @@ import type { LockChecker } from './lock-checker.ts';
  * A holder that checks its lock after a pause does not write, which hides the need for fencing.
  * Without the check, any pause after its read acts like one between the check and the write.
  */
-export const lateWrite: HarmfulTiming<{ readonly checker: LockChecker }> = {
+const LATE_WRITE: HarmfulTiming = {
   description: "a pause between the holder's check of its lock and its write",
   settings: ['config.checkBelief=false', 'config.check=none'],
   config: { judgeBelief: false, check: 'none' },
-  isTried: ({ checker }) => checker.timeline.writes.some(({ outcome }) => outcome !== 'applied'),
 };
+
+export function findUntriedTiming({
+  checker,
+}: {
+  readonly checker: LockChecker;
+}): HarmfulTiming | null {
+  return checker.timeline.writes.every(({ outcome }) => outcome === 'applied') ? LATE_WRITE : null;
+}

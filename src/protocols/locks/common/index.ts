@@ -11,7 +11,7 @@ export {
   ENTRIES_PER_SNAPSHOT,
   validateEnsembleSize,
 } from './ensemble.ts';
-export { lateWrite } from './harmful-timing.ts';
+export { findUntriedTiming } from './harmful-timing.ts';
 export { lockInvariants } from './invariants.ts';
 export { formatMs } from '../../kit/exemption.ts';
 export { excludes, citeTime, LockChecker } from './lock-checker.ts';

@@ -9,8 +9,8 @@ import {
   createRaftSection,
   endLocks,
   enterLockPhase,
+  findUntriedTiming,
   getLockTimeline,
-  lateWrite,
   listFatalDelays,
   listLockDelayBounds,
   listSkipped,
@@ -89,7 +89,7 @@ export const etcd: ProtocolDefinition<EtcdConfig, EtcdMonitor> = defineProtocol(
   checks: {
     model: 'counter',
     invariants,
-    harmfulTiming: lateWrite,
+    findUntriedTiming,
     listSkipped,
     listDelayBounds: (config) =>
       listLockDelayBounds(config, { setting: 'ttl', maxUs: config.ttlUs }),

@@ -10,9 +10,9 @@ import {
   createGoals,
   endLocks,
   enterLockPhase,
+  findUntriedTiming,
   getLockTimeline,
   hasLockQuorum,
-  lateWrite,
   listFatalDelays,
   listLockDelayBounds,
   listSkipped,
@@ -132,7 +132,7 @@ export const redlock: ProtocolDefinition<RedlockConfig, RedlockMonitor> = define
   checks: {
     model: 'counter',
     invariants,
-    harmfulTiming: lateWrite,
+    findUntriedTiming,
     findExemption: excuseWith((monitor, _property, { missedBound, violation }) =>
       missedBound === undefined
         ? (violation?.exemption ?? null)

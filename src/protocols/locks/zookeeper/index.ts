@@ -9,9 +9,9 @@ import {
   createGoals,
   endLocks,
   enterLockPhase,
+  findUntriedTiming,
   getLockTimeline,
   hasLockQuorum,
-  lateWrite,
   listFatalDelays,
   listLockDelayBounds,
   listSkipped,
@@ -106,7 +106,7 @@ export const zookeeper: ProtocolDefinition<ZookeeperConfig, ZookeeperMonitor> = 
   checks: {
     model: 'counter',
     invariants,
-    harmfulTiming: lateWrite,
+    findUntriedTiming,
     findExemption: excuseWith(),
     listSkipped: (config, { features }) => [...listSkipped(config), ...features.listUnexercised()],
     listDelayBounds: (config) =>
