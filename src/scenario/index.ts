@@ -255,3 +255,4 @@ export { findStoryteller, summarizeServices, countRoutes } from './checks/servic
 export { formatRequestCounts, type RequestCounts } from './run/request-counts.ts';
 export type { Planner } from './model/planner.ts';
 export type { FailureStory, StoryStep } from './run/failure-story.ts';
+export { DETECTION_TIME } from './checks/check-run.ts';

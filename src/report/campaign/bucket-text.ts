@@ -18,7 +18,7 @@ import {
   type RunPlan,
   type ShrunkRun,
 } from '../../search/index.ts';
-import { displayName } from '../../util/index.ts';
+import { displayName, omit } from '../../util/index.ts';
 import { formatCommand, formatReplayCommand, type RunSelector } from '../replay-command.ts';
 import { projectPath, selectScenario, type PathFormatter } from '../reproduce.ts';
 import {
@@ -56,7 +56,9 @@ export function listBucketSections(
 ): Section[] {
   const { tally, subjects } = result;
   const head = `${getVerdictSign(style, 'violated')} ${bucket.scenario}: ${formatFailureName(formatSignature(bucket), bucket)}`;
-  const place = formatPlace(bucket.place ?? {});
+  // The prefix of numbered nodes, as in n1 and c1, is not a place.
+  const isPrefix = bucket.place?.service?.length === 1;
+  const place = formatPlace(isPrefix ? omit(bucket.place!, 'service') : (bucket.place ?? {}));
   const runs = subjects.length === 1 ? tally.runs : countRuns(tally, bucket.scenario);
   const facts = `${bucket.count} of ${runs} runs   shortest: seed ${bucket.seed}, trace ${bucket.hash.slice(0, 8)}`;
   const label = (name: string, text = ''): string[] =>

@@ -23,6 +23,7 @@ import { displayName, measureWidest } from '../../util/index.ts';
 import { formatFailureName } from '../text/verdict-text.ts';
 import { formatFaultReport } from '../text/fault-lines.ts';
 import { splitExplanation, type Explanation } from '../explanation.ts';
+import type { PastStep } from '../explain-protocols/causal-past.ts';
 import { drawEvidence } from '../text/experiment-table.ts';
 import { writeDuration, listRecordingNodes } from '../../scenario/index.ts';
 import { formatOperations } from '../text/operation-lines.ts';
@@ -74,7 +75,7 @@ export function listShrunkSections(
   return [
     ...listViolationSections(violation, story, style),
     createSection(story === null ? 'cause' : 'details', label('  Injected    ', injected), ['']),
-    ...listFindings(shrunk, style, isVerbose, flagPrefix),
+    ...listFindings(shrunk, style, isVerbose, flagPrefix, splitExplanation(story).past?.steps),
     createSection('details', [describeEffort(shrunk, flagPrefix)], ['']),
     createSection('verdicts', label('  Also violated: ', alsoViolated.map(displayName).join(', '))),
   ];
@@ -109,6 +110,7 @@ export function listFindings(
   style: Style,
   isVerbose: boolean,
   flagPrefix?: FlagPrefix,
+  steps: readonly PastStep[] = [],
 ): Section[] {
   const { before, subject, necessity, twin: passingRun, minimal, reports = [] } = shrunk;
   const after = { ...shrunk.after, events: shrunk.after.activeEvents ?? shrunk.after.events };
@@ -130,7 +132,8 @@ export function listFindings(
       report === undefined
         ? indent([describeFault(fault)], 4)
         : formatFaultReport(fault, report, idWidth, width);
-    return { lines: [...lines, ...indent(need, 8)] };
+    const isStep = !isVerbose && steps.some(({ faultId }) => faultId === fault.id);
+    return { lines: [...lines, ...indent(need, 8)], isStep };
   });
   const nearest =
     passingRun === null
@@ -153,9 +156,11 @@ export function listFindings(
   return [
     createSection(
       'faults',
-      [{ lines: indent([`Shrunk run   ${sizes.join(', ')}${idle}`], 2) }, ...items],
+      [{ lines: indent([`Shrunk run   ${sizes.join(', ')}${idle}`], 2) }, ...items.filter(({ isStep }) => !isStep)],
       [''],
     ),
+    // The steps already show these, so they give way to everything else.
+    createSection('notes', items.filter(({ isStep }) => isStep)),
     createSection('settings', indent(describeRemainingSettings(shrunk), 4)),
     createSection('details', indent(describeSettings(shrunk), 4)),
     createSection(

@@ -4,6 +4,7 @@ import {
   Kind,
   Segment,
   type FaultBegun,
+  type FileAct,
   type Trace,
   type TraceRow,
   type UnhashedAct,
@@ -30,6 +31,7 @@ export interface Action {
   readonly notes: Note[];
   /** Its timers and disk operations, which are shown only where the correct code differs. */
   readonly acts: Exclude<UnhashedAct, { kind: 'told' }>[];
+  readonly files: FileAct[];
   readonly changes: StateChange[];
   /** The history indexes of the operations that it works for. */
   readonly operations: Set<number>;
@@ -63,6 +65,7 @@ export function listActions(result: RunResult, probe: RunProbe, causes: Causes):
         shape: act.text.template,
         data: act.text.parameters,
       });
+  for (const { row, node, act } of probe.fileActs) find(row, node)?.files.push(act);
   // The state of an adapter's node only repeats its marks.
   if (result.scenario.subject.isOpaque !== true)
     visitStateChanges(probe.states(), (row, node, changes) =>
@@ -102,6 +105,7 @@ function groupRows({ trace, scenario }: RunResult, causes: Causes): Map<string, 
           marks: [],
           notes: [],
           acts: [],
+          files: [],
           changes: [],
           operations: new Set(),
           cause: byRow[causes.findCause(index)],
@@ -145,8 +149,8 @@ export function isRuntimeDetail({ kind, payload }: TraceRow, { scenario }: RunRe
   return isWakeUp && scenario.subject.isOpaque === true;
 }
 
-export function isEmpty({ marks, notes, changes, effects }: Action): boolean {
-  return marks.length + notes.length + changes.length + effects.length === 0;
+export function isEmpty({ marks, notes, changes, effects, files }: Action): boolean {
+  return marks.length + notes.length + changes.length + effects.length + files.length === 0;
 }
 
 /** Whether the scenario, or the step of a fault, already says it. */
@@ -189,8 +193,8 @@ function isFirstStart({ trigger, effects }: Action): boolean {
   );
 }
 
-function repeatsFault({ trigger: { kind }, effects }: Action): boolean {
-  const losesWrites = effects.some((row) => row.kind === Kind.POWER_LOSS && row.a > 0);
+function repeatsFault({ trigger: { kind }, effects, files }: Action): boolean {
+  const losesWrites = files.length > 0 || effects.some((row) => row.kind === Kind.POWER_LOSS && row.a > 0);
   return (
     [Kind.CRASH, Kind.POWER_LOSS, Kind.PAUSE, Kind.RESUME, Kind.CLOCK].includes(kind) &&
     !losesWrites

@@ -1,8 +1,8 @@
 // Overview: Explains a violation of a protocol by the steps that led to it. `light-cone.ts` finds
 // the rows that happened before it, and `actions.ts` groups them into what each node did.
 // `citations.ts` finds the actions that the violation mentions, and `departure.ts` the one in which
-// the correct code acts differently. `select-actions.ts` adds a few by the violation's subject, and
-// `describe-action.ts` words them.
+// the correct code acts differently. In users' code, `follow-value.ts` follows the wrong value
+// instead. `select-actions.ts` adds a few by the violation's subject, and `describe-action.ts` words them.
 // The choice is a heuristic, but each step states only what the run recorded.
 
 import type { Fact } from '../../checker/index.ts';
@@ -29,6 +29,8 @@ export interface PastStep {
   readonly isDeciding?: true;
   /** Set if the step is the effect of a fault. */
   readonly isFault?: true;
+  /** Set if the step is the start of a fault. */
+  readonly faultId?: string;
   /** Set if the run leaves the correct code in this step. These are the parts of `text`. */
   readonly departure?: { readonly shared: Fact; readonly actual: Fact; readonly correct: Fact };
 }

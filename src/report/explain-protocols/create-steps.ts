@@ -6,13 +6,13 @@ import type { Departure } from './departure.ts';
 import { describeAction, describeFaultAction } from './describe-action.ts';
 import { describeDeparture } from './describe-departure.ts';
 import { isFault, isNotable, selectChanges, type Focus } from './select-actions.ts';
-import { Kind } from '../../sim/index.ts';
+import { Kind, type FaultBegun } from '../../sim/index.ts';
 
 const MAX_STEPS = 12;
 /** An adapter's library has no marks and no correct version, so its messages must show the cause. */
 const MAX_OPAQUE_STEPS = 18;
 /** A run that is not shrunk has enough faults to fill every step. */
-const MAX_FAULT_STEPS = 5;
+export const MAX_FAULT_STEPS = 5;
 const MAX_CANDIDATES = 300;
 
 interface Candidates {
@@ -32,13 +32,18 @@ interface Group {
 /** Returns the steps in the order of the trace. */
 export function createSteps(
   { cited, ranked, departure, deciding }: Candidates,
-  { subject, last, quoted }: Focus,
+  { subject, last, quoted, nodes: involved }: Focus,
   result: RunResult,
 ): PastStep[] {
   const { scenario, world } = result;
   const maxSteps = scenario.subject.isOpaque !== true ? MAX_STEPS : MAX_OPAQUE_STEPS;
   const firstActions = new Map<string, Action>();
   const groups = new Map<string, Group>();
+  // One commit answers many clients, most of which have no part in the violation.
+  const isBystander = (node: number): boolean =>
+    scenario.subject.isOpaque === true &&
+    node >= scenario.servers.length &&
+    (subject?.kind === 'entry' || (subject?.kind === 'operations' && !involved.includes(node)));
   let faultSteps = 0;
   for (const action of new Set([...cited, ...ranked.slice(0, MAX_CANDIDATES)])) {
     const { row, trigger, cause } = action;
@@ -51,14 +56,21 @@ export function createSteps(
     const words =
       fault ??
       describeAction(
-        { ...action, changes, notes: selectNotes(action, quoted) },
+        {
+          ...action,
+          changes,
+          notes: selectNotes(action, quoted),
+          effects: action.effects.filter(({ kind, peer }) => kind !== Kind.SEND || !isBystander(peer)),
+          // A start often rewrites its files, which matters only if a power loss undoes that.
+          files: trigger.kind === Kind.START && !cited.includes(action) ? [] : action.files,
+        },
         result,
         isDecisive,
       );
     // The receivers of a broadcast share a step if they react alike, as do nodes that restart together.
     const origin =
       trigger.kind === Kind.START ? `start ${trigger.timeUs}` : (cause?.row ?? `at ${row}`);
-    const key = action === deciding ? '' : `${origin} ${factText(words)}`;
+    const key = action === departure?.action ? '' : `${origin} ${factText(words)}`;
     if (groups.get(key)?.nodes.add(nodes[0]!) !== undefined) continue;
     // Heartbeats recur, and replicas make the same change one after the other.
     const content =
@@ -80,6 +92,7 @@ export function createSteps(
       nodes,
       text: fault ?? fact`${nodes[0]!} ${words}`,
       rank: groups.size,
+      ...(trigger.kind === Kind.FAULT_START && { faultId: (trigger.payload as FaultBegun).fault.id }),
       ...(action === deciding && { isDeciding: true as const }),
       ...(isFault(action) && { isFault: true as const }),
       ...(action === departure?.action && describeDeparture(departure, result)),

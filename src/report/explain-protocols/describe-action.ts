@@ -2,7 +2,6 @@ import { describeRequest, describeResult } from '../../history/index.ts';
 import type { OperationRequest, Outcome } from '../../protocols/index.ts';
 import { formatMarkWords, type RunResult } from '../../scenario/index.ts';
 import {
-  type FileChange,
   CRASH_CAUSES,
   Kind,
   type FaultBegun,
@@ -13,6 +12,7 @@ import { createActionFact } from '../text/describe-fault.ts';
 import { formatSeconds } from '../text/format.ts';
 import type { Note } from './causal-past.ts';
 import { isRuntimeDetail, type Action } from './actions.ts';
+import { describeFileChanges, describeLosses } from './file-contents.ts';
 import {
   formatChanges,
   formatMessage,
@@ -26,7 +26,6 @@ const MAX_VALUE_LENGTH = 40;
 const MAX_TEXT_LENGTH = 80;
 const MAX_NOTES = 3;
 const MAX_SENDS = 2;
-const MAX_FILE_CHANGES = 5;
 
 /** Describes a fault or a lost message, which has no acting node. Returns null for other actions. */
 export function describeFaultAction({ trigger }: Action, result: RunResult): Fact | null {
@@ -48,7 +47,7 @@ export function describeFaultAction({ trigger }: Action, result: RunResult): Fac
     : fact`Fault: ${text}, until ${formatSeconds(endUs)}`;
 }
 
-function isOurs({ scenario: { subject } }: RunResult): boolean {
+export function isOurs({ scenario: { subject } }: RunResult): boolean {
   return subject.isBuiltIn || subject.basedOn !== undefined;
 }
 
@@ -103,13 +102,16 @@ function describeInputs(action: Action, result: RunResult, detail: Detail): Fact
 
 /** Describes everything that the node did, apart from its messages and its state. */
 export function describeEffects(action: Action, result: RunResult): FactOrText[] {
-  const { marks, effects } = action;
+  const { marks, effects, files, trigger } = action;
+  const isFromPeer = trigger.kind === Kind.DELIVER && trigger.peer < result.scenario.servers.length;
+  const losses = describeLosses(files);
+  if (losses.length > 0) return [fact`loses power`, ...losses];
   const { markTexts = {} } = result.scenario.subject;
   // The last mark of each name has the state in which the action ended.
   const latest = marks.filter((mark) => mark === marks.findLast(({ name }) => name === mark.name));
   const printed = effects.find(({ kind }) => kind === Kind.PRINT);
   return [
-    ...describeFileChanges(action, result),
+    ...(hasRestart(result) ? describeFileChanges(files, isFromPeer) : []),
     ...latest.map(({ name, detail }) => formatMarkWords(name, detail, {}, markTexts)),
     ...listNotes(action, 'told').map(shortenValues),
     ...(printed === undefined ? [] : [shortenValues(fact`prints "${String(printed.payload)}"`)]),
@@ -130,14 +132,8 @@ function shortenValues(text: Fact): Fact {
 }
 
 /** A missing fsync shows only here. In a run without a restart, files explain nothing. */
-function describeFileChanges({ effects, trigger }: Action, { world }: RunResult): Fact[] {
-  const hasRestart = world.servers.some((id) => world.simulation.hosts[id]!.boots > 1);
-  if (trigger.kind === Kind.START || !hasRestart) return [];
-  const all = effects
-    .filter(({ kind }) => kind === Kind.FILE_CHANGE)
-    .map(({ payload }) => (payload as FileChange).brief);
-  const shown = all.length > MAX_FILE_CHANGES ? ['...', ...all.slice(-MAX_FILE_CHANGES)] : all;
-  return all.length === 0 ? [] : [fact`files: ${shown}`];
+function hasRestart({ world }: RunResult): boolean {
+  return world.servers.some((id) => world.simulation.hosts[id]!.boots > 1);
 }
 
 function describeTrigger(

@@ -1,4 +1,4 @@
-import { type PropertyResult, type RunResult, findStoryteller } from '../../scenario/index.ts';
+import { CONVERGENCE, type PropertyResult, type RunResult, findStoryteller } from '../../scenario/index.ts';
 import { Kind, type FaultBegun } from '../../sim/index.ts';
 import type { RunProbe } from '../html/run-probe.ts';
 import { hadEffect } from '../text/fault-lines.ts';
@@ -8,13 +8,17 @@ import { findOperationRows } from '../trace/operation-rows.ts';
 import { isImplied, listActions, type Action } from './actions.ts';
 import { MAX_PAST_EVENTS, type CausalPast } from './causal-past.ts';
 import { findResponse, listCitedActions, listQuoted } from './citations.ts';
-import { createSteps } from './create-steps.ts';
+import { createSteps, MAX_FAULT_STEPS } from './create-steps.ts';
 import { listDepartures, type Departure } from './departure.ts';
+import { isOurs } from './describe-action.ts';
+import { followValue } from './follow-value.ts';
 import { LightCone } from './light-cone.ts';
 import {
   createUnrelatedTest,
   getShape,
+  isFault,
   listElections,
+  listNearCauses,
   rankActions,
   withoutBystanders,
   withoutIdleEnd,
@@ -68,21 +72,44 @@ export function findCausalPast(
   // The runs may have parted long ago. The bug then probably acted again in an action of that shape.
   const shape = departure && getShape(departure.action);
   const repetition = departure && last && actions.findLast((action) => getShape(action) === shape);
-  const { observer } = findWrongValue(history, property.operations);
-  const response = observer && findResponse(all, observer.index, result);
-  const deciding = departure?.action ?? (property.operations.length > 0 ? response : last);
-  const cited = [
+  const wrong = findWrongValue(history, property.operations);
+  const response = wrong.observer && findResponse(all, wrong.observer.index, result);
+  const mentioned = listCitedActions(all, property, focus, result);
+  const clues = { wrong, response, mentioned, isDivergence: property.name === CONVERGENCE };
+  const trail = isOurs(result) ? undefined : followValue(all, focus, clues, scenario.servers.length);
+  const deciding =
+    trail === undefined
+      ? (departure?.action ?? (property.operations.length > 0 ? response : last))
+      : trail.deciding;
+  const starts = actions.filter(({ trigger }) => trigger.kind === Kind.FAULT_START);
+  // The table of operations already shows what the clients saw.
+  const isTold = ({ trigger, effects }: Action): boolean =>
+    property.operations.length > 0 &&
+    trigger.node >= scenario.servers.length &&
+    effects.some(({ kind }) => kind === Kind.INVOKE || kind === Kind.COMPLETE);
+  const essential = [
     deciding,
-    last,
-    ...listCitedActions(all, property, focus, result),
+    response,
+    trail?.isComplete === true && response !== undefined ? undefined : last,
+    ...(starts.length <= MAX_FAULT_STEPS ? starts : []),
+    ...(trail?.actions ?? []),
+    ...(trail?.isComplete === true ? [] : mentioned),
     ...(departure === undefined ? listElections(actions, focus) : [repetition]),
   ].filter((action) => action !== undefined);
+  const cited = [...essential.filter((action) => !isTold(action)), ...essential.filter(isTold)];
   const active = tip.isAct ? actions : withoutIdleEnd(actions);
   // The steps of an adapter's clients would crowd out the messages, which alone show the cause.
   const isCrowded =
     scenario.subject.isOpaque === true && history.length > MAX_SHOWN_OPERATIONS && tip.isAct;
   const candidates = isCrowded ? withoutBystanders(active, cited, scenario.servers.length) : active;
-  const ranked = rankActions(candidates, focus, cited, history);
+  const causesOfEnd = listNearCauses(deciding ?? last).slice(0, 2);
+  const ranked = rankActions(candidates, focus, cited, history).filter(
+    (action) =>
+      trail?.isComplete !== true ||
+      isFault(action) ||
+      action.trigger.kind === Kind.START ||
+      (causesOfEnd.includes(action) && !isTold(action)),
+  );
   const rankedFaults = ranked.flatMap(({ trigger: { kind, payload } }) =>
     kind === Kind.FAULT_START ? [(payload as FaultBegun).fault.id] : [],
   );

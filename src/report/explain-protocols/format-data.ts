@@ -29,7 +29,9 @@ export function getFields(message: unknown): Fields {
   if (!isMapping(message)) return {};
   const { body, attempt } = message;
   if (!isMapping(body)) return message;
-  if (attempt === undefined || !('f' in body)) return body;
+  if (attempt === undefined) return body;
+  // The suite checks the position in the log itself.
+  if (!('f' in body)) return omit(body, 'place');
   // The type of a request to a participant names the call, which leaves only its branch.
   if (body['f'] === 'participant') return getFields(getFields(body['value'])['branch']);
   return body['value'] === null ? omit(body, 'value') : body;
@@ -52,13 +54,20 @@ export function formatMessage(
   );
   let room = FIELD_LENGTHS[detail];
   const fields = formatFields(all, format);
-  const shown = fields.filter((field) => {
+  // In a user's message, a long list must not displace the numbers that follow it.
+  const isCrowded = format.names === undefined && fields.join(' ').length > room;
+  const shown = (isCrowded ? formatFields(all.map(countItems), format) : fields).filter((field) => {
     const fits = field.length <= room;
     if (fits) room -= field.length + 1;
     return fits;
   });
   if (shown.length === 0 || (detail === 'whole' && shown.length < fields.length)) return type;
   return `${type}(${shown.join(' ')}${shown.length < fields.length ? ' ...' : ''})`;
+}
+
+function countItems([name, value]: readonly [string, unknown]): [string, unknown] {
+  const isLong = Array.isArray(value) && value.some((item) => typeof item === 'object');
+  return [name, isLong ? `[${value.length} ${value.length === 1 ? 'item' : 'items'}]` : value];
 }
 
 /** Formats changes as `term: 1 -> 2, +x: 5, -y`, where a sign marks an added or removed value. */

@@ -3,6 +3,7 @@ import type { ViolationSubject } from '../../protocols/index.ts';
 import { Kind, type FaultBegun, type Message } from '../../sim/index.ts';
 import { groupBy, addToGroup, isMapping } from '../../util/index.ts';
 import { isEmpty, type Action } from './actions.ts';
+import { listWins } from './elections.ts';
 import { getFields } from './format-data.ts';
 import type { StateChange } from './state-changes.ts';
 
@@ -39,10 +40,13 @@ export function rankActions(
   for (const link of chain) for (const index of link.operations) operations.add(index);
   const causes = new Set(cited.flatMap(({ cause }) => [cause, cause?.cause]));
   const isUnrelated = createUnrelatedTest(actions, focus, history);
+  const isOldAttempt = createOldAttemptTest(focus, cited);
   const scored = actions.flatMap((action, position) => {
+    if (isOldAttempt(action)) return [];
     const worksForIt = [...action.operations].some((index) => operations.has(index));
     if (!worksForIt && !chain.includes(action) && isUnrelated(action)) return [];
     const isLinked = chain.includes(action) || causes.has(action);
+    if (!isLinked && !worksForIt && isAside(action, subject, cited)) return [];
     if (!isLinked && isNoise(action, worksForIt || about.has(action), subject)) return [];
     const isRoutine = [Kind.SYNCED, Kind.TIMER, Kind.WAKE].includes(action.trigger.kind);
     if (isEmpty(action) && isRoutine && action !== last && !isFault(action)) return [];
@@ -87,14 +91,31 @@ export function withoutIdleEnd(actions: readonly Action[]): Action[] {
 /** Returns the latest changes of leader. For a log, their deciding votes matter too. */
 export function listElections(actions: readonly Action[], { subject }: Focus): Action[] {
   if (subject?.kind === 'lock' || subject?.kind === 'transaction') return [];
-  const wins = actions
-    .filter(({ marks }) =>
-      marks.some(({ name, detail }) => (name === 'role' ? detail['to'] : name) === 'leader'),
-    )
-    .reverse();
+  const wins = listWins(actions).reverse();
   const latest = wins.slice(0, 2);
-  if (subject?.kind === 'operations') return latest;
+  // The first election of a run is only its start-up.
+  if (subject?.kind === 'operations') return wins.slice(0, -1).slice(0, 2);
   return [...wins.slice(0, MAX_ELECTIONS), ...latest.flatMap(({ cause }) => cause ?? [])];
+}
+
+/** Whether it only serves other operations, or precedes the operations of the violation. */
+function isAside(action: Action, subject: ViolationSubject | undefined, cited: readonly Action[]): boolean {
+  if (subject?.kind !== 'operations' || isFault(action) || action.trigger.kind === Kind.START) return false;
+  return action.operations.size > 0 || cited.every(({ row, trigger }) => trigger.kind === Kind.FAULT_START || action.row < row);
+}
+
+/** Returns a test for the attempts to lock that ended before those of the violation began. */
+function createOldAttemptTest({ subject, nodes }: Focus, cited: readonly Action[]): (action: Action) => boolean {
+  const own = cited.filter(({ trigger }) => trigger.kind !== Kind.FAULT_START);
+  // A third client acts on what it did earlier.
+  const hasThird = own.some(({ notes }) => notes.some(({ peer }) => peer !== undefined && !nodes.includes(peer)));
+  const operations = new Set(own.flatMap((action) => [...action.operations]));
+  const isKnown = subject?.kind === 'lock' && !hasThird && own.some(({ notes }) => notes.length > 0);
+  return (action) =>
+    isKnown &&
+    action.trigger.kind !== Kind.FAULT_START &&
+    own.every(({ row }) => action.row < row) &&
+    ![...action.operations].some((index) => operations.has(index));
 }
 
 /** A noisy network delays and copies many messages, most of them of other operations or in vain. */

@@ -7,6 +7,8 @@ export interface WrongValue {
   readonly observer: Operation | undefined;
   /** An acknowledged write that the observer did not see. */
   readonly missed: Operation | undefined;
+  /** The write that the observer saw instead. */
+  readonly seen: Operation | undefined;
   /** The writes whose values are worth following, the missed one first. */
   readonly writes: readonly Operation[];
 }
@@ -29,7 +31,8 @@ export function findWrongValue(history: History, indexes: readonly number[]): Wr
   );
   const cited = witness.filter(({ f }) => f !== 'read').reverse();
   const writes = missed === undefined ? new Set([...cited, ...seen]) : [missed];
-  return { observer, missed, writes: [...writes].slice(0, MAX_WRITES) };
+  const source = observer && all.findLast((write) => getWritten(write) === getSeen(observer));
+  return { observer, missed, seen: source, writes: [...writes].slice(0, MAX_WRITES) };
 }
 
 export function getWritten({ f, input }: Operation): unknown {

@@ -1,6 +1,6 @@
 import type { LaneReader, LaneState } from '../../protocols/index.ts';
 import type { World } from '../../scenario/index.ts';
-import { CallLog, type UnhashedAct, Kind } from '../../sim/index.ts';
+import { CallLog, type FileAct, type UnhashedAct, Kind } from '../../sim/index.ts';
 import type { ClockPoint, LaneAppearance, StateColumns, TimerPoint } from './report-data.ts';
 import { StationProbe } from '../load/station-probe.ts';
 import { TiersProbe } from '../load/tiers-probe.ts';
@@ -23,6 +23,7 @@ export class RunProbe {
   readonly marks: RecordedMark[] = [];
   /** `row` is the trace row before the act. */
   readonly acts: { readonly row: number; readonly node: number; readonly act: UnhashedAct }[] = [];
+  readonly fileActs: { readonly row: number; readonly node: number; readonly act: FileAct }[] = [];
   readonly stations = new StationProbe();
   tiers: TiersProbe | null = null;
   readonly #appearanceIndexes = new Map<string, number>();
@@ -80,6 +81,11 @@ export class RunProbe {
         )
           this.acts.push({ row: trace.rows - 1, node, act });
       },
+      ...(scenario.subject.isOpaque === true && {
+        onFileAct: (node: number, act: FileAct) => {
+          if (trace.events <= MAX_PAST_EVENTS) this.fileActs.push({ row: trace.rows - 1, node, act });
+        },
+      }),
       onEvent: (event) => {
         this.#recordChanges();
         this.tiers?.onEvent();

@@ -13,12 +13,25 @@ const WIDTH = 100;
 
 const HEADING = ['', '  Steps that led to it'];
 
+/** Formats the step in which the run went wrong, if one is known. */
+export function formatDecidingStep({ steps }: CausalPast, style: Style): string[] {
+  const step = steps.find(({ isDeciding }) => isDeciding === true);
+  return step === undefined ? [] : ['', '  Deciding step', ...formatStep(step, measureTimes(steps), style)];
+}
+
+function measureTimes(steps: readonly PastStep[]): number {
+  return measureWidest(steps.map(({ timeUs }) => formatSeconds(timeUs)));
+}
+
 /** Formats the steps that led to a violation. The least relevant ones give way to `maxLines`. */
 export function formatPast({ steps }: CausalPast, style: Style, maxLines = Infinity): string[] {
-  const timeWidth = measureWidest(steps.map(({ timeUs }) => formatSeconds(timeUs)));
+  const timeWidth = measureTimes(steps);
   const blocks = steps.map((step) => ({
     rank: step.rank ?? 0,
-    lines: formatStep(step, timeWidth, style),
+    lines:
+      step.isDeciding === true
+        ? [`    ${formatSeconds(step.timeUs).padStart(timeWidth)}  (the deciding step)`]
+        : formatStep(step, timeWidth, style),
   }));
   let room = maxLines - HEADING.length;
   const shown = blocks

@@ -1,7 +1,8 @@
+import { DETECTION_TIME } from '../../scenario/index.ts';
 import { splitExplanation, type Explanation } from '../explanation.ts';
 import { drawExperiment } from './experiment-table.ts';
 import { getTextWidth, wrapMessage, type Style } from './format.ts';
-import { formatPast } from './past-lines.ts';
+import { formatDecidingStep, formatPast } from './past-lines.ts';
 import { listReasons, type Violation } from './property-text.ts';
 import { createMessage, createSection, type Item, type Section } from './screen.ts';
 import { listStorySections } from './story-lines.ts';
@@ -27,15 +28,18 @@ export function listViolationSections(
       // The fix, and the line that accepts the difference, are the user's next step.
       createSection('cause', listReasons({ because: [], ...experiment }, style), ['']),
     ];
-  const reasons = listReasons(violation, style);
+  const deciding = past === undefined ? [] : formatDecidingStep(past, style);
+  // The last step shows when it happened.
+  const untimed = past && violation.reasons?.filter(({ kind }) => kind !== DETECTION_TIME);
+  const reasons = listReasons({ ...violation, ...(untimed && { reasons: untimed }) }, style);
   const [first, ...rest] = reasons;
   const why = first && { lines: ['', '  Why no valid order exists:', ...first.lines] };
   return [
     message,
-    // The steps show the operations of a longer proof, so it may give way to them.
-    witness.length <= 1
-      ? createSection('evidence', [...witness, ...reasons], [''])
-      : createSection('proof', [...witness, ...(why === undefined ? [] : [why]), ...rest], ['']),
+    { role: 'cause', format: (maxLines) => (deciding.length <= maxLines ? deciding : []) },
+    ...(witness.length <= 1
+      ? [createSection('evidence', [...witness, ...reasons], [''])]
+      : [createSection('witness', witness, ['']), createSection('proof', why === undefined ? [] : [why, ...rest])]),
     {
       role: 'steps',
       format: (maxLines) => (past === undefined ? [] : formatPast(past, style, maxLines)),

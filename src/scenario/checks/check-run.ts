@@ -186,6 +186,9 @@ function checkInvariant(world: World, name: string): CheckResult {
   return combineViolations(violations.map((violation) => reportViolation(world, violation)));
 }
 
+/** The `kind` of the reason that says when a monitor noticed a violation. */
+export const DETECTION_TIME = 'seen at';
+
 function reportViolation(world: World, violation: LocatedViolation): CheckResult {
   const { invariant: name, event, timeUs, evidence, subject, identity, assertionSite } = violation;
   const {
@@ -193,7 +196,7 @@ function reportViolation(world: World, violation: LocatedViolation): CheckResult
     reasons = violation.because.map((line) => fact`${line}`),
   } = violation;
   const seen = because(
-    'seen at',
+    DETECTION_TIME,
     fact`Detected at event ${event}, ${formatDuration(timeUs)} into the run.`,
   );
   return {

@@ -13,7 +13,7 @@ import {
   type PropertyResult,
   type RunResult,
   type RunSubject,
-} from '../../scenario/index.ts';
+DETECTION_TIME, } from '../../scenario/index.ts';
 import type { Fault } from '../../sim/index.ts';
 import {
   compileDocument,
@@ -366,7 +366,7 @@ function collectEvidence(
 ): Pick<ShrinkFindings, 'because' | 'witness' | 'alsoViolated'> {
   const main = properties.find(({ name }) => name === property);
   return {
-    because: main?.because ?? [],
+    because: main?.because.filter((_, at) => main.reasons?.[at]?.kind !== DETECTION_TIME) ?? [],
     witness: main?.operations.map((index) => history.operation(index)) ?? [],
     alsoViolated: properties
       .filter((one) => one !== main && one.verdict === 'violated' && one.declared === 'holds')

@@ -14,10 +14,11 @@ import {
   Operator,
   PLAIN_KILL,
   selectFaults,
+  type ContextKey,
   type NodeId,
   type NodeProgram,
 } from '../../sim/index.ts';
-import { describeValue } from '../../util/index.ts';
+import { describeValue, omit } from '../../util/index.ts';
 import { AdapterNode } from './adapter-node.ts';
 import { connectOperator, type AdminOperations } from './admin.ts';
 import type { AdapterContext, AdapterTransport } from './options.ts';
@@ -46,6 +47,8 @@ export interface Replica {
   /** The number of commands that a log has applied. */
   applied?: number;
 }
+
+const HAS_LEADERS: ContextKey<true> = Symbol('some server has reported its role');
 
 export const ELECTION_SAFETY: InvariantDefinition = {
   name: 'election-safety',
@@ -128,6 +131,7 @@ export async function startReplica<Server extends MessageReceiver>(
       );
     if (term === replica.term || node.hasEnded) return;
     replica.term = term;
+    IncarnationEnv.hostOf(env).simulation.context.getOrCreate(HAS_LEADERS, () => true);
     if (term === null) {
       env.tell?.(() => fact`steps down`);
       return;
@@ -171,6 +175,9 @@ export function readReplicaLane(program: NodeProgram): LaneState | null {
   const replica = findReplica(program);
   if (replica === undefined) return null;
   const { term, isLeader = term !== null } = replica;
+  const { context } = IncarnationEnv.hostOf((program as AdapterNode).env).simulation;
+  const hasRoles = replica.isLeader !== undefined || context.get(HAS_LEADERS) === true;
+  if (!hasRoles) return { tone: 'rest', role: 'up', label: '', fields: omit({ ...replica }, 'term') };
   return !isLeader
     ? { tone: 'rest', role: 'follower', label: '', fields: { ...replica } }
     : {
@@ -182,7 +189,11 @@ export function readReplicaLane(program: NodeProgram): LaneState | null {
 }
 
 export const REPLICA_VIEW: ServerView = {
-  role: (program) => readReplicaLane(program)?.role ?? 'up',
+  // A fault that aims at a follower may hit any replica that does not lead.
+  role: (program) => {
+    const role = readReplicaLane(program)?.role;
+    return role === undefined ? 'up' : role === 'leader' ? role : 'follower';
+  },
   rank: (program) => findReplica(program)?.term ?? 0,
   describe: (program) => {
     const { role = 'up', label = '' } = readReplicaLane(program) ?? {};

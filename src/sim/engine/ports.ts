@@ -2,7 +2,7 @@ import type { Fact } from '../../util/index.ts';
 import type { FactOrText } from '../../util/index.ts';
 import type { Disk, DiskError, Message, NodeId } from './env.ts';
 import type { Simulation } from './simulation.ts';
-import type { UnhashedAct } from './unhashed-act.ts';
+import type { FileAct, UnhashedAct } from './unhashed-act.ts';
 
 /** Carries messages between nodes. `Network` implements it. */
 export interface Transport {
@@ -175,4 +175,6 @@ export interface SimulationObserver {
   onLog?(node: NodeId, text: string): void;
   /** @internal */
   onAct?(node: NodeId, act: UnhashedAct): void;
+  /** @internal */
+  onFileAct?(node: NodeId, act: FileAct): void;
 }

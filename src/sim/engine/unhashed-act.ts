@@ -15,3 +15,24 @@ export type UnhashedAct =
       readonly argument: unknown;
     }
   | { readonly kind: 'told'; readonly text: Fact };
+
+/**
+ * What happened to a file, with the contents that the trace lacks. Only an observer records it.
+ * @internal
+ */
+export type FileAct =
+  | {
+      readonly kind: 'change';
+      /** The name without its directory, as in `brief`. */
+      readonly file: string;
+      readonly brief: string;
+      readonly bytes: Uint8Array | undefined;
+    }
+  | { readonly kind: 'failed-sync' }
+  /** A power loss changed the file. Missing contents mean that it does not exist. */
+  | {
+      readonly kind: 'loss';
+      readonly file: string;
+      readonly before: Uint8Array | undefined;
+      readonly after: Uint8Array | undefined;
+    };

@@ -7,6 +7,7 @@ import type { RandomStream } from '../engine/random.ts';
 import type { Simulation } from '../engine/simulation.ts';
 import type { DiskArray } from '../storage/disk-array.ts';
 import { FileChange } from './file-change.ts';
+import { listLosses, readFiles } from './file-losses.ts';
 import { FileSystem, type FileSystemOptions } from './file-system.ts';
 import type { Inode } from './inode.ts';
 import { fact } from '../../util/index.ts';
@@ -35,6 +36,7 @@ interface PlannedChange {
   /** The text for reports, and a shorter one. */
   readonly change: string;
   readonly brief?: string;
+  readonly bytes?: Uint8Array | undefined;
 }
 
 /**
@@ -47,6 +49,8 @@ export class MachineFiles {
   readonly host: NodeHost;
   readonly #world: FileDependencies;
   readonly #latency: RandomStream;
+  /** The names of the changed files, if an observer wants to know what a power loss does to them. */
+  readonly #changedNames = new Set<string>();
   #lastChange: FileChange | null = null;
 
   constructor(world: FileDependencies, host: NodeHost, options: FileSystemOptions) {
@@ -61,7 +65,15 @@ export class MachineFiles {
     this.system = new FileSystem(options, { wallUs, trueUs });
     this.system.isFull = () => world.disks.isFull(host.id);
     world.disks.mount(host.id, {
-      losePower: (survival) => this.system.losePower(survival),
+      losePower: (survival) => {
+        const { observer } = world.simulation;
+        if (observer?.onFileAct === undefined) return this.system.losePower(survival);
+        const before = readFiles(this.system.root, this.#changedNames);
+        const lost = this.system.losePower(survival);
+        for (const loss of listLosses(before, readFiles(this.system.root, this.#changedNames)))
+          observer.onFileAct(host.id, loss);
+        return lost;
+      },
       wipe: () => {
         this.system.wipe();
       },
@@ -82,7 +94,7 @@ export class MachineFiles {
    * Records a change such as `rename a -> b`. Call this before making it, because a fault may kill
    * the process here.
    */
-  beforeChange(by: NodeEnv, { kind, file, change, brief }: PlannedChange): void {
+  beforeChange(by: NodeEnv, { kind, file, change, brief, bytes }: PlannedChange): void {
     this.#world.simulation.observer?.onDiskChange?.(
       this.host.id,
       kind,
@@ -91,6 +103,15 @@ export class MachineFiles {
     this.#world.disks.changes(this.host.id, change);
     this.assertRunning(by);
     this.#recordChange(change, brief);
+    const { observer } = this.#world.simulation;
+    if (observer?.onFileAct === undefined) return;
+    this.#changedNames.add(file);
+    observer.onFileAct(this.host.id, {
+      kind: 'change',
+      file,
+      brief: brief ?? withoutDirectories(change),
+      bytes: bytes && Uint8Array.from(bytes),
+    });
   }
 
   /** Records a change in the trace. Consecutive identical changes share one row. */
@@ -173,6 +194,7 @@ export class MachineFiles {
 
   #recordOutcome(fails: boolean): boolean {
     if (fails) this.lastDiskError = { incarnation: this.host.incarnation, atUs: this.host.nowUs };
+    if (fails) this.#world.simulation.observer?.onFileAct?.(this.host.id, { kind: 'failed-sync' });
     return fails;
   }
 }

@@ -64,12 +64,17 @@ export async function startLogServer(node: AdapterNode<LogMonitor>): Promise<voi
         'Pass a string that snapshot() returned',
       );
     machine.restore(snapshot);
+    env.tell?.(() => fact`restores a snapshot that ends with command ${machine.applied}`);
     replica.applied = machine.applied;
     monitor?.onRestore(env.id, machine.applied);
   };
   monitor?.onRestore(env.id, 0);
   monitor?.replicas.set(env.id, replica);
-  const members = { apply, restore, snapshot: () => machine.snapshot() };
+  const snapshot = (): string => {
+    env.tell?.(() => fact`takes a snapshot that ends with command ${machine.applied}`);
+    return machine.snapshot();
+  };
+  const members = { apply, restore, snapshot };
   const server = await startReplica<LogServer>(node, replica, members, ['propose']);
 
   const append = (request: Request): Promise<Reply> =>

@@ -115,6 +115,7 @@ export class SystemCalls {
     kind: DiskChange,
     { inode, location: { folder, name, mount } }: OpenFile,
     change: string = kind,
+    bytes?: Uint8Array,
   ): void {
     const parent = getAbsolutePath(folder, mount) ?? '';
     const path = shortenPath(
@@ -130,6 +131,7 @@ export class SystemCalls {
       file: current,
       change: `${change} ${path}`.trimEnd(),
       brief: `${change} ${inode.kind === 'folder' ? 'directory' : current}`,
+      bytes,
     });
   }
 
@@ -228,8 +230,8 @@ export class SystemCalls {
         return views.reduce((sum, { length }) => sum + length, 0);
       }
       const file = this.getOpenFile(descriptor);
-      this.#beforeFileChange('write', file);
       const bytes = views.length === 1 ? views[0]! : Buffer.concat(views);
+      this.#beforeFileChange('write', file, 'write', bytes);
       const written = this.files.system.write(file, bytes, position);
       if (file.flags.syncs && this.files.syncNow(file.inode)) throw new FileError('EIO');
       return written;

@@ -1,0 +1,71 @@
+// Words what a node wrote to its files, and what a power loss took from them.
+
+import type { FileAct } from '../../sim/index.ts';
+import { fact, type Fact } from '../../util/index.ts';
+import { shorten } from './format-data.ts';
+
+export type FileLoss = Extract<FileAct, { kind: 'loss' }>;
+
+const MAX_CONTENT_LENGTH = 56;
+/** The message that a step receives already shows what it stores. */
+const MAX_REPEATED_LENGTH = 18;
+const MAX_CHANGES = 5;
+const MAX_LOSSES = 2;
+
+/** Returns null for binary data. */
+export function decodeText(bytes: Uint8Array | undefined): string | null {
+  const text = new TextDecoder().decode(bytes);
+  return /[^\P{Cc}\s]|\uFFFD/u.test(text) ? null : text.trim();
+}
+
+/** Returns the bytes that a file had before a power loss, from the first one that it lost. */
+export function getLostBytes({ before, after }: FileLoss): Uint8Array | undefined {
+  return isCutOff(before, after) ? before!.subarray(after!.length) : before;
+}
+
+function isCutOff(before: Uint8Array | undefined, after: Uint8Array | undefined): boolean {
+  return before !== undefined && after?.every((byte, at) => byte === before[at]) === true;
+}
+
+/** Quotes take room, and JSON within JSON has many. */
+function formatContents(bytes: Uint8Array, maxLength = MAX_CONTENT_LENGTH): string {
+  const text = decodeText(bytes);
+  if (text === null || text === '') return `${bytes.length} bytes`;
+  return `\`${shorten(text.replaceAll(/\\*"/g, ''), maxLength)}\``;
+}
+
+export function describeFileChanges(files: readonly FileAct[], isFromPeer: boolean): Fact[] {
+  const changes = files.filter((act) => act.kind === 'change');
+  const texts = changes.flatMap(({ file, brief, bytes }, at) => {
+    if (bytes !== undefined) return [`write ${formatContents(bytes, isFromPeer ? MAX_REPEATED_LENGTH : undefined)} to ${file}`];
+    const next = changes[at + 1];
+    return brief === `create ${file}` && next?.file === file && next.bytes !== undefined ? [] : [brief];
+  });
+  const shown = texts.length > MAX_CHANGES ? ['...', ...texts.slice(-MAX_CHANGES)] : texts;
+  return shown.length === 0 ? [] : [fact`files: ${shown}`];
+}
+
+export function describeLosses(files: readonly FileAct[]): Fact[] {
+  return files
+    .filter((act) => act.kind === 'loss')
+    .toSorted((a, b) => Number(a.before === undefined) - Number(b.before === undefined))
+    .slice(0, MAX_LOSSES)
+    .flatMap(describeLoss);
+}
+
+function describeLoss(loss: FileLoss): Fact[] {
+  const { file, before, after } = loss;
+  if (after === undefined)
+    return [fact`the file ${file} is gone, because its directory entry was not synced`];
+  if (before === undefined) return [fact`the file ${file} is back`];
+  if (isCutOff(before, after))
+    return [fact`${file} loses ${formatContents(getLostBytes(loss)!)}, which was not synced`];
+  const [old, now] = skipCommonLines(before, after).map((bytes) => formatContents(bytes));
+  return [fact`${file} has ${now!} instead of ${old!}`];
+}
+
+function skipCommonLines(before: Uint8Array, after: Uint8Array): Uint8Array[] {
+  const differs = before.findIndex((byte, at) => byte !== after[at]);
+  const start = before.subarray(0, Math.max(0, differs)).lastIndexOf(0x0a) + 1;
+  return [before.subarray(start), after.subarray(start)];
+}
