@@ -128,3 +128,4 @@ export type { PlaygroundData, PlaygroundScenario } from './html/playground-data.
 export { describeUnchecked } from './campaign/campaign-notes.ts';
 export { splitExplanation, type Explanation } from './explanation.ts';
 export { findSubstituteFolder, isWritable, outputPath } from './output-folder.ts';
+export { isOurs } from './text/node-fields.ts';

@@ -122,15 +122,19 @@ function classifyStoreViolation(
     const holds: unknown = a.f === 'cas' && Array.isArray(a.input) ? a.input[0] : a.output;
     const failed = facts.hasSource(a) ? undefined : facts.findFailedWriters(holds)[0];
     if (failed !== undefined) return describeDirtyRead(a, holds, failed);
+    const unwritten =
+      a.key === undefined
+        ? fact`${describeOperation(a)}, but ${text(holds)} had not been written by then.`
+        : fact`${describeOperation(a)}, but ${text(holds)} had not been written to that key by then.`;
     if (!facts.hasSource(a))
       return a.f === 'cas'
         ? anomaly(
             'cas from a value that was never there',
-            fact`${describeOperation(a)}, but ${text(holds)} had not been written by then.`,
+            unwritten,
           )
         : anomaly(
             'read of a value that was never written',
-            fact`${describeOperation(a)}, but ${text(holds)} had not been written by then.`,
+            unwritten,
           );
     return anomaly(
       'stale value',

@@ -102,6 +102,15 @@ export class Reasons {
    * Returns the operations that may have written the value that `op` observed, or none if there are
    * too many to list.
    */
+  #findWriteOfOtherKey(read: Operation, value: unknown): Operation | undefined {
+    return this.#history
+      .operations()
+      .findLast(
+        ({ f, key, input, status, invoke }) =>
+          f === 'write' && key !== read.key && input === value && status !== 'fail' && invoke < read.complete,
+      );
+  }
+
   #findWriters(op: Operation): readonly number[] {
     const writers = this.#sources.of(op);
     const possible = writers.filter((index) => this.#history.columns.invoke[index]! < op.complete);
@@ -143,6 +152,12 @@ export class Reasons {
       return because(
         'found what failed',
         fact`${id} saw ${text}, whose only source is ${this.#id(failed)}, but ${this.#id(failed)} failed.`,
+      );
+    const elsewhere = writers.length === 0 ? this.#findWriteOfOtherKey(op, seen) : undefined;
+    if (elsewhere !== undefined)
+      return because(
+        'found what nobody put',
+        fact`${id} saw ${text}, which no operation wrote to this key. ${this.#id(elsewhere.index)} wrote it to ${String(elsewhere.key)}.`,
       );
     return writers.length === 0
       ? because('found what nobody put', fact`${id} saw ${text}, but no operation ${wrote} it.`)

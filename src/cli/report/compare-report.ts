@@ -1,4 +1,4 @@
-import { outputPath, describeRow, summarizeDiff } from '../../report/index.ts';
+import { outputPath, describeRow, isOurs, summarizeDiff } from '../../report/index.ts';
 import type { RunResult } from '../../scenario/index.ts';
 import { openRun } from '../runs/open-run.ts';
 import {
@@ -38,6 +38,6 @@ function describeDifference(left: RunResult, right: RunResult): string[] {
   const side = ({ trace, scenario }: RunResult, row: number): string =>
     row < 0
       ? 'the run had ended'
-      : describeRow(trace.row(row), [...scenario.servers, ...scenario.clients]).trim();
+      : describeRow(trace.row(row), [...scenario.servers, ...scenario.clients], { namesNodes: isOurs(scenario) }).trim();
   return [`A: ${side(left, rows[0])}`, `B: ${side(right, rows[1])}`];
 }

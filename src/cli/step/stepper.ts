@@ -6,6 +6,7 @@ import {
   collectSpans,
   describeFault,
   describeRow,
+  isOurs,
   diffRuns,
   findOperationRows,
   findPositionRow,
@@ -277,7 +278,7 @@ export class Stepper {
   #describeRow({ result, names }: RecordedRun, index: number): string {
     if (index < 0) return 'the run had ended';
     const row = result.trace.row(index);
-    return `event ${row.event}  ${visible(describeRow(row, names).trim())}`;
+    return `event ${row.event}  ${visible(describeRow(row, names, { namesNodes: isOurs(result.scenario) }).trim())}`;
   }
 
   /** Returns to the run before the last what-if. */

@@ -3,6 +3,7 @@ import { describeRow } from '../text/describe-row.ts';
 import { formatNumber, paint, visible, type Style } from '../text/format.ts';
 import type { RecordedRun } from '../trace/recorded-run.ts';
 import { displayName } from '../../util/index.ts';
+import { isOurs } from '../text/node-fields.ts';
 
 const BAR = 40;
 
@@ -40,7 +41,7 @@ export function* formatLikelihood(
     index += 1, shown += 1
   ) {
     const row = trace.row(index);
-    yield `  ${String(row.event).padStart(6)}  ${visible(describeRow(row, names).trim())}`;
+    yield `  ${String(row.event).padStart(6)}  ${visible(describeRow(row, names, { namesNodes: isOurs(result.scenario) }).trim())}`;
   }
 }
 

@@ -6,6 +6,7 @@ import { groupBy, listCitations, listFactValues, type Fact } from '../../util/in
 import { findOperationRows } from '../trace/operation-rows.ts';
 import { isEmpty, type Action } from './actions.ts';
 import { getShape, isAbout, isNotable, listNearCauses, type Focus } from './select-actions.ts';
+import { MAX_WITNESS } from './wrong-value.ts';
 
 /** A shorter value, such as a term or an amount, occurs in many unrelated messages. */
 const MIN_ID_LENGTH = 4;
@@ -36,7 +37,7 @@ export function listCitedActions(
   const timed = findTimed(actions, anomaly === undefined ? reasons : [anomaly, ...reasons]);
   if (focus.subject?.kind === 'operations') {
     const { indexes } = focus.subject;
-    const results = findOperations(actions, indexes, result);
+    const results = findOperations(actions, indexes.length > MAX_WITNESS ? indexes.slice(-2) : indexes, result);
     const responses = results.flatMap(({ cause, trigger }) =>
       cause === undefined || cause.trigger.node === trigger.node ? [] : [cause],
     );

@@ -44,6 +44,9 @@ export function createSteps(
     scenario.subject.isOpaque === true &&
     node >= scenario.servers.length &&
     (subject?.kind === 'entry' || (subject?.kind === 'operations' && !involved.includes(node)));
+  const isUndone = (start: Action): boolean =>
+    cited.includes(start) &&
+    cited.some(({ row, trigger, files }) => row > start.row && trigger.node === start.trigger.node && files.some(({ kind }) => kind === 'loss'));
   let faultSteps = 0;
   for (const action of new Set([...cited, ...ranked.slice(0, MAX_CANDIDATES)])) {
     const { row, trigger, cause } = action;
@@ -62,7 +65,7 @@ export function createSteps(
           notes: selectNotes(action, quoted),
           effects: action.effects.filter(({ kind, peer }) => kind !== Kind.SEND || !isBystander(peer)),
           // A start often rewrites its files, which matters only if a power loss undoes that.
-          files: trigger.kind === Kind.START && !cited.includes(action) ? [] : action.files,
+          files: trigger.kind === Kind.START && !isUndone(action) ? [] : action.files,
         },
         result,
         isDecisive,

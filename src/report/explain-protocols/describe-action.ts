@@ -21,6 +21,7 @@ import {
   type ValueFormat,
 } from './format-data.ts';
 import { listNodeNames } from '../trace/recorded-run.ts';
+import { isOurs } from '../text/node-fields.ts';
 
 const MAX_VALUE_LENGTH = 40;
 const MAX_TEXT_LENGTH = 80;
@@ -47,12 +48,8 @@ export function describeFaultAction({ trigger }: Action, result: RunResult): Fac
     : fact`Fault: ${text}, until ${formatSeconds(endUs)}`;
 }
 
-export function isOurs({ scenario: { subject } }: RunResult): boolean {
-  return subject.isBuiltIn || subject.basedOn !== undefined;
-}
-
 export function getValueFormat(result: RunResult): ValueFormat {
-  return isOurs(result) ? { names: listNodeNames(result.scenario) } : {};
+  return isOurs(result.scenario) ? { names: listNodeNames(result.scenario) } : {};
 }
 
 /**
@@ -72,7 +69,7 @@ export function describeAction(action: Action, result: RunResult, isDecisive: bo
         irregular !== undefined ||
         (trigger.kind === Kind.SYNCED && trigger.payload !== null);
   const showsChanges =
-    changes.length > 0 && (!isOurs(result) || told.length === 0 || trigger.kind === Kind.START);
+    changes.length > 0 && (!isOurs(result.scenario) || told.length === 0 || trigger.kind === Kind.START);
   // An invocation or a result repeats the fields of the client's message.
   const isOfOperation = action.effects.some(
     ({ kind }) => kind === Kind.INVOKE || kind === Kind.COMPLETE,

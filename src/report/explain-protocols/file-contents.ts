@@ -8,7 +8,7 @@ export type FileLoss = Extract<FileAct, { kind: 'loss' }>;
 
 const MAX_CONTENT_LENGTH = 56;
 /** The message that a step receives already shows what it stores. */
-const MAX_REPEATED_LENGTH = 18;
+const MAX_REPEATED_BYTES = 48;
 const MAX_CHANGES = 5;
 const MAX_LOSSES = 2;
 
@@ -28,16 +28,17 @@ function isCutOff(before: Uint8Array | undefined, after: Uint8Array | undefined)
 }
 
 /** Quotes take room, and JSON within JSON has many. */
-function formatContents(bytes: Uint8Array, maxLength = MAX_CONTENT_LENGTH): string {
+function formatContents(bytes: Uint8Array): string {
   const text = decodeText(bytes);
   if (text === null || text === '') return `${bytes.length} bytes`;
-  return `\`${shorten(text.replaceAll(/\\*"/g, ''), maxLength)}\``;
+  return `\`${shorten(text.replaceAll(/\\*"/g, ''), MAX_CONTENT_LENGTH)}\``;
 }
 
 export function describeFileChanges(files: readonly FileAct[], isFromPeer: boolean): Fact[] {
   const changes = files.filter((act) => act.kind === 'change');
   const texts = changes.flatMap(({ file, brief, bytes }, at) => {
-    if (bytes !== undefined) return [`write ${formatContents(bytes, isFromPeer ? MAX_REPEATED_LENGTH : undefined)} to ${file}`];
+    if (bytes !== undefined)
+      return isFromPeer && bytes.length > MAX_REPEATED_BYTES && decodeText(bytes) !== null ? [brief] : [`write ${formatContents(bytes)} to ${file}`];
     const next = changes[at + 1];
     return brief === `create ${file}` && next?.file === file && next.bytes !== undefined ? [] : [brief];
   });

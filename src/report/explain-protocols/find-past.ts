@@ -10,7 +10,7 @@ import { MAX_PAST_EVENTS, type CausalPast } from './causal-past.ts';
 import { findResponse, listCitedActions, listQuoted } from './citations.ts';
 import { createSteps, MAX_FAULT_STEPS } from './create-steps.ts';
 import { listDepartures, type Departure } from './departure.ts';
-import { isOurs } from './describe-action.ts';
+import { isOurs } from '../text/node-fields.ts';
 import { followValue } from './follow-value.ts';
 import { LightCone } from './light-cone.ts';
 import {
@@ -76,7 +76,7 @@ export function findCausalPast(
   const response = wrong.observer && findResponse(all, wrong.observer.index, result);
   const mentioned = listCitedActions(all, property, focus, result);
   const clues = { wrong, response, mentioned, isDivergence: property.name === CONVERGENCE };
-  const trail = isOurs(result) ? undefined : followValue(all, focus, clues, scenario.servers.length);
+  const trail = isOurs(scenario) ? undefined : followValue(all, focus, clues, scenario.servers.length);
   const deciding =
     trail === undefined
       ? (departure?.action ?? (property.operations.length > 0 ? response : last))
@@ -106,7 +106,7 @@ export function findCausalPast(
   const ranked = rankActions(candidates, focus, cited, history).filter(
     (action) =>
       trail?.isComplete !== true ||
-      isFault(action) ||
+      (isFault(action) && (tip.isAct || action.trigger.kind === Kind.FAULT_START)) ||
       action.trigger.kind === Kind.START ||
       (causesOfEnd.includes(action) && !isTold(action)),
   );

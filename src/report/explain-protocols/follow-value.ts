@@ -6,7 +6,7 @@ import { groupBy } from '../../util/index.ts';
 import type { Action } from './actions.ts';
 import { createIdTest, createWriteTest, type CarrierTest, type Channel } from './carriers.ts';
 import { findSecondVote, listVotes, listWins } from './elections.ts';
-import type { Focus } from './select-actions.ts';
+import { getShape, type Focus } from './select-actions.ts';
 import type { WrongValue } from './wrong-value.ts';
 
 export interface Trail {
@@ -25,6 +25,9 @@ interface Loss {
 
 const MAX_LOSSES = 2;
 const MAX_DROPS = 2;
+const MAX_KINDS = 9;
+/** Enough for one round of messages among five servers. */
+const MAX_RECENT = 10;
 const MAX_AT_END = 3;
 
 /** What is known about the violation before its value is followed. */
@@ -68,7 +71,9 @@ export function followValue(
       (writer !== undefined && hasSends(writer)) ||
       (subject === undefined && action.trigger.node === last?.trigger.node),
   );
-  const paths = tests.map((test) => listPath(actions, test, end?.trigger.node));
+  const paths = tests.map((test) => listPath(actions, test, end?.trigger.node, serverCount));
+  if (tests.length === 0 && (last === undefined || isDivergence))
+    return { deciding: undefined, actions: listLastOfEachKind(actions, end?.nodes ?? focus.nodes, serverCount), isComplete: true };
   // An unsynced write may be lost without harm, unless someone was told of it.
   const harmful = lost.findLast((loss) => relied.includes(loss));
   const findDeciding = (): Action | undefined => {
@@ -83,6 +88,7 @@ export function followValue(
     atEnd.filter((action) => tests.some((test) => test(action, channel)));
   const [stored, received] = [carries('stores'), carries('receives')];
   const held = received.filter((action) => stored.length === 0 || stored.includes(action));
+  const origins = paths.flatMap(({ main }) => main).sort((a, b) => a.row - b.row);
   const errors = all.filter(
     ({ trigger, operations, notes }) =>
       trigger.node >= serverCount &&
@@ -94,7 +100,10 @@ export function followValue(
     actions: [
       ...paths.flatMap(({ main }) => main),
       ...explainLosses((lost.length > 0 ? lost : relied).slice(-MAX_LOSSES), actions),
-      ...listRestart(actions, end),
+      ...(paths[0]?.commit ?? []),
+      ...listRestart(actions, end).filter(({ row }) => row > (origins[0]?.row ?? -1)),
+      ...held.filter((action) => !origins.includes(action)).slice(0, 1),
+      ...(isEntry ? listElection(actions, origins.at(-1)) : []),
       ...held.slice(0, MAX_AT_END),
       ...paths.flatMap(({ commit }) => commit),
       ...errors.slice(-1),
@@ -104,6 +113,24 @@ export function followValue(
     ],
     isComplete: paths.length > 0 && paths.every(({ isFollowed }) => isFollowed),
   };
+}
+
+/** Lists the vote by which the node of an action had last become the leader, and that win. */
+function listElection(actions: readonly Action[], action: Action | undefined): Action[] {
+  const win = listWins(actions).findLast(
+    ({ row, trigger }) => trigger.node === action?.trigger.node && row < action.row,
+  );
+  return [win?.cause ?? [], win ?? []].flat();
+}
+
+/** If nothing went wrong in one step, what the servers kept doing shows why they were stuck. */
+function listLastOfEachKind(actions: readonly Action[], nodes: readonly number[], serverCount: number): Action[] {
+  const own = actions.filter(({ trigger }) => trigger.node >= 0 && trigger.node < serverCount && trigger.kind !== Kind.DROP && trigger.kind !== Kind.FAULT_START);
+  const isInvolved = ({ trigger }: Action): boolean => nodes.includes(trigger.node) || nodes.includes(trigger.peer);
+  return [...groupBy(own, getShape).values()]
+    .map((alike) => alike.slice(-MAX_RECENT).findLast(isInvolved) ?? alike.at(-1)!)
+    .sort((a, b) => b.row - a.row)
+    .slice(0, MAX_KINDS);
 }
 
 /** Lists the latest restart of the node before its action. */
@@ -178,14 +205,17 @@ interface Path {
 }
 
 /** @param end The server at which the violation showed. */
-function listPath(actions: readonly Action[], carries: CarrierTest, end: number | undefined): Path {
+function listPath(actions: readonly Action[], carries: CarrierTest, end: number | undefined, serverCount: number): Path {
   const list = (channel: Channel): Action[] => actions.filter((action) => carries(action, channel));
   const received = list('receives');
   const hasReceived = ({ row, trigger }: Action): boolean =>
     received.some((one) => one.row <= row && one.trigger.node === trigger.node);
   const stored = list('stores').filter(hasReceived);
+  const passedOn = list('sends').filter(
+    (action) => hasReceived(action) && (action.notes.some(({ role }) => role === 'output') || action.effects.some(({ kind, peer }) => kind === Kind.SEND && peer < serverCount)),
+  );
   // The first servers that a client asks may only turn it away.
-  const [origin = received.at(-1)] = [...stored, ...list('sends').filter(hasReceived)].sort(
+  const [origin = received.at(-1)] = [...stored, ...passedOn].sort(
     (a, b) => a.row - b.row,
   );
   if (origin === undefined) return { main: [], commit: [], spread: [], isFollowed: false };

@@ -1,18 +1,12 @@
 import { Kind, type Message, type TraceRow } from '../../sim/index.ts';
 import { isMapping, omit } from '../../util/index.ts';
 import type { StateChange } from './state-changes.ts';
+import { NODE_FIELDS, toNodeNames } from '../text/node-fields.ts';
 
 /** The room for the fields of a message. `whole` shows all of them or none. */
 const FIELD_LENGTHS = { type: 0, whole: 50, brief: 45, full: 110 };
 const MAX_VALUE_LENGTH = 70;
 const MAX_CHANGES = 3;
-
-/** The fields in which the messages and records of the built-in protocols have numbers of nodes. */
-export const NODE_FIELDS: ReadonlySet<string> = new Set(
-  'ask candidateId keepFor leader leaderId learners members origin outgoing participants peers producer target votedFor voters votes'.split(
-    ' ',
-  ),
-);
 
 type Fields = Readonly<Record<string, unknown>>;
 
@@ -84,17 +78,11 @@ function formatFields(
   fields: readonly (readonly [string, unknown])[],
   format: ValueFormat,
 ): string[] {
-  const toNames = (value: unknown): unknown =>
-    Array.isArray(value)
-      ? value.map(toNames)
-      : typeof value === 'number'
-        ? (format.names?.[value] ?? value)
-        : value;
   return fields
     .filter(([, value]) => value !== undefined && value !== '')
     .map(
       ([name, value]) =>
-        `${name}=${formatValue(NODE_FIELDS.has(name) ? toNames(value) : value, format)}`,
+        `${name}=${formatValue(NODE_FIELDS.has(name) ? toNodeNames(value, format.names) : value, format)}`,
     );
 }
 

@@ -13,6 +13,8 @@ export interface WrongValue {
   readonly writes: readonly Operation[];
 }
 
+/** A longer counterexample, such as that of a counter, is about a sum and not about one write. */
+export const MAX_WITNESS = 8;
 const MAX_WRITES = 2;
 
 /** @guess Chooses the steps to show. */
@@ -21,15 +23,18 @@ export function findWrongValue(history: History, indexes: readonly number[]): Wr
   const observers = witness.filter(({ f, status }) => f !== 'write' && status !== 'info');
   const all = history.operations().filter(({ f }) => f !== 'read');
   const listWrites = ({ key }: Operation): Operation[] => all.filter((one) => one.key === key);
-  const stale = observers
-    .map((one) => [one, findMissed(one, listWrites(one), witness)] as const)
-    .find(([, write]) => write !== undefined);
+  const findStale = (since: 'invoke' | 'complete'): readonly [Operation, Operation | undefined] | undefined =>
+    observers
+      .map((one) => [one, findMissed(one, listWrites(one), witness, since)] as const)
+      .find(([, write]) => write !== undefined);
+  // Of two concurrent writes, the one that completed later is probably the newer one.
+  const stale = findStale('invoke') ?? findStale('complete');
   const reads = observers.filter(({ f }) => f === 'read' || f === 'cas');
   const [observer, missed] = stale ?? [reads.length === 1 ? reads[0] : undefined, undefined];
   const seen = reads.flatMap((read) =>
     all.filter((write) => getWritten(write) === getSeen(read) && write.invoke < read.complete),
   );
-  const cited = witness.filter(({ f }) => f !== 'read').reverse();
+  const cited = witness.length > MAX_WITNESS ? [] : witness.filter(({ f }) => f !== 'read').reverse();
   const writes = missed === undefined ? new Set([...cited, ...seen]) : [missed];
   const source = observer && all.findLast((write) => getWritten(write) === getSeen(observer));
   return { observer, missed, seen: source, writes: [...writes].slice(0, MAX_WRITES) };
@@ -48,6 +53,7 @@ function findMissed(
   observer: Operation,
   writes: readonly Operation[],
   witness: readonly Operation[],
+  since: 'invoke' | 'complete',
 ): Operation | undefined {
   const seen = getSeen(observer);
   const before = writes.filter(
@@ -58,10 +64,13 @@ function findMissed(
       (write) => witness.some(({ index }) => index === write.index) && !seen.includes(write.input),
     );
   if (seen === undefined) return undefined;
-  const sources = writes.filter((write) => getWritten(write) === seen && write.status !== 'fail');
+  const sources = writes.filter((write) => (getWritten(write) ?? null) === seen && write.invoke < observer.complete && write.status !== 'fail');
   if (sources.length === 0 && seen !== null) return undefined;
   return before.findLast(
-    ({ f, invoke }) =>
-      (f === 'write' || f === 'cas') && sources.every(({ complete }) => complete < invoke),
+    (write) =>
+      ['write', 'cas', 'delete'].includes(write.f) &&
+      (getWritten(write) ?? null) !== seen &&
+      (since === 'invoke' || witness.some(({ index }) => index === write.index)) &&
+      sources.every(({ complete }) => complete < write[since]),
   );
 }

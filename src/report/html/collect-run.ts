@@ -20,6 +20,7 @@ import {
 } from '../../scenario/index.ts';
 import { writeScenario } from '../../search/index.ts';
 import { collectLoad } from '../load/load-data.ts';
+import { isOurs } from '../text/node-fields.ts';
 import { findCausalPast } from '../explain-protocols/find-past.ts';
 import { formatRunForFile, selectReportedProperties } from '../text/run-text.ts';
 import { collectFaults } from './fault-data.ts';
@@ -93,6 +94,7 @@ export function collectRun(result: RunResult, probe: RunProbe, options: CollectO
     claim: scenario.claim.trim(),
     source: scenario.source,
     protocol: scenario.subject.name,
+    namesNodes: isOurs(scenario),
     bug: scenario.bug,
     seed: result.seed,
     hash: result.hash,

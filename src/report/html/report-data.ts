@@ -331,6 +331,8 @@ export interface RunHead {
   readonly claim: string;
   readonly source: string;
   readonly protocol: string;
+  /** Whether the numbers of nodes in its messages are known, and can be shown as names. */
+  readonly namesNodes?: boolean;
   readonly bug: string | null;
   /** The `--set` options of the run, such as `config.reads=leaderLocal`. */
   readonly overrides?: readonly string[];

@@ -22,6 +22,7 @@ import type { RecordedRun } from '../trace/recorded-run.ts';
 import { measureWidth } from '../../util/index.ts';
 import { LaneBoard, formatLegend } from './lane-board.ts';
 import { describeClock, createRowContext } from './row-context.ts';
+import { isOurs } from '../text/node-fields.ts';
 
 /** The kind of the lines that show a server's new state. These lines are not trace rows. */
 export const STATE_KIND = 'state';
@@ -97,7 +98,7 @@ class Listing {
     this.#options = options;
     const spans = collectSpans(run);
     this.#board = new LaneBoard(run, spans, options.style);
-    this.#context = createRowContext(run, spans, options.whole);
+    this.#context = ({ ...createRowContext(run, spans, options.whole), namesNodes: isOurs(run.result.scenario) });
     this.#causes = new Causes(run);
     this.#folded = filter.timeline ? findFoldedRows(run.result.trace) : new Set();
     this.#nextChange = run.result.scenario.servers.map(() => 0);

@@ -5,11 +5,14 @@ import { isMapping, omit } from '../../util/index.ts';
 import { describeStartedFault } from './describe-fault.ts';
 import { formatCount, formatDuration } from './format.ts';
 import { formatEndpoints, formatSourceLine, summarizeSegment } from './segment-text.ts';
+import { NODE_FIELDS, toNodeNames } from './node-fields.ts';
 
 /** Optional details that a row does not store itself. */
 export interface RowContext {
   /** Prints payload fields without shortening them. */
   readonly whole?: boolean;
+  /** Prints the names of nodes in place of their numbers, which only a built-in protocol allows. */
+  readonly namesNodes?: boolean;
   /** Returns the ids of the faults that could have dropped a message. */
   readonly droppedBy?: (row: TraceRow) => string;
   /** Describes a node's clock after a change, such as `now 5 s ahead of true time`. */
@@ -25,10 +28,11 @@ const ACTION_MARKS: ReadonlySet<string> = new Set(
 
 /** Describes a trace row. Rows that occur inside an event are indented by two spaces. */
 export function describeRow(
-  row: TraceRow,
+  stored: TraceRow,
   names: readonly string[],
   context: RowContext = {},
 ): string {
+  const row = context.namesNodes === true ? withNodeNames(stored, names) : stored;
   const whole = context.whole ?? false;
   const node = names[row.node] ?? '';
   const peer = names[row.peer] ?? '';
@@ -113,6 +117,31 @@ export function describeRow(
   }
 }
 
+/** A node's name prints without quotes. */
+class NodeNames {
+  readonly text: string;
+
+  constructor(value: unknown) {
+    this.text = JSON.stringify(value).replaceAll('"', '');
+  }
+}
+
+function withNodeNames(row: TraceRow, names: readonly string[]): TraceRow {
+  const { kind, payload } = row;
+  const rename = (fields: object): object =>
+    Object.fromEntries(
+      Object.entries(fields).map(([name, value]: [string, unknown]) => [
+        name,
+        NODE_FIELDS.has(name) && (typeof value === 'number' || Array.isArray(value))
+          ? new NodeNames(toNodeNames(value, names))
+          : value,
+      ]),
+    );
+  const isMessage = [Kind.SEND, Kind.DELIVER, Kind.DROP, Kind.DUPLICATE].includes(kind);
+  const hasNodes = isMessage && isMapping(payload) && Object.keys(payload).some((name) => NODE_FIELDS.has(name));
+  return hasNodes ? { ...row, payload: rename(payload) } : row;
+}
+
 /** Formats the request of an operation: `write x 1`. */
 export function operationText({ f, key, value }: OperationRequest): string {
   return formatRequest({ f, key, input: value });
@@ -162,6 +191,7 @@ const MAX_FIELD_CHARACTERS = 40;
 function formatFields(fields: Readonly<Record<string, unknown>>, whole: boolean): string {
   const defined = Object.entries(fields).filter(([, value]) => value !== undefined);
   const parts = defined.map(([name, value]) => {
+    if (value instanceof NodeNames) return `${name}=${value.text}`;
     if (whole) return `${name}=${JSON.stringify(value)}`;
     const text =
       Array.isArray(value) && value.some((item) => typeof item === 'object')

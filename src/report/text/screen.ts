@@ -25,9 +25,11 @@ const GRANTS = [
   // A diagram shows the faults too.
   ['diagram', 26],
   ['witness', 8],
-  ['faults', 6],
+  ['faults', 4],
   ['steps', 18],
   ['evidence', 5],
+  ['steps', 24],
+  ['faults', 6],
   ['settings', 3],
   ['steps', Infinity],
   ['witness', Infinity],

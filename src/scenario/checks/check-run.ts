@@ -88,6 +88,7 @@ export function checkRun(
         (node) => node >= scenario.servers.length,
         services && ((node) => services.nameService(world.simulation, node)),
         (node) => services?.findEntry(world.simulation, node),
+        scenario.subject.isBuiltIn,
       ),
     ],
     [FAULTS_TOOK_EFFECT, checkFaultEffects(scenario, world.faults)],

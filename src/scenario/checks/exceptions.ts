@@ -22,6 +22,7 @@ export function checkExceptions(
   isClient: (node: number) => boolean = () => false,
   getService: (node: number) => string = (node) => withoutNumber(nameOf(node)),
   findEntry: (node: number) => string | undefined = () => undefined,
+  isBuiltIn = false,
 ): CheckResult {
   // A crash loop repeats one error, whose identity costs reading its source.
   const repeats = groupBy(failures, ({ node, error, socketEvent }) =>
@@ -29,7 +30,7 @@ export function checkExceptions(
   );
   return combineViolations(
     [...repeats.values()].map(([failure]) => ({
-      ...reportException(failure!, nameOf, isClient),
+      ...reportException(failure!, nameOf, isClient, isBuiltIn),
       identity: identifyException(
         failure!,
         isClient(failure!.node),
@@ -90,6 +91,7 @@ function reportException(
   failure: NodeFailure,
   nameOf: (node: number) => string,
   isClient: (node: number) => boolean,
+  isBuiltIn: boolean,
 ): CheckResult {
   const { node, event, timeUs, error, incarnation } = failure;
   // No fault can have been injected yet at time 0.
@@ -108,7 +110,7 @@ function reportException(
       { ...(failure.summary ?? summary), kind: describeThrowSite(error) + lines },
       [
         ...listCauses(error).map((cause) => because('caused by', fact`Caused by ${cause}`)),
-        ...listUserFrames(error).map((frame) => because(STACK_FRAME, fact`${frame}`)),
+        ...listUserFrames(error).filter((frame) => isBuiltIn || !isInternalFrame(frame)).map((frame) => because(STACK_FRAME, fact`${frame}`)),
         because('thrown at', fact`At event ${event}, ${formatDuration(timeUs)} into the run.`),
         ...adviseOnConnection(error),
         ...(failure.advice === undefined ? [] : [because(RESTART_ADVICE, failure.advice)]),

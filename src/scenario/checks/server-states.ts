@@ -35,10 +35,20 @@ export function withServerStates(world: World, name: string, result: CheckResult
 }
 
 function listSources(world: World, operations: readonly number[]): Fact[] {
-  if (operations.length > MAX_SOURCES) return [];
+  if (operations.length > MAX_SOURCES) return listFinalReads(world);
   return operations.flatMap((index) => {
     const server = world.askedServers.get(index);
     return server === undefined ? [] : because('server asked', fact`#${index} went to ${server}.`);
+  });
+}
+
+function listFinalReads(world: World): Fact[] {
+  const reads = world.buildHistory().operations().filter(({ f, status }) => f === 'read' && status === 'ok');
+  return world.scenario.servers.flatMap((server) => {
+    const read = reads.findLast(({ index }) => world.askedServers.get(index) === server);
+    return read === undefined
+      ? []
+      : because(SERVER_STATE, fact`The last read at ${server} returned ${JSON.stringify(read.output)}.`);
   });
 }
 

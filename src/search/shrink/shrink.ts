@@ -237,7 +237,7 @@ export function shrink(options: ShrinkOptions): ShrinkResult {
     ...collectFindings(trials, last, before),
     minimal,
     after: {
-      ...measureSize(last.document, last.result),
+      ...measureShrunkSize(last.document, last.result),
       ...(own === undefined && measureActiveSize(last, trials)),
     },
     ...(stoppedBy !== null && { stoppedBy }),
@@ -339,7 +339,7 @@ function collectFindings(
     ...collectEvidence(result, failure?.property),
     hash: result.hash,
     before,
-    after: measureSize(document, result),
+    after: measureShrunkSize(document, result),
     runs: trials.runs,
     elapsedMs: trials.elapsedMs(),
   };
@@ -358,6 +358,17 @@ function measureSize(document: ScenarioDocument, result: RunResult | null): Shri
     durationUs: parseDurationUs(duration),
     events: result?.events ?? 0,
   };
+}
+
+/** If the violation is in the final operations, which no script lists, the run needs them too. */
+function measureShrunkSize(document: ScenarioDocument, result: RunResult): ShrinkSize {
+  const { history, properties, scenario } = result;
+  const needsFinal = properties.some(
+    ({ verdict, operations }) =>
+      verdict === 'violated' &&
+      operations.some((index) => history.operation(index).invokeTimeUs >= scenario.durationUs),
+  );
+  return { ...measureSize(document, result), ...(needsFinal && { operations: history.length }) };
 }
 
 function collectEvidence(

@@ -6,7 +6,7 @@ import { findCausalPast } from '../../../src/report/explain-protocols/find-past.
 import { runScenario } from '../../../src/scenario/index.ts';
 import { compileDocument, readSubject } from '../../../src/search/index.ts';
 import { factText } from '../../../src/util/index.ts';
-import { NODE_FIELDS } from '../../../src/report/explain-protocols/format-data.ts';
+import { NODE_FIELDS } from '../../../src/report/text/node-fields.ts';
 import { PLAIN } from '../../../src/report/text/format.ts';
 import { formatPast } from '../../../src/report/text/past-lines.ts';
 

@@ -62,6 +62,7 @@ export const ANOMALIES: Readonly<Record<string, string>> = {
   '{0}, but no order of the writes and appends produces that string.':
     '{0}，但写入和追加无论怎样排序都得不到这个字符串。',
   'Compare-and-set from a value that was never written': 'CAS 匹配了从未写入的值',
+  '{0}, but {1} had not been written to that key by then.': '{0}，但那时还没有向这个键写入过 {1}。',
   '{0}, but {1} had not been written by then.': '{0}，但那时 {1} 尚未写入。',
   'Stale value': '过期的值',
   '{0}, but the value cannot have been {1} at any point during that operation.':

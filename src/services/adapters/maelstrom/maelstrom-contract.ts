@@ -1,5 +1,6 @@
 // The contract `store` for a program that speaks Maelstrom's protocol, which needs no adapter file.
 
+import type { ServerView } from '../../../protocols/index.ts';
 import { NEMESIS_KINDS, selectFaults, type NemesisKind } from '../../../sim/index.ts';
 import { omit } from '../../../util/index.ts';
 import type { AdapterNode } from '../adapter-node.ts';
@@ -17,6 +18,8 @@ import { MaelstromServer, SETUP_TIMEOUT_MS } from './maelstrom-server.ts';
 import { readProgramFile } from './program-file.ts';
 import { expectsMissingKey, nameNodes, WORKLOADS } from './protocol.ts';
 
+/** These nodes have no roles, and their state is hidden. */
+const PLAIN_VIEW: ServerView = { role: () => 'up', rank: () => 0, describe: () => 'up' };
 const NO_LEADER_HINT = 'no node wrote "splitbrain: leader TERM" to stderr';
 const UNTESTED_RESTARTS =
   'Nodes never crash or lose power. If they keep their state in files, set `maelstrom.keepsState`.';
@@ -46,7 +49,7 @@ export function createMaelstromContract(settings: AdapterSettings): Contract<Mae
     valueRules: { first: 0, expectedIfUnseen: 0, addsElements: true },
     monitor: { create: (context) => new MaelstromMonitor(context) },
     // Only the last read at each node shows that it has caught up.
-    ...(isEventual && { fixedClients: serverNames.length, report: {} }),
+    ...(isEventual && { fixedClients: serverNames.length, report: { view: PLAIN_VIEW, createLaneReader: () => () => null } }),
     ...(options.faults !== 'all' && { fixedNetwork: { loss: '0%', duplicate: '0%' } }),
     fixedWorkload: {
       keys,
