@@ -128,14 +128,8 @@ function classifyStoreViolation(
         : fact`${describeOperation(a)}, but ${text(holds)} had not been written to that key by then.`;
     if (!facts.hasSource(a))
       return a.f === 'cas'
-        ? anomaly(
-            'cas from a value that was never there',
-            unwritten,
-          )
-        : anomaly(
-            'read of a value that was never written',
-            unwritten,
-          );
+        ? anomaly('cas from a value that was never there', unwritten)
+        : anomaly('read of a value that was never written', unwritten);
     return anomaly(
       'stale value',
       fact`${describeOperation(a)}, but the value cannot have been ${text(holds)} at any point during that operation.`,

@@ -107,7 +107,11 @@ export class Reasons {
       .operations()
       .findLast(
         ({ f, key, input, status, invoke }) =>
-          f === 'write' && key !== read.key && input === value && status !== 'fail' && invoke < read.complete,
+          f === 'write' &&
+          key !== read.key &&
+          input === value &&
+          status !== 'fail' &&
+          invoke < read.complete,
       );
   }
 

@@ -38,6 +38,8 @@ function describeDifference(left: RunResult, right: RunResult): string[] {
   const side = ({ trace, scenario }: RunResult, row: number): string =>
     row < 0
       ? 'the run had ended'
-      : describeRow(trace.row(row), [...scenario.servers, ...scenario.clients], { namesNodes: isOurs(scenario) }).trim();
+      : describeRow(trace.row(row), [...scenario.servers, ...scenario.clients], {
+          namesNodes: isOurs(scenario),
+        }).trim();
   return [`A: ${side(left, rows[0])}`, `B: ${side(right, rows[1])}`];
 }

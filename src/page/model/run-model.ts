@@ -143,7 +143,9 @@ export class RunModel {
 
   /** Describes a row with the same text as `splitbrain show`. */
   describe(index: number): string {
-    return describeRow(this.row(index), this.names, { namesNodes: this.data.head.namesNodes === true }).trim();
+    return describeRow(this.row(index), this.names, {
+      namesNodes: this.data.head.namesNodes === true,
+    }).trim();
   }
 
   /** Returns the type of the row's message, such as `AppendEntries`, or '' if it has no message. */

@@ -156,11 +156,17 @@ export function listFindings(
   return [
     createSection(
       'faults',
-      [{ lines: indent([`Shrunk run   ${sizes.join(', ')}${idle}`], 2) }, ...items.filter(({ isStep }) => !isStep)],
+      [
+        { lines: indent([`Shrunk run   ${sizes.join(', ')}${idle}`], 2) },
+        ...items.filter(({ isStep }) => !isStep),
+      ],
       [''],
     ),
     // The steps already show these, so they give way to everything else.
-    createSection('notes', items.filter(({ isStep }) => isStep)),
+    createSection(
+      'notes',
+      items.filter(({ isStep }) => isStep),
+    ),
     createSection('settings', indent(describeRemainingSettings(shrunk), 4)),
     createSection('details', indent(describeSettings(shrunk), 4)),
     createSection(

@@ -167,7 +167,10 @@ class SideBySide {
   readonly #contexts = new Map<RecordedRun, ReturnType<typeof createRowContext>>();
 
   #getContext(run: RecordedRun): ReturnType<typeof createRowContext> {
-    return getOrCreate(this.#contexts, run, () => ({ ...createRowContext(run, collectSpans(run), false), namesNodes: isOurs(run.result.scenario) }));
+    return getOrCreate(this.#contexts, run, () => ({
+      ...createRowContext(run, collectSpans(run), false),
+      namesNodes: isOurs(run.result.scenario),
+    }));
   }
 }
 

@@ -194,7 +194,8 @@ function isFirstStart({ trigger, effects }: Action): boolean {
 }
 
 function repeatsFault({ trigger: { kind }, effects, files }: Action): boolean {
-  const losesWrites = files.length > 0 || effects.some((row) => row.kind === Kind.POWER_LOSS && row.a > 0);
+  const losesWrites =
+    files.length > 0 || effects.some((row) => row.kind === Kind.POWER_LOSS && row.a > 0);
   return (
     [Kind.CRASH, Kind.POWER_LOSS, Kind.PAUSE, Kind.RESUME, Kind.CLOCK].includes(kind) &&
     !losesWrites

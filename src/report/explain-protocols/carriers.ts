@@ -13,7 +13,8 @@ export type Channel = 'receives' | 'sends' | 'drops' | 'stores' | 'loses' | 'app
 export type CarrierTest = (action: Action, channel: Channel) => boolean;
 
 /** A number in such a field equals a written value only by chance. */
-const COUNTER = /term|index|seq|commit|reply|version|time|key|place|epoch|ballot|slot|code|(?:^|_)id$|^\$/i;
+const COUNTER =
+  /term|index|seq|commit|reply|version|time|key|place|epoch|ballot|slot|code|(?:^|_)id$|^\$/i;
 
 /** @guess Chooses the steps to show. */
 export function createWriteTest(write: Operation): CarrierTest {
@@ -68,7 +69,9 @@ function listData({ trigger, effects, notes, files }: Action, channel: Channel):
         ofNotes('output'),
       ];
     case 'applies':
-      return ofNotes('told').flat().filter((value) => typeof value === 'string');
+      return ofNotes('told')
+        .flat()
+        .filter((value) => typeof value === 'string');
     case 'stores':
       return files.map((act) =>
         act.kind === 'change' ? [act.file, parseLines(decodeText(act.bytes))] : [],

@@ -37,7 +37,11 @@ export function listCitedActions(
   const timed = findTimed(actions, anomaly === undefined ? reasons : [anomaly, ...reasons]);
   if (focus.subject?.kind === 'operations') {
     const { indexes } = focus.subject;
-    const results = findOperations(actions, indexes.length > MAX_WITNESS ? indexes.slice(-2) : indexes, result);
+    const results = findOperations(
+      actions,
+      indexes.length > MAX_WITNESS ? indexes.slice(-2) : indexes,
+      result,
+    );
     const responses = results.flatMap(({ cause, trigger }) =>
       cause === undefined || cause.trigger.node === trigger.node ? [] : [cause],
     );

@@ -46,7 +46,12 @@ export function createSteps(
     (subject?.kind === 'entry' || (subject?.kind === 'operations' && !involved.includes(node)));
   const isUndone = (start: Action): boolean =>
     cited.includes(start) &&
-    cited.some(({ row, trigger, files }) => row > start.row && trigger.node === start.trigger.node && files.some(({ kind }) => kind === 'loss'));
+    cited.some(
+      ({ row, trigger, files }) =>
+        row > start.row &&
+        trigger.node === start.trigger.node &&
+        files.some(({ kind }) => kind === 'loss'),
+    );
   let faultSteps = 0;
   for (const action of new Set([...cited, ...ranked.slice(0, MAX_CANDIDATES)])) {
     const { row, trigger, cause } = action;
@@ -63,7 +68,9 @@ export function createSteps(
           ...action,
           changes,
           notes: selectNotes(action, quoted),
-          effects: action.effects.filter(({ kind, peer }) => kind !== Kind.SEND || !isBystander(peer)),
+          effects: action.effects.filter(
+            ({ kind, peer }) => kind !== Kind.SEND || !isBystander(peer),
+          ),
           // A start often rewrites its files, which matters only if a power loss undoes that.
           files: trigger.kind === Kind.START && !isUndone(action) ? [] : action.files,
         },
@@ -95,7 +102,9 @@ export function createSteps(
       nodes,
       text: fault ?? fact`${nodes[0]!} ${words}`,
       rank: groups.size,
-      ...(trigger.kind === Kind.FAULT_START && { faultId: (trigger.payload as FaultBegun).fault.id }),
+      ...(trigger.kind === Kind.FAULT_START && {
+        faultId: (trigger.payload as FaultBegun).fault.id,
+      }),
       ...(action === deciding && { isDeciding: true as const }),
       ...(isFault(action) && { isFault: true as const }),
       ...(action === departure?.action && describeDeparture(departure, result)),

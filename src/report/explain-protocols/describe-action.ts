@@ -1,12 +1,7 @@
 import { describeRequest, describeResult } from '../../history/index.ts';
 import type { OperationRequest, Outcome } from '../../protocols/index.ts';
 import { formatMarkWords, type RunResult } from '../../scenario/index.ts';
-import {
-  CRASH_CAUSES,
-  Kind,
-  type FaultBegun,
-  type TraceRow,
-} from '../../sim/index.ts';
+import { CRASH_CAUSES, Kind, type FaultBegun, type TraceRow } from '../../sim/index.ts';
 import { type FactOrText, addToGroup, fact, phrase, type Fact } from '../../util/index.ts';
 import { createActionFact } from '../text/describe-fault.ts';
 import { formatSeconds } from '../text/format.ts';
@@ -69,7 +64,8 @@ export function describeAction(action: Action, result: RunResult, isDecisive: bo
         irregular !== undefined ||
         (trigger.kind === Kind.SYNCED && trigger.payload !== null);
   const showsChanges =
-    changes.length > 0 && (!isOurs(result.scenario) || told.length === 0 || trigger.kind === Kind.START);
+    changes.length > 0 &&
+    (!isOurs(result.scenario) || told.length === 0 || trigger.kind === Kind.START);
   // An invocation or a result repeats the fields of the client's message.
   const isOfOperation = action.effects.some(
     ({ kind }) => kind === Kind.INVOKE || kind === Kind.COMPLETE,

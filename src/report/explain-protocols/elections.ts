@@ -22,8 +22,12 @@ export function listVotes(actions: readonly Action[], term: number): Action[] {
     marks.some(({ detail }) => detail['term'] === term),
   );
   const votes = wins.flatMap((win) => {
-    const own = actions.filter(({ row, trigger }) => row <= win.row && trigger.node === win.trigger.node);
-    const start = own.findLastIndex(({ trigger }) => trigger.kind === Kind.TIMER || trigger.kind === Kind.WAKE);
+    const own = actions.filter(
+      ({ row, trigger }) => row <= win.row && trigger.node === win.trigger.node,
+    );
+    const start = own.findLastIndex(
+      ({ trigger }) => trigger.kind === Kind.TIMER || trigger.kind === Kind.WAKE,
+    );
     return own
       .slice(start + 1)
       .filter((one) => one.trigger.kind === Kind.DELIVER && getType(one) === getType(win))
@@ -43,7 +47,9 @@ export function findSecondVote(votes: readonly Action[]): Action | undefined {
   return ballots.find(({ vote, winner }) =>
     ballots.some(
       (other) =>
-        other.winner !== winner && other.vote.trigger.node === vote.trigger.node && other.vote.row < vote.row,
+        other.winner !== winner &&
+        other.vote.trigger.node === vote.trigger.node &&
+        other.vote.row < vote.row,
     ),
   )?.vote;
 }

@@ -38,9 +38,13 @@ export function describeFileChanges(files: readonly FileAct[], isFromPeer: boole
   const changes = files.filter((act) => act.kind === 'change');
   const texts = changes.flatMap(({ file, brief, bytes }, at) => {
     if (bytes !== undefined)
-      return isFromPeer && bytes.length > MAX_REPEATED_BYTES && decodeText(bytes) !== null ? [brief] : [`write ${formatContents(bytes)} to ${file}`];
+      return isFromPeer && bytes.length > MAX_REPEATED_BYTES && decodeText(bytes) !== null
+        ? [brief]
+        : [`write ${formatContents(bytes)} to ${file}`];
     const next = changes[at + 1];
-    return brief === `create ${file}` && next?.file === file && next.bytes !== undefined ? [] : [brief];
+    return brief === `create ${file}` && next?.file === file && next.bytes !== undefined
+      ? []
+      : [brief];
   });
   const shown = texts.length > MAX_CHANGES ? ['...', ...texts.slice(-MAX_CHANGES)] : texts;
   return shown.length === 0 ? [] : [fact`files: ${shown}`];

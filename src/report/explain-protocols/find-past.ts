@@ -1,4 +1,9 @@
-import { CONVERGENCE, type PropertyResult, type RunResult, findStoryteller } from '../../scenario/index.ts';
+import {
+  CONVERGENCE,
+  type PropertyResult,
+  type RunResult,
+  findStoryteller,
+} from '../../scenario/index.ts';
 import { Kind, type FaultBegun } from '../../sim/index.ts';
 import type { RunProbe } from '../html/run-probe.ts';
 import { hadEffect } from '../text/fault-lines.ts';
@@ -76,7 +81,9 @@ export function findCausalPast(
   const response = wrong.observer && findResponse(all, wrong.observer.index, result);
   const mentioned = listCitedActions(all, property, focus, result);
   const clues = { wrong, response, mentioned, isDivergence: property.name === CONVERGENCE };
-  const trail = isOurs(scenario) ? undefined : followValue(all, focus, clues, scenario.servers.length);
+  const trail = isOurs(scenario)
+    ? undefined
+    : followValue(all, focus, clues, scenario.servers.length);
   const deciding =
     trail === undefined
       ? (departure?.action ?? (property.operations.length > 0 ? response : last))

@@ -57,7 +57,11 @@ export function followValue(
     const own = losses.filter(({ action }) => action.trigger.node === second?.trigger.node);
     return {
       deciding: second ?? last,
-      actions: [...votes, ...listRestart(actions, second), ...explainLosses(own.slice(-1), actions)],
+      actions: [
+        ...votes,
+        ...listRestart(actions, second),
+        ...explainLosses(own.slice(-1), actions),
+      ],
       isComplete: false,
     };
   }
@@ -73,7 +77,11 @@ export function followValue(
   );
   const paths = tests.map((test) => listPath(actions, test, end?.trigger.node, serverCount));
   if (tests.length === 0 && (last === undefined || isDivergence))
-    return { deciding: undefined, actions: listLastOfEachKind(actions, end?.nodes ?? focus.nodes, serverCount), isComplete: true };
+    return {
+      deciding: undefined,
+      actions: listLastOfEachKind(actions, end?.nodes ?? focus.nodes, serverCount),
+      isComplete: true,
+    };
   // An unsynced write may be lost without harm, unless someone was told of it.
   const harmful = lost.findLast((loss) => relied.includes(loss));
   const findDeciding = (): Action | undefined => {
@@ -83,7 +91,9 @@ export function followValue(
     if (harmful !== undefined && (isEntry || wrong.missed !== undefined)) return harmful.action;
     return findLateOverwrite(actions, wrong, response) ?? (isDivergence ? undefined : response);
   };
-  const atEnd = actions.filter(({ trigger, row }) => trigger.node === end?.trigger.node && row < end.row);
+  const atEnd = actions.filter(
+    ({ trigger, row }) => trigger.node === end?.trigger.node && row < end.row,
+  );
   const carries = (channel: Channel): Action[] =>
     atEnd.filter((action) => tests.some((test) => test(action, channel)));
   const [stored, received] = [carries('stores'), carries('receives')];
@@ -124,9 +134,20 @@ function listElection(actions: readonly Action[], action: Action | undefined): A
 }
 
 /** If nothing went wrong in one step, what the servers kept doing shows why they were stuck. */
-function listLastOfEachKind(actions: readonly Action[], nodes: readonly number[], serverCount: number): Action[] {
-  const own = actions.filter(({ trigger }) => trigger.node >= 0 && trigger.node < serverCount && trigger.kind !== Kind.DROP && trigger.kind !== Kind.FAULT_START);
-  const isInvolved = ({ trigger }: Action): boolean => nodes.includes(trigger.node) || nodes.includes(trigger.peer);
+function listLastOfEachKind(
+  actions: readonly Action[],
+  nodes: readonly number[],
+  serverCount: number,
+): Action[] {
+  const own = actions.filter(
+    ({ trigger }) =>
+      trigger.node >= 0 &&
+      trigger.node < serverCount &&
+      trigger.kind !== Kind.DROP &&
+      trigger.kind !== Kind.FAULT_START,
+  );
+  const isInvolved = ({ trigger }: Action): boolean =>
+    nodes.includes(trigger.node) || nodes.includes(trigger.peer);
   return [...groupBy(own, getShape).values()]
     .map((alike) => alike.slice(-MAX_RECENT).findLast(isInvolved) ?? alike.at(-1)!)
     .sort((a, b) => b.row - a.row)
@@ -150,7 +171,11 @@ function isRestore({ notes, trigger }: Action): boolean {
 }
 
 /** Finds the one change of the lock server that neither holder asked for. */
-function findRelease(mentioned: readonly Action[], { nodes }: Focus, serverCount: number): Action | undefined {
+function findRelease(
+  mentioned: readonly Action[],
+  { nodes }: Focus,
+  serverCount: number,
+): Action | undefined {
   const [release, ...others] = new Set(
     mentioned.filter(
       ({ trigger, notes }) =>
@@ -163,7 +188,9 @@ function findRelease(mentioned: readonly Action[], { nodes }: Focus, serverCount
 }
 
 function hasSends({ effects, notes }: Action): boolean {
-  return effects.some(({ kind }) => kind === Kind.SEND) || notes.some(({ role }) => role === 'output');
+  return (
+    effects.some(({ kind }) => kind === Kind.SEND) || notes.some(({ role }) => role === 'output')
+  );
 }
 
 function listLosses(actions: readonly Action[]): Loss[] {
@@ -205,22 +232,30 @@ interface Path {
 }
 
 /** @param end The server at which the violation showed. */
-function listPath(actions: readonly Action[], carries: CarrierTest, end: number | undefined, serverCount: number): Path {
+function listPath(
+  actions: readonly Action[],
+  carries: CarrierTest,
+  end: number | undefined,
+  serverCount: number,
+): Path {
   const list = (channel: Channel): Action[] => actions.filter((action) => carries(action, channel));
   const received = list('receives');
   const hasReceived = ({ row, trigger }: Action): boolean =>
     received.some((one) => one.row <= row && one.trigger.node === trigger.node);
   const stored = list('stores').filter(hasReceived);
   const passedOn = list('sends').filter(
-    (action) => hasReceived(action) && (action.notes.some(({ role }) => role === 'output') || action.effects.some(({ kind, peer }) => kind === Kind.SEND && peer < serverCount)),
+    (action) =>
+      hasReceived(action) &&
+      (action.notes.some(({ role }) => role === 'output') ||
+        action.effects.some(({ kind, peer }) => kind === Kind.SEND && peer < serverCount)),
   );
   // The first servers that a client asks may only turn it away.
-  const [origin = received.at(-1)] = [...stored, ...passedOn].sort(
-    (a, b) => a.row - b.row,
-  );
+  const [origin = received.at(-1)] = [...stored, ...passedOn].sort((a, b) => a.row - b.row);
   if (origin === undefined) return { main: [], commit: [], spread: [], isFollowed: false };
   const holder = origin.trigger.node;
-  const entry = received.findLast(({ row, trigger }) => row <= origin.row && trigger.node === holder)!;
+  const entry = received.findLast(
+    ({ row, trigger }) => row <= origin.row && trigger.node === holder,
+  )!;
   const copies = listFirstOfEachNode(
     received.filter(({ row, trigger }) => row > origin.row && trigger.node !== holder),
   );
@@ -270,9 +305,14 @@ function findLateOverwrite(
 ): Action | undefined {
   if (missed === undefined || seen === undefined || response === undefined) return undefined;
   const [hasNew, hasOld] = [createWriteTest(missed), createWriteTest(seen)];
-  const own = actions.filter(({ row, trigger }) => trigger.node === response.trigger.node && row < response.row);
+  const own = actions.filter(
+    ({ row, trigger }) => trigger.node === response.trigger.node && row < response.row,
+  );
   const arrival = own.findLast((action) => hasNew(action, 'receives'));
   return own.findLast(
-    (action) => action.row > (arrival?.row ?? Infinity) && action.irregular !== undefined && hasOld(action, 'receives'),
+    (action) =>
+      action.row > (arrival?.row ?? Infinity) &&
+      action.irregular !== undefined &&
+      hasOld(action, 'receives'),
   );
 }

@@ -99,18 +99,32 @@ export function listElections(actions: readonly Action[], { subject }: Focus): A
 }
 
 /** Whether it only serves other operations, or precedes the operations of the violation. */
-function isAside(action: Action, subject: ViolationSubject | undefined, cited: readonly Action[]): boolean {
-  if (subject?.kind !== 'operations' || isFault(action) || action.trigger.kind === Kind.START) return false;
-  return action.operations.size > 0 || cited.every(({ row, trigger }) => trigger.kind === Kind.FAULT_START || action.row < row);
+function isAside(
+  action: Action,
+  subject: ViolationSubject | undefined,
+  cited: readonly Action[],
+): boolean {
+  if (subject?.kind !== 'operations' || isFault(action) || action.trigger.kind === Kind.START)
+    return false;
+  return (
+    action.operations.size > 0 ||
+    cited.every(({ row, trigger }) => trigger.kind === Kind.FAULT_START || action.row < row)
+  );
 }
 
 /** Returns a test for the attempts to lock that ended before those of the violation began. */
-function createOldAttemptTest({ subject, nodes }: Focus, cited: readonly Action[]): (action: Action) => boolean {
+function createOldAttemptTest(
+  { subject, nodes }: Focus,
+  cited: readonly Action[],
+): (action: Action) => boolean {
   const own = cited.filter(({ trigger }) => trigger.kind !== Kind.FAULT_START);
   // A third client acts on what it did earlier.
-  const hasThird = own.some(({ notes }) => notes.some(({ peer }) => peer !== undefined && !nodes.includes(peer)));
+  const hasThird = own.some(({ notes }) =>
+    notes.some(({ peer }) => peer !== undefined && !nodes.includes(peer)),
+  );
   const operations = new Set(own.flatMap((action) => [...action.operations]));
-  const isKnown = subject?.kind === 'lock' && !hasThird && own.some(({ notes }) => notes.length > 0);
+  const isKnown =
+    subject?.kind === 'lock' && !hasThird && own.some(({ notes }) => notes.length > 0);
   return (action) =>
     isKnown &&
     action.trigger.kind !== Kind.FAULT_START &&

@@ -23,7 +23,9 @@ export function findWrongValue(history: History, indexes: readonly number[]): Wr
   const observers = witness.filter(({ f, status }) => f !== 'write' && status !== 'info');
   const all = history.operations().filter(({ f }) => f !== 'read');
   const listWrites = ({ key }: Operation): Operation[] => all.filter((one) => one.key === key);
-  const findStale = (since: 'invoke' | 'complete'): readonly [Operation, Operation | undefined] | undefined =>
+  const findStale = (
+    since: 'invoke' | 'complete',
+  ): readonly [Operation, Operation | undefined] | undefined =>
     observers
       .map((one) => [one, findMissed(one, listWrites(one), witness, since)] as const)
       .find(([, write]) => write !== undefined);
@@ -34,7 +36,8 @@ export function findWrongValue(history: History, indexes: readonly number[]): Wr
   const seen = reads.flatMap((read) =>
     all.filter((write) => getWritten(write) === getSeen(read) && write.invoke < read.complete),
   );
-  const cited = witness.length > MAX_WITNESS ? [] : witness.filter(({ f }) => f !== 'read').reverse();
+  const cited =
+    witness.length > MAX_WITNESS ? [] : witness.filter(({ f }) => f !== 'read').reverse();
   const writes = missed === undefined ? new Set([...cited, ...seen]) : [missed];
   const source = observer && all.findLast((write) => getWritten(write) === getSeen(observer));
   return { observer, missed, seen: source, writes: [...writes].slice(0, MAX_WRITES) };
@@ -64,7 +67,12 @@ function findMissed(
       (write) => witness.some(({ index }) => index === write.index) && !seen.includes(write.input),
     );
   if (seen === undefined) return undefined;
-  const sources = writes.filter((write) => (getWritten(write) ?? null) === seen && write.invoke < observer.complete && write.status !== 'fail');
+  const sources = writes.filter(
+    (write) =>
+      (getWritten(write) ?? null) === seen &&
+      write.invoke < observer.complete &&
+      write.status !== 'fail',
+  );
   if (sources.length === 0 && seen !== null) return undefined;
   return before.findLast(
     (write) =>

@@ -83,7 +83,8 @@ export class RunProbe {
       },
       ...(scenario.subject.isOpaque === true && {
         onFileAct: (node: number, act: FileAct) => {
-          if (trace.events <= MAX_PAST_EVENTS) this.fileActs.push({ row: trace.rows - 1, node, act });
+          if (trace.events <= MAX_PAST_EVENTS)
+            this.fileActs.push({ row: trace.rows - 1, node, act });
         },
       }),
       onEvent: (event) => {

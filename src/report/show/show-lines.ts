@@ -98,7 +98,10 @@ class Listing {
     this.#options = options;
     const spans = collectSpans(run);
     this.#board = new LaneBoard(run, spans, options.style);
-    this.#context = ({ ...createRowContext(run, spans, options.whole), namesNodes: isOurs(run.result.scenario) });
+    this.#context = {
+      ...createRowContext(run, spans, options.whole),
+      namesNodes: isOurs(run.result.scenario),
+    };
     this.#causes = new Causes(run);
     this.#folded = filter.timeline ? findFoldedRows(run.result.trace) : new Set();
     this.#nextChange = run.result.scenario.servers.map(() => 0);

@@ -38,7 +38,10 @@ export function* formatCausalChain(
   options: ShowOptions,
 ): Generator<string> {
   const { style, width, whole } = options;
-  const context = ({ ...createRowContext(run, collectSpans(run), whole), namesNodes: isOurs(run.result.scenario) });
+  const context = {
+    ...createRowContext(run, collectSpans(run), whole),
+    namesNodes: isOurs(run.result.scenario),
+  };
   const { trace } = run.result;
   const line = (event: number, timeUs: number, description: string, after = ''): string[] => {
     const time = (timeUs / 1_000_000).toFixed(6).padStart(9);

@@ -138,7 +138,8 @@ function withNodeNames(row: TraceRow, names: readonly string[]): TraceRow {
       ]),
     );
   const isMessage = [Kind.SEND, Kind.DELIVER, Kind.DROP, Kind.DUPLICATE].includes(kind);
-  const hasNodes = isMessage && isMapping(payload) && Object.keys(payload).some((name) => NODE_FIELDS.has(name));
+  const hasNodes =
+    isMessage && isMapping(payload) && Object.keys(payload).some((name) => NODE_FIELDS.has(name));
   return hasNodes ? { ...row, payload: rename(payload) } : row;
 }
 

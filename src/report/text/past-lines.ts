@@ -16,7 +16,9 @@ const HEADING = ['', '  Steps that led to it'];
 /** Formats the step in which the run went wrong, if one is known. */
 export function formatDecidingStep({ steps }: CausalPast, style: Style): string[] {
   const step = steps.find(({ isDeciding }) => isDeciding === true);
-  return step === undefined ? [] : ['', '  Deciding step', ...formatStep(step, measureTimes(steps), style)];
+  return step === undefined
+    ? []
+    : ['', '  Deciding step', ...formatStep(step, measureTimes(steps), style)];
 }
 
 function measureTimes(steps: readonly PastStep[]): number {

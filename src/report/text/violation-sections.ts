@@ -39,7 +39,10 @@ export function listViolationSections(
     { role: 'cause', format: (maxLines) => (deciding.length <= maxLines ? deciding : []) },
     ...(witness.length <= 1
       ? [createSection('evidence', [...witness, ...reasons], [''])]
-      : [createSection('witness', witness, ['']), createSection('proof', why === undefined ? [] : [why, ...rest])]),
+      : [
+          createSection('witness', witness, ['']),
+          createSection('proof', why === undefined ? [] : [why, ...rest]),
+        ]),
     {
       role: 'steps',
       format: (maxLines) => (past === undefined ? [] : formatPast(past, style, maxLines)),

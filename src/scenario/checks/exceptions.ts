@@ -110,7 +110,9 @@ function reportException(
       { ...(failure.summary ?? summary), kind: describeThrowSite(error) + lines },
       [
         ...listCauses(error).map((cause) => because('caused by', fact`Caused by ${cause}`)),
-        ...listUserFrames(error).filter((frame) => isBuiltIn || !isInternalFrame(frame)).map((frame) => because(STACK_FRAME, fact`${frame}`)),
+        ...listUserFrames(error)
+          .filter((frame) => isBuiltIn || !isInternalFrame(frame))
+          .map((frame) => because(STACK_FRAME, fact`${frame}`)),
         because('thrown at', fact`At event ${event}, ${formatDuration(timeUs)} into the run.`),
         ...adviseOnConnection(error),
         ...(failure.advice === undefined ? [] : [because(RESTART_ADVICE, failure.advice)]),

@@ -43,12 +43,18 @@ function listSources(world: World, operations: readonly number[]): Fact[] {
 }
 
 function listFinalReads(world: World): Fact[] {
-  const reads = world.buildHistory().operations().filter(({ f, status }) => f === 'read' && status === 'ok');
+  const reads = world
+    .buildHistory()
+    .operations()
+    .filter(({ f, status }) => f === 'read' && status === 'ok');
   return world.scenario.servers.flatMap((server) => {
     const read = reads.findLast(({ index }) => world.askedServers.get(index) === server);
     return read === undefined
       ? []
-      : because(SERVER_STATE, fact`The last read at ${server} returned ${JSON.stringify(read.output)}.`);
+      : because(
+          SERVER_STATE,
+          fact`The last read at ${server} returned ${JSON.stringify(read.output)}.`,
+        );
   });
 }
 

@@ -13,7 +13,8 @@ import {
   type PropertyResult,
   type RunResult,
   type RunSubject,
-DETECTION_TIME, } from '../../scenario/index.ts';
+  DETECTION_TIME,
+} from '../../scenario/index.ts';
 import type { Fault } from '../../sim/index.ts';
 import {
   compileDocument,

@@ -48,7 +48,7 @@ export interface Replica {
   applied?: number;
 }
 
-const HAS_LEADERS: ContextKey<true> = Symbol('some server has reported its role');
+const HAS_LEADERS: ContextKey<boolean> = Symbol('some server has reported its role');
 
 export const ELECTION_SAFETY: InvariantDefinition = {
   name: 'election-safety',
@@ -177,7 +177,8 @@ export function readReplicaLane(program: NodeProgram): LaneState | null {
   const { term, isLeader = term !== null } = replica;
   const { context } = IncarnationEnv.hostOf((program as AdapterNode).env).simulation;
   const hasRoles = replica.isLeader !== undefined || context.get(HAS_LEADERS) === true;
-  if (!hasRoles) return { tone: 'rest', role: 'up', label: '', fields: omit({ ...replica }, 'term') };
+  if (!hasRoles)
+    return { tone: 'rest', role: 'up', label: '', fields: omit({ ...replica }, 'term') };
   return !isLeader
     ? { tone: 'rest', role: 'follower', label: '', fields: { ...replica } }
     : {

@@ -155,3 +155,20 @@ it('knows each field in which a message has the number of a node', () => {
   expect(fields).toContain('leader');
   expect(fields.filter((name) => !NODE_FIELDS.has(name))).toEqual([]);
 });
+
+it('marks the step in which a stale read was served, and shows it first', () => {
+  const { past } = explain(
+    `
+protocol: raft
+config: { reads: anyLocal }
+duration: 2s
+workload: default
+faults: default
+`,
+    '2',
+  );
+  const [deciding, ...others] = past.steps.filter(({ isDeciding }) => isDeciding);
+  expect(others).toEqual([]);
+  expect(deciding.rank).toBe(0);
+  expect(factText(deciding.text)).toContain('serves a read');
+});

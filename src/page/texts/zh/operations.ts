@@ -96,7 +96,8 @@ export const OPERATIONS: Readonly<Record<string, string>> = {
   'writes {0} to the file {1}': '把 {0} 写入文件 {1}',
   'files: {0}': '文件：{0}',
   'loses power': '断电',
-  'the file {0} is gone, because its directory entry was not synced': '文件 {0} 消失了，因为它的目录项没有刷盘',
+  'the file {0} is gone, because its directory entry was not synced':
+    '文件 {0} 消失了，因为它的目录项没有刷盘',
   'the file {0} is back': '文件 {0} 重新出现',
   '{0} loses {1}, which was not synced': '{0} 丢失了未刷盘的 {1}',
   '{0} has {1} instead of {2}': '{0} 的内容是 {1}，而不是 {2}',

@@ -49,7 +49,10 @@ export function createMaelstromContract(settings: AdapterSettings): Contract<Mae
     valueRules: { first: 0, expectedIfUnseen: 0, addsElements: true },
     monitor: { create: (context) => new MaelstromMonitor(context) },
     // Only the last read at each node shows that it has caught up.
-    ...(isEventual && { fixedClients: serverNames.length, report: { view: PLAIN_VIEW, createLaneReader: () => () => null } }),
+    ...(isEventual && {
+      fixedClients: serverNames.length,
+      report: { view: PLAIN_VIEW, createLaneReader: () => () => null },
+    }),
     ...(options.faults !== 'all' && { fixedNetwork: { loss: '0%', duplicate: '0%' } }),
     fixedWorkload: {
       keys,
