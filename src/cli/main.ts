@@ -35,6 +35,13 @@ export async function runInProcess(args: readonly string[]): Promise<Captured> {
   return captureOutput(() => run(args));
 }
 
+/** Checks the arguments of a command without running it, for tests. */
+export async function checkInProcess(args: readonly string[]): Promise<Captured> {
+  const { captureOutput } = await import('./io/output.ts');
+  const { runProgram } = await import('./program.ts');
+  return captureOutput(() => runProgram(args, true));
+}
+
 /** Makes later commands, and their workers, forget the user modules that earlier ones loaded. */
 export async function unloadUserCode(): Promise<void> {
   (await import('../search/pool/loaded-modules.ts')).forgetUserModules();

@@ -3,7 +3,7 @@
 // fast. `inputs/` resolves arguments to scenarios and user code, `runs/` reads and writes run
 // folders, and `io/` handles output, signals and exit codes.
 
-import { Argument, Command, Option } from 'commander';
+import { Argument, Command, CommanderError, Option } from 'commander';
 
 import { CONSISTENCIES, MODEL_TABLE } from '../checker/index.ts';
 import { listDefaultScenarios } from './inputs/default-scenarios.ts';
@@ -47,12 +47,15 @@ interface ProgressFlags {
   readonly progress?: ProgressMode;
 }
 
-/** Runs the command line and returns its exit code. */
-export async function runProgram(args: readonly string[]): Promise<number> {
+/**
+ * Runs the command line and returns its exit code.
+ * @param isDryRun Stops once the arguments have been checked.
+ */
+export async function runProgram(args: readonly string[], isDryRun = false): Promise<number> {
   let exitCode: number = EXIT.ok;
   const program = createProgram((code) => {
     exitCode = code;
-  });
+  }, isDryRun);
   try {
     await program.parseAsync(args, { from: 'user' });
     return exitCode;
@@ -73,7 +76,7 @@ async function expandArguments(command: Command): Promise<void> {
   command.processedArgs[0] = command.args;
 }
 
-export function createProgram(setExit: SetExit): Command {
+export function createProgram(setExit: SetExit, isDryRun = false): Command {
   const program = new Command('splitbrain')
     .description(
       'Deterministic simulation testing for distributed systems: inject faults, check the results, and reproduce any failure from its seed.',
@@ -90,6 +93,7 @@ export function createProgram(setExit: SetExit): Command {
     )
     .hook('preAction', async (_, command) => {
       checkFlagCombinations(command);
+      if (isDryRun) throw new CommanderError(EXIT.ok, 'dry-run', '');
       await expandArguments(command);
       setChosenProtocol(null);
       suiteReplacements.clear();

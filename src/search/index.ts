@@ -190,7 +190,7 @@ export {
 } from './campaign/small-run-tally.ts';
 export { formatIdentity, formatPlace } from './campaign/identity.ts';
 export { withProtocolFile, findProtocolFile } from './documents/protocol-path.ts';
-export type { WorkerLike } from './pool/isolated-worker.ts';
+export { WorkerKilledError, type WorkerLike } from './pool/isolated-worker.ts';
 export {
   addMissedFaults,
   describeMissedFaults,

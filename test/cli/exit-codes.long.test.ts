@@ -60,9 +60,10 @@ describe('exit codes', () => {
     expect(output).toBe(text);
   });
 
-  it('are 3 for access to the host, with a stack trace', () => {
+  it('are 3 for access to the host, with the frames of user code', () => {
     expect(exitForError(new AmbientAccessError('Date.now'))).toBe(3);
-    expect(output).toEqual(matchMessage(/^! NON-DETERMINISTIC/, 'AmbientAccessError', 'Date.now'));
+    expect(output).toEqual(matchMessage(/^! NON-DETERMINISTIC/, 'Date.now'));
+    expect(output).not.toMatch(/\/src\/|node:/);
     expect(output).toMatch(/\n +at .*exit-codes\.long\.test\.ts:\d+/);
   });
 

@@ -4,6 +4,7 @@ import { setImmediate } from 'node:timers/promises';
 import { afterAll } from 'vitest';
 
 import { environment, requireBuild, type CliOptions, type CliResult } from './cli.ts';
+import { collectSuggestions } from './suggestions.ts';
 
 const PROGRAM = new URL('cli-process.mjs', import.meta.url);
 const BUILT = new URL('../../dist/cli/main.js', import.meta.url);
@@ -44,7 +45,7 @@ export class CliProcess {
     });
     // The other output was written before the reply, but may be read after it.
     await setImmediate();
-    return { ...result, stderr: result.stderr + this.#otherOutput };
+    return collectSuggestions(args, { ...result, stderr: result.stderr + this.#otherOutput });
   }
 
   /** Ends the process. The next command starts a new one. */

@@ -6,6 +6,7 @@ import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 
 import { findCurrentBuild, hashInputs } from '../../tools/build/stamp.mjs';
+import { checkArguments, collectSuggestions, getKind, listSuggestions } from './suggestions.ts';
 
 const ROOT = fileURLToPath(new URL('../../', import.meta.url));
 export const BIN = join(ROOT, 'bin', 'splitbrain.js');
@@ -88,7 +89,7 @@ export async function cliIn(
   try {
     process.chdir(folder);
     setEnvironment(environment(options));
-    return await run(args);
+    return collectSuggestions(args, await run(args));
   } finally {
     isRunning = false;
     setEnvironment(env);
@@ -105,6 +106,7 @@ export class Workshop {
   readonly folder = mkdtempSync(join(tmpdir(), 'splitbrain-e2e-'));
 
   readonly #run: CommandLine;
+  readonly #followedKinds = new Set<string>();
 
   /** @param run Runs the commands of `cli()`. The default is the build. */
   constructor(run: CommandLine = built) {
@@ -118,11 +120,29 @@ export class Workshop {
   }
 
   /**
+   * Runs a command, and then each kind of suggestion in its output that this workshop has not run
+   * yet. Throws if one of them ends with a usage error or an internal error.
+   */
+  async cliAndFollow(args: readonly string[]): Promise<CliResult> {
+    const result = await this.cli(args);
+    for (const one of listSuggestions(args, result)) {
+      if (one.isMention === true || this.#followedKinds.has(getKind(one))) continue;
+      // A flag that lacks its value cannot run.
+      if ((await checkArguments(one.args)).code !== 0) continue;
+      this.#followedKinds.add(getKind(one));
+      const { code, stderr } = await this.cli(one.args);
+      if (code === 64 || code === 70) throw new Error(`"${one.text}" does not work: ${stderr}`);
+    }
+    return result;
+  }
+
+  /**
    * Runs a command in a new process. Use it to test start-up, exit and cross-process determinism,
    * and for user modules and services, which a process loads only once.
    */
   spawned(args: readonly string[], options: CliOptions = {}): CliResult {
-    return this.#result(spawnSync(process.execPath, [BIN, ...args], this.#options(options)));
+    const child = spawnSync(process.execPath, [BIN, ...args], this.#options(options));
+    return collectSuggestions(args, this.#result(child));
   }
 
   /** Runs a shell line in which `$SPLITBRAIN` stands for the CLI. */

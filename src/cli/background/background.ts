@@ -5,6 +5,7 @@ import {
   describeHeapExhaustion,
   isOutOfHeap,
   startWorker,
+  WorkerKilledError,
   type PhaseMessage,
   type WorkerLike,
 } from '../../search/index.ts';
@@ -77,6 +78,8 @@ export class Background {
     try {
       return await this.#runOnce(name, input, options);
     } catch (error) {
+      if (error instanceof WorkerKilledError)
+        throw new CommandError(error.message, EXIT.inconclusive);
       if (!isOutOfHeap(error as Error)) throw error;
       if (!isFirst) return this.run(name, input, options);
       throw new HeapExhaustedError('subject' in input ? input.subject.file : input.file);

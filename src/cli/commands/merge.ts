@@ -66,7 +66,7 @@ export function merge(files: readonly string[], options: MergeOptions): number {
         {
           requireCoverage,
           isVerbose: options.verbose === true,
-          hasState: false,
+          canResume: false,
         },
         (wanted) => shrunk.find(({ bucket }) => bucket === wanted)?.file ?? null,
       ),

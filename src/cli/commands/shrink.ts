@@ -107,7 +107,10 @@ export async function shrinkCommand(arg: string, options: ShrinkCommandOptions):
   return interrupted ? signals.exitCode() : EXIT.violated;
 }
 
-/** A fresh clone lacks the default file, so the first command then writes it again. */
+/**
+ * A fresh clone lacks the default file, so the first command then writes it again. It cannot if the
+ * result depends on a time limit.
+ */
 function listNextSteps(
   { document }: ShrunkRun,
   file: string,
@@ -116,11 +119,12 @@ function listNextSteps(
 ): Section[] {
   const written = selectScenario(document.name, file, document.protocol);
   const replay = formatCommand('replay', written);
-  const shrink = formatCommand('shrink', original, { signature, runs, time: time && `${time}ms` });
+  const shrink = formatCommand('shrink', original, { signature, runs });
+  const canRepeat = out === undefined && time === undefined;
   return [
     createCommands([`  Written to  ${file}`]),
-    createSection('commands', out === undefined ? [`  Reproduce   ${shrink}`] : []),
-    createSection('commands', [`  ${out === undefined ? 'Inspect  ' : 'Reproduce'}   ${replay}`]),
+    createSection('commands', canRepeat ? [`  Reproduce   ${shrink}`] : []),
+    createSection('commands', [`  ${canRepeat ? 'Inspect  ' : 'Reproduce'}   ${replay}`]),
     createSection('details', [`  Save        ${formatCommand('corpus add', written)}`]),
   ];
 }

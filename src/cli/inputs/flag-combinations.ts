@@ -72,6 +72,7 @@ export function checkFlagCombinations(command: Command): void {
     if (passed.includes(flag) && other !== undefined)
       throw new CommandError(`${other} has no effect together with ${flag}: remove one of them`);
   }
+  if (command.name() === 'fuzz') checkAcceptFlag(passed);
   if (command.name() !== 'export') return;
   const { format } = command.opts<{ readonly format: string }>();
   for (const [flag, formats] of Object.entries(EXPORT_FLAGS))
@@ -79,6 +80,16 @@ export function checkFlagCombinations(command: Command): void {
       throw new CommandError(
         `${flag} has no effect on --format ${format}: it applies to ${formats.join(', ')}`,
       );
+}
+
+/** @throws CommandError if `--accept` cannot see or save every failure. */
+function checkAcceptFlag(passed: readonly string[]): void {
+  if (!passed.includes('--accept')) return;
+  if (!passed.includes('--known'))
+    throw new CommandError('--accept needs a folder for the failures: add --known corpus');
+  const other = ['--bail', '--resume'].find((flag) => passed.includes(flag));
+  if (other !== undefined)
+    throw new CommandError(`--accept runs every seed to its end: remove ${other}`);
 }
 
 function listPassedFlags(command: Command): string[] {

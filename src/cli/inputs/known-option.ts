@@ -5,23 +5,9 @@ import { readSource, type ScenarioEntry } from './find-scenarios.ts';
 import { loadChangedScenarios } from './load-changed.ts';
 
 interface KnownOptions {
-  readonly known?: string;
   readonly accept?: boolean;
-  readonly bail?: boolean;
-  readonly resume?: boolean;
   readonly set?: readonly string[];
   readonly swarm?: boolean;
-}
-
-/** @throws CommandError if `--accept` cannot see or save every failure. */
-export function checkAcceptOption({ accept, known, bail, resume }: KnownOptions): void {
-  if (accept !== true) return;
-  if (known === undefined)
-    throw new CommandError('--accept needs a folder for the failures: add --known corpus');
-  if (bail === true || resume === true)
-    throw new CommandError(
-      `--accept runs every seed to its end: remove ${bail === true ? '--bail' : '--resume'}`,
-    );
 }
 
 /**

@@ -1,5 +1,6 @@
 import { CommanderError } from 'commander';
 
+import { isInternalFrame } from '../../util/index.ts';
 import { CommandError, EXIT } from './exit-codes.ts';
 import { describeFileError, isSystemError } from './file-error.ts';
 import { printStderr } from './output.ts';
@@ -14,6 +15,12 @@ const FILE_ERRORS: readonly string[] = [
   'ModuleError',
   'NotInstalledError',
   'SetupError',
+];
+
+const INCONCLUSIVE_ERRORS: readonly string[] = [
+  'EndlessEventError',
+  'UnsupportedFeatureError',
+  'WorkerKilledError',
 ];
 
 /** Prints an error and returns its exit code. */
@@ -44,14 +51,22 @@ export function exitForError(error: unknown): number {
     printStderr(message);
     return EXIT.usage;
   }
-  if (name === 'EndlessEventError' || name === 'UnsupportedFeatureError') {
+  if (INCONCLUSIVE_ERRORS.includes(name)) {
     printStderr(`? INCONCLUSIVE  ${message}`);
     return EXIT.inconclusive;
   }
   if (name === 'AmbientAccessError') {
-    printStderr(`! NON-DETERMINISTIC  ${stack ?? message}`);
+    printStderr([`! NON-DETERMINISTIC  ${message}`, ...listOwnFrames(stack)].join('\n'));
     return EXIT.nondeterministic;
   }
   printStderr(`internal error (a bug in splitbrain): ${stack ?? message}`);
   return EXIT.internal;
+}
+
+/** Returns the stack frames that are in the user's files and packages. */
+function listOwnFrames(stack = ''): string[] {
+  return stack
+    .split('\n')
+    .filter((line) => /^\s+at .*[/\\].*:\d+\)?$/.test(line))
+    .filter((line) => !isInternalFrame(line) && !/[( ]node:/.test(line));
 }

@@ -2,11 +2,13 @@
 
 import {
   COVERAGE,
+  isBuiltIn,
   isCheckName,
   isExperimentCheck,
   NO_EXCEPTIONS,
   NO_HUNG_REQUESTS,
   listUnsuccessful,
+  resolvePropertyName,
   SERVICE_RECOVERS,
   NO_DUPLICATE_SIDE_EFFECTS,
 } from '../../scenario/index.ts';
@@ -19,16 +21,15 @@ import {
   type CampaignEvaluation,
   type CampaignResult,
   type Omission,
+  type Subject,
   type VerdictCounts,
 } from '../../search/index.ts';
 import { displayName, groupBy } from '../../util/index.ts';
 import { formatCount, visible, wrapAfterLabel } from '../text/format.ts';
 import { describeUncalledRoutes } from '../text/route-lines.ts';
-import { formatSuiteLines } from './suite-lines.ts';
 
 const LABEL_WIDTH = 15;
 const MAX_NAMED_PROPERTIES = 3;
-const MAX_NAMED_SCENARIOS = 20;
 
 /** The verdicts on one property of one scenario. */
 interface Row {
@@ -37,23 +38,17 @@ interface Row {
   readonly counts: VerdictCounts;
 }
 
-/**
- * A suite varies its settings, so not every property applies to every run. It gets one
- * line, and the details only with `isVerbose`.
- */
+/** Without `isVerbose`, names only the gaps that the user can close, or that concern the user's code. */
 export function formatCampaignCoverage(
   result: CampaignResult,
-  { scenarios, omissions }: CampaignEvaluation,
+  { omissions }: CampaignEvaluation,
   isVerbose: boolean,
   width: number,
 ): string[] {
-  const suites = scenarios.filter(
-    ({ operations }, index) =>
-      operations !== undefined && isSuite(result.subjects[index]!.document),
+  // A suite varies its settings, so not every property applies to every run.
+  const detailed = result.subjects.flatMap(({ document }) =>
+    isVerbose || !isSuite(document) ? document.name : [],
   );
-  const detailed = scenarios
-    .filter((one) => isVerbose || !suites.includes(one))
-    .map(({ name }) => name);
   const intended = omissions.filter(({ isIntended }) => isIntended === true);
   // Checks, plans and the end of the campaign have lines of their own.
   const skipped = intended.filter(
@@ -63,27 +58,20 @@ export function formatCampaignCoverage(
       (kind !== 'seed' || scenario !== undefined || result.ended === 'complete'),
   );
   const lines: readonly LabelledTexts[] = [
-    ...(detailed.length === 0 ? [] : listDetails(result, detailed)),
+    ...(isVerbose ? listTotals(result) : []),
+    ...(detailed.length === 0 ? [] : listSkippedChecks(result, detailed, isVerbose)),
     [
       'not run',
       [...describeOmittedChecks(result, intended), ...skipped.map(({ reason }) => reason)],
     ],
-    ['cut short', describeCutShort(result)],
+    ['cut short', describeCutShort(result, isVerbose)],
     ['not exercised', describeFailingRoutes(result)],
-    ['not shown', describeOptionalGoals(result)],
-    ['out of reach', describeGoalsOutOfReach(result, suites)],
-    ...(isVerbose ? [['goals', describeReachedGoals(result)] as const] : []),
     ['never called', describeUncalled(result)],
     ['excused', describeExemptions(result, detailed)],
   ];
-  return [
-    ...formatSuiteLines(result.tally, suites, width),
-    ...lines.flatMap(([label, texts]) =>
-      texts.flatMap((text) =>
-        wrapAfterLabel(`  ${label.padEnd(LABEL_WIDTH)}`, visible(text), width),
-      ),
-    ),
-  ];
+  return lines.flatMap(([label, texts]) =>
+    texts.flatMap((text) => wrapAfterLabel(`  ${label.padEnd(LABEL_WIDTH)}`, visible(text), width)),
+  );
 }
 
 type LabelledTexts = readonly [label: string, texts: readonly string[]];
@@ -96,47 +84,74 @@ function listRows({ tally }: CampaignResult): Row[] {
 }
 
 /** A campaign that passes names the properties that no run decided. */
-function describeCutShort(result: CampaignResult): string[] {
+function describeCutShort(result: CampaignResult, isVerbose: boolean): string[] {
   const rows = listRows(result).filter(({ counts }) => counts.cutShort !== undefined);
   if (rows.length === 0) return [];
   const names = [...new Set(rows.map(({ property }) => displayName(property)))];
   const runs = Math.max(...rows.map(({ counts }) => counts.cutShort!));
   const never = rows.filter(({ counts }) => countChecked(counts) === 0);
+  const total = `${names.length > MAX_NAMED_PROPERTIES ? `${names.length} properties` : names.join(', ')}: not decided in up to ${formatCount(runs, 'run')}, which ended early`;
   return [
-    `${names.length > MAX_NAMED_PROPERTIES ? `${names.length} properties` : names.join(', ')}: not decided in up to ${formatCount(runs, 'run')}, which ended early`,
+    ...(isVerbose ? [total] : []),
     ...(result.tally.failed > 0 ? [] : describeRows(result, never, 'not decided in any run')),
   ];
 }
 
-/** Lists the totals of the campaign, and the properties of `scenarios` that some runs left out. */
-function listDetails(result: CampaignResult, scenarios: readonly string[]): LabelledTexts[] {
-  const { tally } = result;
-  const rows = listRows(result);
-  // An exemption has a line of its own, with the reason.
-  const unexplained = rows.filter(
-    ({ scenario, property }) =>
-      scenarios.includes(scenario) && tally.exemptions?.[`${scenario}/${property}`] === undefined,
+function listTotals(result: CampaignResult): LabelledTexts[] {
+  const partly = listUnexcusedRows(result).filter(({ counts }) =>
+    isPartlyChecked(counts, result.tally.inconclusive > 0),
   );
-  const never = unexplained.filter(({ counts }) => isNeverChecked(counts));
-  const partly = unexplained.filter(({ counts }) =>
-    isPartlyChecked(counts, tally.inconclusive > 0),
+  return [
+    ['exercised', [describeExercised(result, listRows(result))]],
+    ['reached', describeReachedGoals(result)],
+    ['not reached', describeOptionalGoals(result)],
+    ['not applicable', describeInapplicableGoals(result)],
+    ['partly checked', describeRows(result, partly, 'skipped or undecided in some runs')],
+  ];
+}
+
+/** An exemption has a line of its own, with the reason. */
+function listUnexcusedRows(result: CampaignResult): Row[] {
+  return listRows(result).filter(
+    ({ scenario, property }) => result.tally.exemptions?.[`${scenario}/${property}`] === undefined,
+  );
+}
+
+function listSkippedChecks(
+  result: CampaignResult,
+  scenarios: readonly string[],
+  isVerbose: boolean,
+): LabelledTexts[] {
+  const never = listUnexcusedRows(result).filter(
+    (row) =>
+      scenarios.includes(row.scenario) &&
+      isNeverChecked(row.counts) &&
+      (isVerbose || isUsersCheck(result, row)),
   );
   const hasOnlyServiceChecks =
-    Object.keys(tally.operations).length === 0 &&
-    isOnlyServices([...new Set(rows.map(({ property }) => property))]);
+    Object.keys(result.tally.operations).length === 0 &&
+    isOnlyServices([...new Set(listRows(result).map(({ property }) => property))]);
   return [
-    ['scenarios', nameScenarios(result)],
-    ['exercised', [describeExercised(result, rows)]],
-    [
-      'partly checked',
-      describeRows(result, partly, 'skipped or undecided in some runs (-v counts them)'),
-    ],
     [
       'skipped',
       describeRows(result, never, 'not checked in any run (`splitbrain run -v` shows why)'),
     ],
     ['not checked', hasOnlyServiceChecks ? ['responses: the clients do not call `record()`'] : []],
   ];
+}
+
+/** Returns true if the property checks the user's code, or the scenario asks for it. */
+function isUsersCheck({ subjects }: CampaignResult, { scenario, property }: Row): boolean {
+  const subject = subjects.find(({ document }) => document.name === scenario);
+  if (subject === undefined || !runsBuiltIn(subject)) return true;
+  return Object.keys(subject.document.properties ?? {})
+    .map(resolvePropertyName)
+    .includes(property);
+}
+
+export function runsBuiltIn({ document, protocols }: Subject): boolean {
+  const protocol = protocols[document.protocol];
+  return protocol !== undefined && isBuiltIn(protocol);
 }
 
 /** Returns true if the property was skipped or exempt in every run. */
@@ -159,13 +174,6 @@ function isPartlyChecked(counts: VerdictCounts, hasInconclusiveRuns: boolean): b
     (vacuous > 0 && countChecked(counts) > 0) ||
     (inconclusive > cutShort && hasInconclusiveRuns)
   );
-}
-
-function nameScenarios({ subjects }: CampaignResult): string[] {
-  if (subjects.length === 1) return [];
-  const names = subjects.slice(0, MAX_NAMED_SCENARIOS).map(({ document }) => document.name);
-  const more = subjects.length - names.length;
-  return [names.join(', ') + (more === 0 ? '' : ` and ${more} more`)];
 }
 
 /** `1,000 runs in 12.5 s: 43 properties, 176,609 successful operations, 7,596 faults of 15 kinds`. */
@@ -191,8 +199,6 @@ function describeExercised({ tally, elapsedMs }: CampaignResult, rows: readonly 
     // The tally counts neither the requests nor the faults of an experiment.
     ...(tally.experimentRuns === tally.runs ? [formatCount(tally.runs, 'experiment')] : activity),
   ];
-  const goals = new Set(listGoals(tally).flatMap(({ goal, runs }) => (runs > 0 ? goal : [])));
-  if (goals.size > 0) parts.push(formatCount(goals.size, 'goal'));
   const seconds = (elapsedMs / 1_000).toFixed(1);
   return `${formatCount(tally.runs, 'run')} in ${seconds} s: ${parts.join(', ')}`;
 }
@@ -216,21 +222,16 @@ function describeOptionalGoals({ tally }: CampaignResult): string[] {
     .map(({ scenario, goal }) => `${scenario}: no run had a ${goal}`);
 }
 
-/** Names the goals that applied to no run: for each suite, and for all other scenarios together. */
-function describeGoalsOutOfReach(
-  { tally }: CampaignResult,
-  suites: CampaignEvaluation['scenarios'],
-): string[] {
+/** Names the goals that the settings of every run ruled out. */
+function describeInapplicableGoals({ tally }: CampaignResult): string[] {
   // A violation ends a run early, so it was not expected to reach the goals.
   if (tally.failed > 0) return [];
-  const groups = groupBy(listGoals(tally), ({ scenario }) =>
-    suites.some(({ name }) => name === scenario) ? `${scenario}: ` : '',
-  );
+  const groups = groupBy(listGoals(tally), ({ scenario }) => `${scenario}: `);
   return [...groups].flatMap(([prefix, counts]) => {
     const goals = [...groupBy(counts, ({ goal }) => goal)]
       .filter(([, own]) => own.every(({ applicableRuns }) => applicableRuns === 0))
       .map(([goal]) => goal);
-    return goals.length === 0 ? [] : `${prefix}${goals.join(', ')}`;
+    return goals.length === 0 ? [] : `${prefix}no run could have: ${goals.join(', ')}`;
   });
 }
 

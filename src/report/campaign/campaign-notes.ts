@@ -6,9 +6,10 @@ import {
   type Omission,
   findRunSubject,
 } from '../../search/index.ts';
-import { UNTESTED_HISTORY } from '../../scenario/index.ts';
+import { UNCHECKED_HISTORY, UNTESTED_HISTORY } from '../../scenario/index.ts';
 import { displayName } from '../../util/index.ts';
 import { listCampaignNotes } from '../text/note-lines.ts';
+import { runsBuiltIn } from './campaign-coverage.ts';
 
 /** Returns the caveats that concern the campaign itself, as opposed to its runs. */
 export function listCampaignCaveats({
@@ -46,12 +47,8 @@ export function suggestSwarm({ plan, subjects, tally }: CampaignResult): string[
   );
   if (plan.swarm || !hasProtocol || tally.runs === 0) return [];
   if (plan.strategy === 'systematic')
-    return [
-      'Every run used the settings of its scenario. Add --swarm to cover each pair of settings.',
-    ];
-  return [
-    'Every run used the settings of its scenario. Add --swarm to vary the topology, network, load and features too: some bugs need idle clients or a bare majority.',
-  ];
+    return ['Every run used the same settings. Add --swarm to cover each pair of settings.'];
+  return ['Every run used the same settings. Add --swarm to vary the topology, network and load.'];
 }
 
 /** Describes what the user chose to leave out. The other omissions are reasons for the verdict. */
@@ -61,14 +58,34 @@ export function describeSkipped(omissions: readonly Omission[]): string[] {
   );
 }
 
-/** Lists the notes of the runs. That a suite generated some runs without a read is only a detail. */
-export function listRunNotes({ tally, subjects }: CampaignResult, isVerbose: boolean): string[] {
-  const isBrief = !isVerbose && subjects.every(({ document }) => isSuite(document));
-  const notes = (tally.notes ?? []).filter(
-    ({ kind, runs }) =>
-      !isBrief || kind !== UNTESTED_HISTORY || runs >= tally.runs / subjects.length,
-  );
-  return [...listCampaignNotes({ ...tally, notes }), ...describeUnchecked(tally)];
+/** Notes about a gap that some runs have by chance. */
+const OCCASIONAL_KINDS: readonly string[] = [UNTESTED_HISTORY, 'unchecked-writes'];
+
+/** Notes that say only what was not tested, so they cannot help to understand a failure. */
+const COVERAGE_KINDS: readonly string[] = [
+  ...OCCASIONAL_KINDS,
+  UNCHECKED_HISTORY,
+  'adapter',
+  'fault-cannot-act',
+  'serialized-transactions',
+];
+
+/** Lists the notes of the runs. Without `isVerbose`, only those that the user can act on. */
+export function listRunNotes(
+  { tally, subjects }: CampaignResult,
+  { isVerbose, hasFailed }: { readonly isVerbose: boolean; readonly hasFailed: boolean },
+): string[] {
+  const notes = (tally.notes ?? []).filter(({ kind, runs, scenario, isDetail }) => {
+    if (isVerbose) return true;
+    if (isDetail === true || (hasFailed && COVERAGE_KINDS.includes(kind))) return false;
+    const subject = subjects.find(({ document }) => document.name === scenario);
+    // The user chose neither the settings nor the faults of a suite.
+    if (subject !== undefined && isSuite(subject.document))
+      if (runsBuiltIn(subject) || kind === 'fault-cannot-act') return false;
+    return !OCCASIONAL_KINDS.includes(kind) || runs >= tally.runs / subjects.length;
+  });
+  const unchecked = isVerbose || !hasFailed ? describeUnchecked(tally) : [];
+  return [...listCampaignNotes({ ...tally, notes }), ...unchecked];
 }
 
 export function describeUnchecked(tally: CampaignResult['tally']): string[] {

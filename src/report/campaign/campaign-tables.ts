@@ -63,7 +63,10 @@ export function formatCampaignTables(result: CampaignResult, style: Style): stri
   }
   const marks = countMarks(result);
   if (marks.length > 0)
-    lines.push('', `  marks          ${marks.map(([mark, runs]) => `${mark} ${runs}`).join(', ')}`);
+    lines.push(
+      '',
+      `  marks          ${marks.map(([mark, runs]) => `${mark} (${formatCount(runs, 'run')})`).join(', ')}`,
+    );
   return lines;
 }
 
@@ -80,7 +83,7 @@ function formatPropertyCounts({ tally, subjects }: CampaignResult): string[] {
   );
   const others = rows.length - listed.length;
   const hasUnchecked = listed.some(([, { notJudged = 0 }]) => notJudged > 0);
-  const head = ['properties', 'passed', 'violated', 'inconclusive', 'not exercised'];
+  const head = ['properties (runs)', 'passed', 'violated', 'inconclusive', 'not exercised'];
   if (hasUnchecked) head.push('not checked');
   const counts = listed.map(([, verdicts], index) => {
     const { holds = 0, violated = 0, inconclusive = 0, vacuous = 0, notJudged = 0 } = verdicts;

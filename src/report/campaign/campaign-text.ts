@@ -6,7 +6,6 @@ import {
   evaluateCampaign,
   listBuckets,
   listExperimentCoverage,
-  listIncompleteSearches,
   listPlanCoverage,
   type CampaignComparison,
   type CampaignEvaluation,
@@ -24,12 +23,11 @@ import { formatExperimentCoverage } from './experiment-coverage.ts';
 import { formatHandlerCoverage } from './handler-coverage.ts';
 import { formatKnownFailures } from './known-text.ts';
 import { formatMetricTable } from './metric-summary.ts';
+import { formatScenarioLines } from './scenario-lines.ts';
 import { formatSmallRunCoverage } from './small-run-coverage.ts';
 import {
   formatCount,
-  formatNumber,
   getTextWidth,
-  paint,
   getVerdictSign,
   wrap,
   wrapAfterLabel,
@@ -46,11 +44,11 @@ const WIDTH = 100;
 
 interface CampaignTextOptions {
   readonly requireCoverage?: boolean;
-  /** Adds the tables. */
+  /** Adds the tables, the goals and every note. */
   readonly isVerbose?: boolean;
   readonly comparison?: CampaignComparison | null;
   /** Whether the campaign can be resumed. */
-  readonly hasState?: boolean;
+  readonly canResume?: boolean;
 }
 
 /** Formats the failures of a campaign, which have not been shrunk, and then its summary. */
@@ -75,8 +73,8 @@ export function formatCampaign(
 }
 
 /**
- * Formats what a campaign exercised, what it left out, and its verdict. The last line starts with
- * `N passed, N failed, N inconclusive`.
+ * Formats a line for each scenario, what was not tested, and the closing line. After a failure, the
+ * coverage is shown only with `isVerbose`.
  */
 export function formatCampaignSummary(
   result: CampaignResult,
@@ -85,79 +83,60 @@ export function formatCampaignSummary(
     requireCoverage = false,
     isVerbose = false,
     comparison = null,
-    hasState = true,
+    canResume = true,
   }: CampaignTextOptions,
 ): string[] {
   const { tally } = result;
   const outcome = evaluateCampaign(result, requireCoverage);
+  const hasFailed = outcome.verdict === 'violated' || outcome.verdict === 'nondeterministic';
+  const showsCoverage = isVerbose || !hasFailed;
   const hasRuns = result.selection === undefined || result.seedsAsked > 0;
   const lines = formatAlsoViolated(result, isVerbose);
   if (hasRuns && isVerbose) lines.push(...formatCampaignTables(result, style), '');
-  if (hasRuns)
-    lines.push(...formatCampaignCoverage(result, outcome, isVerbose, getTextWidth(style)));
-  lines.push(...formatSelection(result), ...formatPlans(result), ...formatExperiments(result));
-  lines.push(...formatSmallRunCoverage(result), ...formatMetricTable(result));
+  if (hasRuns && showsCoverage)
+    lines.push(
+      ...formatScenarioLines(result, outcome, style, isVerbose),
+      ...formatCampaignCoverage(result, outcome, isVerbose, getTextWidth(style)),
+    );
+  lines.push(...formatSelection(result));
+  if (showsCoverage)
+    lines.push(
+      ...formatPlans(result, isVerbose),
+      ...formatExperiments(result, isVerbose),
+      ...formatSmallRunCoverage(result, { isVerbose, canResume }),
+    );
+  lines.push(...formatMetricTable(result));
   if (comparison !== null && isVerbose) lines.push(...formatComparison(comparison));
-  if (outcome.missed.length > 0) {
+  if (isVerbose && outcome.missed.length > 0) {
     lines.push('', `  Coverage goals missed${requireCoverage ? '' : ' (not required)'}`);
     for (const goal of outcome.missed) lines.push(`    ${goal}`);
   }
-  lines.push(...formatHandlerCoverage(tally));
+  if (isVerbose || result.plan.errorHandlers === true) lines.push(...formatHandlerCoverage(tally));
   lines.push(...formatKnownFailures(result));
-  const notes = [...listRunNotes(result, isVerbose), ...listCampaignCaveats(result)];
+  const notes = [...listRunNotes(result, { isVerbose, hasFailed }), ...listCampaignCaveats(result)];
   if (outcome.verdict === 'passed') notes.push(...suggestSwarm(result));
-  if (notes.length > 0) lines.push('', ...formatNotes(notes, style));
-  if (outcome.reasons.length > 0) {
-    lines.push('');
-    for (const reason of outcome.reasons)
-      lines.push(
-        ...wrap(
-          `  ${formatVerdictSign(outcome.verdict, style)} ${reason}`,
-          getTextWidth(style),
-          '      ',
-        ),
-      );
-  }
-  if (outcome.verdict === 'passed' && hasRuns) lines.push('', formatPass(result, outcome, style));
-  const more = result.tally.divergenceCount - result.tally.divergences.length;
+  lines.push(...formatNotes(notes, style));
+  // The closing line must not count inconclusive runs without a reason.
+  const hidden = showsCoverage || outcome.counts.inconclusive > 0 ? [] : outcome.coverageReasons;
+  const reasons = outcome.campaignReasons.filter((reason) => !hidden.includes(reason));
+  if (reasons.length > 0) lines.push('');
+  const sign = formatVerdictSign(outcome.verdict, style);
+  for (const reason of reasons)
+    lines.push(...wrap(`  ${sign} ${reason}`, getTextWidth(style), '      '));
+  const more = tally.divergenceCount - tally.divergences.length;
   if (more > 0) lines.push(`    and ${more} more non-deterministic runs`);
-  if (result.ended !== 'complete') lines.push('', `  ${formatEndReason(result, hasState)}`);
-  lines.push('', formatOutcomeCounts(result, outcome));
-  return lines;
-}
-
-function formatPass(
-  { tally }: CampaignResult,
-  { scenarios }: CampaignEvaluation,
-  style: Style,
-): string {
-  const hasViolations = Object.values(tally.verdicts).some(
-    ({ violated }) => violated !== undefined,
-  );
-  const runs = formatCount(tally.runs, 'run');
-  const text =
-    tally.exemptions === undefined
-      ? `passed: no ${hasViolations ? 'unexpected ' : ''}violation in ${runs}`
-      : `passed: ${runs}, ${formatExcused(scenarios)}`;
-  const caveat =
-    listIncompleteSearches(tally).length > 0 ? ', but not every single fault was tried' : '';
-  return paint(style, 'green', `${getVerdictSign(style, 'holds')} ${text}${caveat}`);
-}
-
-/** Names a cause only for the runs that are known to have it. */
-function formatExcused(scenarios: CampaignEvaluation['scenarios']): string {
-  const count = (key: 'excused' | 'excusedByFaults' | 'excusedBySettings'): number =>
-    scenarios.reduce((sum, one) => sum + (one[key] ?? 0), 0);
-  const total = count('excused');
-  if (total === 0) return 'some of them excused';
-  const causes = [
-    { runs: count('excusedByFaults'), text: 'because faults broke an assumption' },
-    { runs: count('excusedBySettings'), text: 'because a setting gives up the guarantee' },
-  ].filter(({ runs }) => runs > 0);
-  const parts = causes.map(({ runs, text }) =>
-    runs === total ? ` ${text}` : `, ${formatNumber(runs)} ${text}`,
-  );
-  return `${formatNumber(total)} of them excused${parts.join('')}`;
+  if (result.ended !== 'complete') lines.push('', `  ${formatEndReason(result, canResume)}`);
+  const hint =
+    outcome.verdict === 'passed' && hasRuns && !isVerbose
+      ? '. Add -v to see what was covered.'
+      : '';
+  // A failure already ends with an empty line.
+  if (lines[0] === '') lines.shift();
+  if (lines.length > 0) lines.push('');
+  return [
+    ...lines,
+    `${formatCount(tally.runs, 'run')}: ${formatOutcomeCounts(result, outcome)}${hint}`,
+  ];
 }
 
 /** `2 passed, 0 failed, 0 inconclusive, 3 shards not run`. */
@@ -191,15 +170,16 @@ function formatVerdictSign(verdict: string, style: Style): string {
     : getVerdictSign(style, 'inconclusive');
 }
 
-function formatEndReason(result: CampaignResult, hasState: boolean): string {
+function formatEndReason(result: CampaignResult, canResume: boolean): string {
   const done = `${result.seedsDone}${result.seedsAsked === Infinity ? '' : ` of ${result.seedsAsked}`} ${nameWorkUnits(result.tally)}`;
   if (result.ended === 'time')
     return `Reached the time limit after ${done}.${formatCutOffSeeds(result)}`;
   if (result.ended === 'bail')
-    return `Stopped at the first failure after ${done}${hasState ? '; to continue, replace --bail with --resume' : ''}.`;
+    return `Stopped at the first failure after ${done}${canResume ? '; to continue, replace --bail with --resume' : ''}.`;
   if (result.ended === 'state-file')
     return `Stopped after ${done}: cannot write the state file (${result.stateError ?? ''}). Choose another file with --state, or pass --no-state.`;
-  return `Interrupted after ${done}${hasState ? '; continue with --resume' : ''}.`;
+  const advice = canResume ? '; continue with --resume' : '';
+  return `${result.ended === 'interrupted' ? 'Interrupted' : 'Stopped'} after ${done}${advice}.`;
 }
 
 /** Writes consecutive numbers as a range of `--seeds`. */
@@ -227,18 +207,31 @@ function formatSelection({ selection, seedsAsked, header }: CampaignResult): str
   return isEmptyShard ? [...lines, `    shard ${header.shard!} has none of these runs`] : lines;
 }
 
-function formatPlans({ tally, subjects, selection }: CampaignResult): string[] {
+/** A plan that the user did not ask for is shown only if some of its runs are left. */
+function formatPlans(
+  { tally, subjects, selection, plan }: CampaignResult,
+  isVerbose: boolean,
+): string[] {
   const mode = selection === undefined ? { strategy: 'systematic' } : { changed: selection.commit };
   return listPlanCoverage(tally, selection).flatMap((coverage) => {
+    if (!isVerbose && plan.strategy === 'auto' && coverage.remainingSeeds === null) return [];
     const command = formatCommand('fuzz', selectSubject({ subjects }, coverage.scenario), mode);
     return ['', ...formatPlanCoverage(coverage, command, subjects.length > 1)];
   });
 }
 
-function formatExperiments({ tally, subjects, selection }: CampaignResult): string[] {
+function formatExperiments(
+  { tally, subjects, selection, plan }: CampaignResult,
+  isVerbose: boolean,
+): string[] {
   const mode =
     selection === undefined ? { strategy: 'experiments' } : { changed: selection.commit };
   return listExperimentCoverage(tally, selection).flatMap((coverage) => {
+    const isComplete =
+      coverage.planned > 0 &&
+      coverage.covered === coverage.planned &&
+      coverage.checks.every(({ uncoveredRoutes }) => uncoveredRoutes.length === 0);
+    if (!isVerbose && plan.strategy === 'auto' && isComplete) return [];
     const command = formatCommand('fuzz', selectSubject({ subjects }, coverage.scenario), mode);
     return ['', ...formatExperimentCoverage(coverage, command, subjects.length > 1)];
   });

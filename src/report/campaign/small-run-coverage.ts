@@ -3,7 +3,7 @@ import {
   type CampaignResult,
   type SmallRunCoverage,
 } from '../../search/index.ts';
-import { formatCount, formatNumber, visible, wrapAfterLabel } from '../text/format.ts';
+import { formatCount, visible, wrapAfterLabel } from '../text/format.ts';
 
 const WIDTH = 100;
 const LABEL_WIDTH = 13;
@@ -15,13 +15,17 @@ const LIMITS =
 type Row = readonly [label: string, text: string];
 
 /** Says which part of the systematic search is complete, and which is only sampled. */
-export function formatSmallRunCoverage({ tally, plan, subjects }: CampaignResult): string[] {
+export function formatSmallRunCoverage(
+  { tally, plan, subjects }: CampaignResult,
+  { isVerbose, canResume }: { readonly isVerbose: boolean; readonly canResume: boolean },
+): string[] {
   const all = listSmallRunCoverage(tally);
   if (all.length === 0) return [];
   if (plan.strategy !== 'systematic') {
+    if (!isVerbose) return [];
     const count = all.reduce((sum, { runs }) => sum + runs.samples, 0);
     return [
-      `  small runs     ${formatNumber(count)} sampled besides the seeds (--strategy systematic enumerates them)`,
+      `  small runs     ${formatCount(count, 'run')} sampled besides the seeds (--strategy systematic enumerates them)`,
     ];
   }
   const lines = all.flatMap((coverage) => {
@@ -50,20 +54,21 @@ export function formatSmallRunCoverage({ tally, plan, subjects }: CampaignResult
       ),
     ];
   });
-  return [...lines, '', ...wrapAfterLabel('  ', LIMITS, WIDTH), ...adviseOnDepth(all)];
+  return [...lines, '', ...wrapAfterLabel('  ', LIMITS, WIDTH), ...adviseOnDepth(all, canResume)];
 }
 
-function adviseOnDepth(all: readonly SmallRunCoverage[]): string[] {
+function adviseOnDepth(all: readonly SmallRunCoverage[], canResume: boolean): string[] {
   const left = all.filter(({ completeFaults }) => completeFaults < 2);
   if (left.length === 0) return [];
   const isCutShort = left.some(
     ({ completeFaults, runs }) => completeFaults === 0 || runs.pairs > 0,
   );
+  if (isCutShort && !canResume) return [];
   return [
     '',
     isCutShort
       ? '  To continue the search, add --resume.'
-      : '  To try every pair of faults, use --depth 2 --resume, and limit it with --time.',
+      : `  To try every pair of faults, use --depth 2${canResume ? ' --resume' : ''}, and limit it with --time.`,
   ];
 }
 

@@ -11,6 +11,7 @@ import { groupBy } from '../../util/index.ts';
 import { compileDocument, type Subject, hasSmallRuns } from '../documents/document.ts';
 import type { Omission } from '../documents/omission.ts';
 import { countRemainingInLineage } from '../strategies/lineage.ts';
+import { WorkerKilledError } from '../pool/isolated-worker.ts';
 import { createPool, workerCount, type Pool } from '../pool/pool.ts';
 import type {
   KeptRun,
@@ -114,7 +115,7 @@ export interface CampaignResult {
   readonly selection?: ChangeSelection | undefined;
   readonly seedsDone: number;
   readonly seedsAsked: number;
-  readonly ended: 'complete' | 'time' | 'interrupted' | 'state-file' | 'bail';
+  readonly ended: 'complete' | 'time' | 'interrupted' | 'state-file' | 'worker-killed' | 'bail';
   readonly elapsedMs: number;
   readonly workers: number;
   /** Number of seeds that were already finished when the campaign resumed. */
@@ -517,7 +518,12 @@ class Dispatcher {
         this.#state.open();
       });
       this.#bailIfFailed();
-      const workerLoops = Array.from({ length: this.#pool.size }, () => this.#feedWorker());
+      const workerLoops = Array.from({ length: this.#pool.size }, () =>
+        this.#feedWorker().catch((error: unknown) => {
+          if (!(error instanceof WorkerKilledError)) throw error;
+          if (this.ended === 'complete') end('worker-killed');
+        }),
+      );
       await Promise.race([Promise.all(workerLoops), stopped]);
       if (this.ended === 'complete' && this.stalls.length > 0) this.ended = 'time';
       // A failure must not be lost because the earlier seeds had no time to finish.

@@ -77,7 +77,7 @@ const shardResult = z.looseObject({
     .array(z.looseObject({ kind: z.string(), name: z.string(), reason: z.string() }))
     .optional(),
   missing: z.array(z.string()).optional(),
-  ended: z.enum(['complete', 'time', 'interrupted', 'state-file', 'bail']),
+  ended: z.enum(['complete', 'time', 'interrupted', 'state-file', 'worker-killed', 'bail']),
   elapsedMs: z.number(),
   workers: z.number(),
   replacedWorkers: z.number().optional(),

@@ -8,6 +8,7 @@ import {
 import { displayName } from '../../util/index.ts';
 import type { Subject } from '../documents/document.ts';
 import type { Omission } from '../documents/omission.ts';
+import { WORKER_KILLED } from '../pool/isolated-worker.ts';
 import type { StalledRun } from '../pool/tasks.ts';
 import type { CampaignResult } from './campaign.ts';
 import { listExperimentCoverage } from './experiment-tally.ts';
@@ -35,6 +36,7 @@ const END_CAUSES: Readonly<Record<Exclude<CampaignResult['ended'], 'complete'>, 
   time: 'the time limit was reached',
   interrupted: 'the campaign was interrupted',
   'state-file': 'the state file could not be written',
+  'worker-killed': WORKER_KILLED,
   bail: 'the campaign stopped at the first failure',
 };
 

@@ -40,6 +40,8 @@ export interface CampaignEvaluation {
   readonly reasons: readonly string[];
   /** The reasons other than "N runs violate a property". */
   readonly campaignReasons: readonly string[];
+  /** Those of them that say what the runs did not exercise. @internal */
+  readonly coverageReasons: readonly string[];
   /** Coverage goals that no run reached. They affect the verdict only if coverage is required. */
   readonly missed: readonly string[];
   readonly counts: Readonly<
@@ -68,10 +70,13 @@ export function evaluateCampaign(
     : [];
   const notFound = listMissingViolations(result);
   const omissions = listOmissions(result);
-  const untested = [
-    ...omissions.filter(({ isIntended }) => isIntended !== true).map(({ reason }) => reason),
+  const coverageReasons = [
     ...(needsRuns ? describeUnexercised(result) : []),
     ...(requireCoverage ? missed.map((goal) => `coverage goal missed: ${goal}`) : []),
+  ];
+  const untested = [
+    ...omissions.filter(({ isIntended }) => isIntended !== true).map(({ reason }) => reason),
+    ...coverageReasons,
   ];
   const first = [
     ...tally.divergences,
@@ -88,6 +93,7 @@ export function evaluateCampaign(
     verdict: pickVerdict(),
     reasons: [...first, ...failed, ...rest],
     campaignReasons: [...first, ...rest],
+    coverageReasons,
     missed,
     counts: separateUntested(countOutcomes(result), tally),
     scenarios: listScenarioResults(result, {

@@ -26,6 +26,19 @@ export const OUT_OF_HEAP_CODE = 'ERR_WORKER_OUT_OF_MEMORY';
 /** V8 prints this before it aborts for lack of memory. */
 const FATAL_ALLOCATION = /out of memory|Fatal JavaScript invalid (?:size|array length)/;
 const MAX_LOG_CHARS = 16_384;
+/** These signals come from outside. A crash of Node.js itself has another one, such as SIGSEGV. */
+const KILL_SIGNALS: readonly unknown[] = ['SIGKILL', 'SIGXCPU', 'SIGTERM'];
+
+export const WORKER_KILLED =
+  'a worker process was killed, probably by a limit on CPU time or memory. Raise the limit, or use fewer workers to save memory';
+
+export class WorkerKilledError extends Error {
+  override readonly name = 'WorkerKilledError';
+
+  constructor() {
+    super(WORKER_KILLED);
+  }
+}
 
 /**
  * A worker thread in a child process. If one large allocation exceeds a thread's heap, V8 aborts
@@ -107,8 +120,7 @@ export class IsolatedWorker extends EventEmitter implements WorkerLike {
 
   #describeCrash(cause: string | number | null): Error {
     const error = new Error(`a worker process ended unexpectedly (${cause}). ${this.#log}`.trim());
-    return FATAL_ALLOCATION.test(this.#log)
-      ? Object.assign(error, { code: OUT_OF_HEAP_CODE })
-      : error;
+    if (FATAL_ALLOCATION.test(this.#log)) return Object.assign(error, { code: OUT_OF_HEAP_CODE });
+    return KILL_SIGNALS.includes(cause) ? new WorkerKilledError() : error;
   }
 }

@@ -351,7 +351,8 @@ function needsAttention(
  * seeds continue.
  */
 function addThrown(tally: Tally, scenario: string, seed: string, error: Error): void {
-  const topFrame = (error.stack ?? '').split('\n')[1]?.trim() ?? '';
+  // Node.js may put a line of source code before the message.
+  const topFrame = /^\s+(at .*)/m.exec(error.stack ?? '')?.[1] ?? '';
   if (error instanceof AmbientAccessError) {
     tally.runs += 1;
     addScenarioCounts(tally, scenario, { runs: 1 });

@@ -25,6 +25,7 @@ import {
   parseFramePlace,
   toError,
 } from '../../util/index.ts';
+import type { RunNote } from '../../sim/index.ts';
 import { listUserFrames } from '../../scenario/checks/exceptions.ts';
 import { getKernel, runtime } from '../lifecycle/service-runtime.ts';
 import { SetupError } from '../../scenario/run/setup-error.ts';
@@ -233,8 +234,12 @@ export class AdapterNode<Monitor = unknown> implements ClientProgram {
   }
 
   /** Adds a line to the summary about something that the run does not test. */
-  note(message: string): void {
-    IncarnationEnv.hostOf(this.env).simulation.limits.note({ kind: 'adapter', message });
+  note(message: string, options: Pick<RunNote, 'isDetail'> = {}): void {
+    IncarnationEnv.hostOf(this.env).simulation.limits.note({
+      kind: 'adapter',
+      message,
+      ...options,
+    });
   }
 
   /** Handles an exception that `member` threw to the suite, and returns its message. */

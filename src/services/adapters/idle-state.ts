@@ -13,6 +13,7 @@ export function createIdleState({ maxIntervals }: AdapterSettings): IdleState {
       if (!(program instanceof AdapterNode)) return [];
       program.note(
         '`state-bounded` counts only the intervals of an adapter, not its tables or files.',
+        { isDetail: true },
       );
       const maxSize = maxIntervals ?? OWN_INTERVALS + 2 * servers + keys;
       return [

@@ -221,7 +221,7 @@ function createProtocol({ definition, settings, contract, services }: Parts): Pr
       .filter((server) => !Object.hasOwn(builders, server));
     const servers = [own, programNodes, serviceNodes].find(({ length }) => length > 0)!;
     const node = new AdapterNode(settings, contract, context, servers);
-    for (const assumption of assumes) node.note(describeUntested(assumption));
+    for (const assumption of assumes) node.note(describeUntested(assumption), { isDetail: true });
     if (quorum !== 'majority' && servers.length >= MIN_SERVERS) node.note(UNTESTED_QUORUM);
     return node;
   };

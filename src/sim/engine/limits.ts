@@ -27,6 +27,8 @@ export interface RunNote {
   readonly kind: string;
   /** The text that the summary shows. */
   readonly message: string;
+  /** True if the user cannot act on it, so a campaign shows it only with `-v`. @internal */
+  readonly isDetail?: true;
 }
 
 export interface RunPosition {

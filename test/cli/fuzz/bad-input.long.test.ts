@@ -65,14 +65,14 @@ describe('a full disk', () => {
     expect(code).toBe(70);
     expect(stderr).toEqual(matchMessage('error:', '/dev/full', 'ENOSPC'));
     expect(stderr).not.toMatch(STACK_FRAME);
-    expect(stdout.trimEnd()).toMatch(/3 passed, 0 failed, 0 inconclusive$/);
+    expect(stdout.trimEnd()).toMatch(/3 passed, 0 failed, 0 inconclusive.*$/);
   });
 
   it('is reported for the JUnit file after the results are printed', async () => {
     const { code, stdout, stderr } = await fuzz('sound.yaml', '--junit', '/dev/full');
     expect(code).toBe(70);
     expect(stderr).toEqual(matchMessage('/dev/full', 'ENOSPC'));
-    expect(stdout.trimEnd()).toMatch(/3 passed, 0 failed, 0 inconclusive$/);
+    expect(stdout.trimEnd()).toMatch(/3 passed, 0 failed, 0 inconclusive.*$/);
   });
 
   it('stops the campaign if it affects the state file, which can be resumed later', (context) => {
@@ -199,6 +199,6 @@ describe('an interrupted run command', () => {
     const code = await new Promise((resolve) => child.once('close', resolve));
     expect(code).toBe(130);
     expect(stderr).toEqual(matchMessage('1 of 2'));
-    expect(stdout.trimEnd()).toMatch(/1 passed, 0 failed, 0 inconclusive$/);
+    expect(stdout.trimEnd()).toMatch(/1 passed, 0 failed, 0 inconclusive.*$/);
   });
 });

@@ -183,7 +183,7 @@ describe('splitbrain fuzz', () => {
   it('prints the counts as its last line and exits with code 0 if all runs pass', async () => {
     const { code, stdout, stderr } = await fuzz('sound.yaml', '--seeds', '10', '--no-state');
     expect(code).toBe(0);
-    expect(stdout.trimEnd().split('\n').at(-1)).toBe('10 passed, 0 failed, 0 inconclusive');
+    expect(stdout.trimEnd().split('\n').at(-1)).toContain('10 passed, 0 failed, 0 inconclusive');
     expect(stderr).toBe('');
   });
 

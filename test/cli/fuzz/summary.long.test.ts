@@ -42,13 +42,33 @@ const readJson = async (line: string) => JSON.parse((await cli(`${line} --json`)
 const TABLE = /^ {2}(properties|operations|faults|marks) /gm;
 
 describe('the summary of fuzz', () => {
-  it('has the tables only with -v, and always names what was not checked', async () => {
+  it('has the tables only with -v, and only then the checks that a built-in protocol skipped', async () => {
     const line = 'fuzz default-faults --seeds 2 -j 0 --no-state';
     const [short, long] = [(await cli(line)).stdout, (await cli(`${line} -v`)).stdout];
     expect(short.match(TABLE)).toBeNull();
     expect(long.match(TABLE)).toHaveLength(4);
-    expect(short).toMatch(/^ {2}exercised +2 runs /m);
-    expect(short).toContain('terms-settle');
+    expect(short).toMatch(/^✓ default-faults +2 runs /);
+    expect(short).not.toContain('terms-settle');
+    expect(long).toContain('terms-settle');
+  });
+
+  it('has at most 12 lines for a healthy `fuzz core`', async () => {
+    const args = 'fuzz core --seeds 5 -j 0 --no-state'.split(' ');
+    const { code, stdout, stderr } = await shop.cli(args, { env: { SPLITBRAIN_PROGRESS: '' } });
+    const lines = (stderr + stdout).trimEnd().split('\n');
+    expect(code).toBe(0);
+    // A slow machine adds a progress line after 10 s, and another after 30 s.
+    expect(stdout.trimEnd().split('\n')).toHaveLength(10);
+    expect(lines.filter((line) => line.length > 100 && stdout.includes(line))).toEqual([]);
+  });
+
+  it.each(['', ' --bail'])('has no coverage after a failure%s', async (flag) => {
+    const line = `fuzz stuck.yaml --seeds 2 -j 0 --no-state --no-shrink --no-files${flag}`;
+    const { stdout, stderr } = await shop.cli(line.split(' '), {
+      env: { SPLITBRAIN_PROGRESS: '' },
+    });
+    expect(stdout).not.toMatch(/exercised|skipped|goal/);
+    expect(stderr).not.toContain('found:');
   });
 
   it('follows each failure with its shrunk form, whose command fails too', async () => {
@@ -131,23 +151,23 @@ describe('fuzz --bail', () => {
 
 it.each([
   [
-    'because a setting gives up the guarantee',
+    'violations that its settings allow',
     `protocol: saga
 config: { undo: image, globalLocks: false, stock: 3 }
 workload: { mix: { order: 1, transfer: 1 }, keys: 1, think: [1ms, 5ms] }`,
   ],
   [
-    'because faults broke an assumption',
+    'faults that it does not claim to survive',
     `protocol: redlock
 network: { latency: 5ms }
 script: [{ at: 100ms, client: c1, do: increment, key: x }]
 faults: [{ at: 107ms, kind: clock-step, target: [n1, n2], by: 2s }]`,
   ],
-])('the summary says that runs were excused %s', async (cause, lines) => {
+])('the summary says that runs had %s', async (cause, lines) => {
   shop.write(
     'excused.yaml',
     `name: excused\ntopology: { servers: 4, clients: 4 }\nduration: 1s\n${lines}`,
   );
   const { stdout } = await cli('fuzz excused.yaml --seeds 2');
-  expect(stdout).toContain(`of them excused ${cause}`);
+  expect(stdout).toContain(` had ${cause}`);
 });
