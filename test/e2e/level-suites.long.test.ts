@@ -42,9 +42,9 @@ export const mine = defineProtocol({
 it('a stronger store passes, and the summary names the difference that it did not show', async () => {
   writeStore('strong', 'monitor');
   const { code, stdout } = await fuzz(
-    'sequential --protocol strong.mjs --seeds 85 --set workload.operations=5',
+    'sequential --protocol strong.mjs --seeds 85 --set workload.operations=5 -v',
   );
-  expect([code, stdout]).toEqual([0, expect.stringMatching(/not shown.*linearizable/)]);
+  expect([code, stdout]).toEqual([0, expect.stringMatching(/not reached.*linearizable/)]);
 });
 
 it.each([

@@ -67,6 +67,7 @@ export function merge(files: readonly string[], options: MergeOptions): number {
           requireCoverage,
           isVerbose: options.verbose === true,
           canResume: false,
+          isMerged: true,
         },
         (wanted) => shrunk.find(({ bucket }) => bucket === wanted)?.file ?? null,
       ),

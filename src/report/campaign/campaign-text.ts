@@ -49,6 +49,8 @@ interface CampaignTextOptions {
   readonly comparison?: CampaignComparison | null;
   /** Whether the campaign can be resumed. */
   readonly canResume?: boolean;
+  /** True for `merge`, which does not take the flags of `fuzz`. */
+  readonly isMerged?: boolean;
 }
 
 /** Formats the failures of a campaign, which have not been shrunk, and then its summary. */
@@ -84,6 +86,7 @@ export function formatCampaignSummary(
     isVerbose = false,
     comparison = null,
     canResume = true,
+    isMerged = false,
   }: CampaignTextOptions,
 ): string[] {
   const { tally } = result;
@@ -114,7 +117,7 @@ export function formatCampaignSummary(
   if (isVerbose || result.plan.errorHandlers === true) lines.push(...formatHandlerCoverage(tally));
   lines.push(...formatKnownFailures(result));
   const notes = [...listRunNotes(result, { isVerbose, hasFailed }), ...listCampaignCaveats(result)];
-  if (outcome.verdict === 'passed') notes.push(...suggestSwarm(result));
+  if (outcome.verdict === 'passed' && !isMerged) notes.push(...suggestSwarm(result));
   lines.push(...formatNotes(notes, style));
   // The closing line must not count inconclusive runs without a reason.
   const hidden = showsCoverage || outcome.counts.inconclusive > 0 ? [] : outcome.coverageReasons;

@@ -31,7 +31,7 @@ export function formatKnownFailures(result: CampaignResult): string[] {
       listUnseenFailures(result).map(nameUnseenFailure),
     ),
     ...formatSection(
-      'older entries, which match in any scenario and place (remove them and use --accept)',
+      'older entries, which match in any scenario and place (remove them and run `fuzz --accept`)',
       [...loose].flatMap(({ entry }) => entry ?? []),
     ),
   ];

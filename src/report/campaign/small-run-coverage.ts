@@ -63,12 +63,15 @@ function adviseOnDepth(all: readonly SmallRunCoverage[], canResume: boolean): st
   const isCutShort = left.some(
     ({ completeFaults, runs }) => completeFaults === 0 || runs.pairs > 0,
   );
-  if (isCutShort && !canResume) return [];
+  if (!canResume)
+    return isCutShort
+      ? []
+      : ['', '  To try every pair of faults, run `fuzz` with --depth 2, and limit it with --time.'];
   return [
     '',
     isCutShort
       ? '  To continue the search, add --resume.'
-      : `  To try every pair of faults, use --depth 2${canResume ? ' --resume' : ''}, and limit it with --time.`,
+      : '  To try every pair of faults, use --depth 2 --resume, and limit it with --time.',
   ];
 }
 

@@ -226,9 +226,9 @@ export class AdapterExits implements ExitRules {
   ): Fact | null {
     const { restart = 'no' } = this.#settings;
     if (findProgrammingError(error) !== undefined || GO_CRASHES.includes(error.name))
-      return fact`No restart policy allows a programming error. To search past it, use --known.`;
+      return fact`No restart policy allows a programming error. To search past it, run \`fuzz\` with --known.`;
     if (isThrown && !this.isDisturbed && !this.#needsDependency(node, error))
-      return fact`No restart policy allows an exception without a fault. To search past it, use --known.`;
+      return fact`No restart policy allows an exception without a fault. To search past it, run \`fuzz\` with --known.`;
     if (allowsRestart(restart, code, node.crashes)) return null;
     const policy = code === 0 ? 'always' : 'on-failure';
     return fact`If your deployment restarts this process every time, set adapter.restart to '${policy}'.`;

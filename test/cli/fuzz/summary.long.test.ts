@@ -55,11 +55,11 @@ describe('the summary of fuzz', () => {
   it('has at most 12 lines for a healthy `fuzz core`', async () => {
     const args = 'fuzz core --seeds 5 -j 0 --no-state'.split(' ');
     const { code, stdout, stderr } = await shop.cli(args, { env: { SPLITBRAIN_PROGRESS: '' } });
-    const lines = (stderr + stdout).trimEnd().split('\n');
+    // A slow machine prints its progress after 10 s, as in a long campaign.
+    const lines = (stderr.replaceAll(/^\d{2,} s .*\n/gm, '') + stdout).trimEnd().split('\n');
     expect(code).toBe(0);
-    // A slow machine adds a progress line after 10 s, and another after 30 s.
-    expect(stdout.trimEnd().split('\n')).toHaveLength(10);
-    expect(lines.filter((line) => line.length > 100 && stdout.includes(line))).toEqual([]);
+    expect(lines.length).toBeLessThanOrEqual(12);
+    expect(lines.filter((line) => line.length > 100)).toEqual([]);
   });
 
   it.each(['', ' --bail'])('has no coverage after a failure%s', async (flag) => {
@@ -95,7 +95,7 @@ describe('the summary of fuzz', () => {
     expect(exemptions).toContainEqual(
       expect.objectContaining({ scenario: '3pc-partition', property: 'agreement', runs: 2 }),
     );
-    const { stdout } = await cli(exempt);
+    const { stdout } = await cli(`${exempt} -v`);
     expect(stdout.replaceAll(/\s+/g, ' ')).toContain(exemptions[0].reason);
     expect(stdout).toMatch(/^ {2}\d of 2 runs/m);
   });
