@@ -66,7 +66,7 @@ describe('a signal', () => {
       'SIGINT',
     );
     expect(code).toBe(130);
-    expect(stdout).toMatch(/^\d passed, [1-8] failed, 0 inconclusive$/m);
+    expect(stdout).toMatch(/ \d passed, [1-8] failed, 0 inconclusive$/m);
     expect(stderr).toEqual(matchMessage(/interrupted/i));
   });
 });

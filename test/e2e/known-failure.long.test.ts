@@ -55,7 +55,7 @@ it('a known bug does not fail a campaign, but a new bug does, and so does its fi
   const known = await search('@seeds');
   expect(known.code).toBe(0);
   expect(known.stdout).toMatch(/shop: no-exceptions: SyntaxError .*JSON.parse.* 1 of 2 runs/);
-  expect(known.stdout).toMatch(/\n2 passed, 0 failed, 0 inconclusive\n$/);
+  expect(known.stdout).toMatch(/ 2 passed, 0 failed, 0 inconclusive.*\n$/);
 
   const other = await search('7..7', ' --json');
   expect(other.code).toBe(1);

@@ -23,8 +23,9 @@ it.each([
   'fuzz bug.yaml --seeds 3 --no-shrink --resume',
   'fuzz sound.yaml --strategy systematic --time 1s',
   'run sound.yaml --set bug=half-is-enough --set topology.servers=4 --set faults=network',
+  'replay last-failed',
   'shrink last-failed --runs 3',
-  'corpus add last-failed --no-shrink --name saved',
+  'corpus add last-failed --name saved',
 ])('the suggestions of `%s` work', async (line) => {
   const args = line.split(' ');
   const result = await shop.cliAndFollow(args);

@@ -68,7 +68,7 @@ export const neverLoses = extendProtocol('zookeeper', {
 
 it('a pinned suite in which no lock can expire passes, and names that goal', async () => {
   const { code, stdout } = await workshop.cli(
-    `fuzz redlock --set config.ttl=1m --seeds 5 -j 0 --no-state`.split(' '),
+    `fuzz redlock --set config.ttl=1m --seeds 5 -j 0 --no-state -v`.split(' '),
   );
   expect(code).toBe(0);
   expect(stdout).toContain('expired lock');

@@ -49,7 +49,7 @@ it.each([
 it('a passing campaign names its assumptions and the checks that no run exercised', async () => {
   const { code, stdout } = await cli.run(
     shell,
-    `${FUZZ} -j 0 raft --protocol own.mjs:single --set 'faults=[]'`,
+    `${FUZZ} -j 0 raft --protocol own.mjs:single --set 'faults=[]' -v`,
   );
   expect(stdout).toMatch(/ 0 faults[^]*clocks are accurate[^]*election-safety.*lead\(term\)/);
   expect(code).toBe(0);

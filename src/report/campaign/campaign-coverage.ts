@@ -86,7 +86,8 @@ function listRows({ tally }: CampaignResult): Row[] {
 /** A campaign that passes names the properties that no run decided. */
 function describeCutShort(result: CampaignResult, isVerbose: boolean): string[] {
   const rows = listRows(result).filter(({ counts }) => counts.cutShort !== undefined);
-  if (rows.length === 0) return [];
+  // The reason of an inconclusive run already says why it ended early.
+  if (rows.length === 0 || (!isVerbose && result.tally.inconclusive > 0)) return [];
   const names = [...new Set(rows.map(({ property }) => displayName(property)))];
   const runs = Math.max(...rows.map(({ counts }) => counts.cutShort!));
   const never = rows.filter(({ counts }) => countChecked(counts) === 0);

@@ -159,7 +159,7 @@ describe('a campaign', () => {
     expect([
       json['verdict'] === 'passed',
       html.verdict === 'passed',
-      text.includes('no violation'),
+      /(?:^| )✓ sound /.test(text),
       !junit.includes('<failure'),
       formatGithubAnnotations(result, false).length === 0,
     ]).toEqual(Array(5).fill(code === 0));
@@ -202,7 +202,7 @@ describe('a campaign', () => {
   it('gives each suite one line, and its own runs in JUnit', async () => {
     const line = 'fuzz core --seeds 2 -j 0 --junit junit.xml --verify-determinism 0';
     const [head] = (await cli(line)).stdout.split('\n\n');
-    expect(head!.split('\n').flatMap((row) => /^ +(\w+) +2 runs /.exec(row)?.[1] ?? [])).toEqual([
+    expect(head!.split('\n').flatMap((row) => /^✓ (\w+) +2 runs /.exec(row)?.[1] ?? [])).toEqual([
       '2pc',
       'causal',
       'leaderless',

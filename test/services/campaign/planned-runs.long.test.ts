@@ -148,7 +148,7 @@ describe('the systematic strategy', () => {
     const run = await runSeed(orders, bucket!.seed);
     expect(run.hash).toBe(bucket!.hash);
     expect(formatRun(run, PLAIN, false)[1]).toMatch(/^ +injected: \w+/);
-    const text = formatCampaign(result, PLAIN).join('\n');
+    const text = formatCampaign(result, PLAIN, { isVerbose: true }).join('\n');
     expect(text).toContain('--seed 1.p1 --expect');
     expect(text).toMatch(/Injected +\w+/);
     expect(text).toContain(`1 of ${runCount} fault points`);
