@@ -66,7 +66,8 @@ export function merge(files: readonly string[], options: MergeOptions): number {
         {
           requireCoverage,
           isVerbose: options.verbose === true,
-          hasState: false,
+          canResume: false,
+          isMerged: true,
         },
         (wanted) => shrunk.find(({ bucket }) => bucket === wanted)?.file ?? null,
       ),

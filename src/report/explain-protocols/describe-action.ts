@@ -1,18 +1,13 @@
 import { describeRequest, describeResult } from '../../history/index.ts';
 import type { OperationRequest, Outcome } from '../../protocols/index.ts';
 import { formatMarkWords, type RunResult } from '../../scenario/index.ts';
-import {
-  type FileChange,
-  CRASH_CAUSES,
-  Kind,
-  type FaultBegun,
-  type TraceRow,
-} from '../../sim/index.ts';
+import { CRASH_CAUSES, Kind, type FaultBegun, type TraceRow } from '../../sim/index.ts';
 import { type FactOrText, addToGroup, fact, phrase, type Fact } from '../../util/index.ts';
 import { createActionFact } from '../text/describe-fault.ts';
 import { formatSeconds } from '../text/format.ts';
 import type { Note } from './causal-past.ts';
 import { isRuntimeDetail, type Action } from './actions.ts';
+import { describeFileChanges, describeLosses } from './file-contents.ts';
 import {
   formatChanges,
   formatMessage,
@@ -21,12 +16,12 @@ import {
   type ValueFormat,
 } from './format-data.ts';
 import { listNodeNames } from '../trace/recorded-run.ts';
+import { isOurs } from '../text/node-fields.ts';
 
 const MAX_VALUE_LENGTH = 40;
 const MAX_TEXT_LENGTH = 80;
 const MAX_NOTES = 3;
 const MAX_SENDS = 2;
-const MAX_FILE_CHANGES = 5;
 
 /** Describes a fault or a lost message, which has no acting node. Returns null for other actions. */
 export function describeFaultAction({ trigger }: Action, result: RunResult): Fact | null {
@@ -48,12 +43,8 @@ export function describeFaultAction({ trigger }: Action, result: RunResult): Fac
     : fact`Fault: ${text}, until ${formatSeconds(endUs)}`;
 }
 
-function isOurs({ scenario: { subject } }: RunResult): boolean {
-  return subject.isBuiltIn || subject.basedOn !== undefined;
-}
-
 export function getValueFormat(result: RunResult): ValueFormat {
-  return isOurs(result) ? { names: listNodeNames(result.scenario) } : {};
+  return isOurs(result.scenario) ? { names: listNodeNames(result.scenario) } : {};
 }
 
 /**
@@ -73,7 +64,8 @@ export function describeAction(action: Action, result: RunResult, isDecisive: bo
         irregular !== undefined ||
         (trigger.kind === Kind.SYNCED && trigger.payload !== null);
   const showsChanges =
-    changes.length > 0 && (!isOurs(result) || told.length === 0 || trigger.kind === Kind.START);
+    changes.length > 0 &&
+    (!isOurs(result.scenario) || told.length === 0 || trigger.kind === Kind.START);
   // An invocation or a result repeats the fields of the client's message.
   const isOfOperation = action.effects.some(
     ({ kind }) => kind === Kind.INVOKE || kind === Kind.COMPLETE,
@@ -103,13 +95,16 @@ function describeInputs(action: Action, result: RunResult, detail: Detail): Fact
 
 /** Describes everything that the node did, apart from its messages and its state. */
 export function describeEffects(action: Action, result: RunResult): FactOrText[] {
-  const { marks, effects } = action;
+  const { marks, effects, files, trigger } = action;
+  const isFromPeer = trigger.kind === Kind.DELIVER && trigger.peer < result.scenario.servers.length;
+  const losses = describeLosses(files);
+  if (losses.length > 0) return [fact`loses power`, ...losses];
   const { markTexts = {} } = result.scenario.subject;
   // The last mark of each name has the state in which the action ended.
   const latest = marks.filter((mark) => mark === marks.findLast(({ name }) => name === mark.name));
   const printed = effects.find(({ kind }) => kind === Kind.PRINT);
   return [
-    ...describeFileChanges(action, result),
+    ...(hasRestart(result) ? describeFileChanges(files, isFromPeer) : []),
     ...latest.map(({ name, detail }) => formatMarkWords(name, detail, {}, markTexts)),
     ...listNotes(action, 'told').map(shortenValues),
     ...(printed === undefined ? [] : [shortenValues(fact`prints "${String(printed.payload)}"`)]),
@@ -130,14 +125,8 @@ function shortenValues(text: Fact): Fact {
 }
 
 /** A missing fsync shows only here. In a run without a restart, files explain nothing. */
-function describeFileChanges({ effects, trigger }: Action, { world }: RunResult): Fact[] {
-  const hasRestart = world.servers.some((id) => world.simulation.hosts[id]!.boots > 1);
-  if (trigger.kind === Kind.START || !hasRestart) return [];
-  const all = effects
-    .filter(({ kind }) => kind === Kind.FILE_CHANGE)
-    .map(({ payload }) => (payload as FileChange).brief);
-  const shown = all.length > MAX_FILE_CHANGES ? ['...', ...all.slice(-MAX_FILE_CHANGES)] : all;
-  return all.length === 0 ? [] : [fact`files: ${shown}`];
+function hasRestart({ world }: RunResult): boolean {
+  return world.servers.some((id) => world.simulation.hosts[id]!.boots > 1);
 }
 
 function describeTrigger(

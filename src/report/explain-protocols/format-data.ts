@@ -1,18 +1,12 @@
 import { Kind, type Message, type TraceRow } from '../../sim/index.ts';
 import { isMapping, omit } from '../../util/index.ts';
 import type { StateChange } from './state-changes.ts';
+import { NODE_FIELDS, toNodeNames } from '../text/node-fields.ts';
 
 /** The room for the fields of a message. `whole` shows all of them or none. */
 const FIELD_LENGTHS = { type: 0, whole: 50, brief: 45, full: 110 };
 const MAX_VALUE_LENGTH = 70;
 const MAX_CHANGES = 3;
-
-/** The fields in which the messages and records of the built-in protocols have numbers of nodes. */
-export const NODE_FIELDS: ReadonlySet<string> = new Set(
-  'ask candidateId keepFor leader leaderId learners members origin outgoing participants peers producer target votedFor voters votes'.split(
-    ' ',
-  ),
-);
 
 type Fields = Readonly<Record<string, unknown>>;
 
@@ -29,7 +23,9 @@ export function getFields(message: unknown): Fields {
   if (!isMapping(message)) return {};
   const { body, attempt } = message;
   if (!isMapping(body)) return message;
-  if (attempt === undefined || !('f' in body)) return body;
+  if (attempt === undefined) return body;
+  // The suite checks the position in the log itself.
+  if (!('f' in body)) return omit(body, 'place');
   // The type of a request to a participant names the call, which leaves only its branch.
   if (body['f'] === 'participant') return getFields(getFields(body['value'])['branch']);
   return body['value'] === null ? omit(body, 'value') : body;
@@ -52,13 +48,20 @@ export function formatMessage(
   );
   let room = FIELD_LENGTHS[detail];
   const fields = formatFields(all, format);
-  const shown = fields.filter((field) => {
+  // In a user's message, a long list must not displace the numbers that follow it.
+  const isCrowded = format.names === undefined && fields.join(' ').length > room;
+  const shown = (isCrowded ? formatFields(all.map(countItems), format) : fields).filter((field) => {
     const fits = field.length <= room;
     if (fits) room -= field.length + 1;
     return fits;
   });
   if (shown.length === 0 || (detail === 'whole' && shown.length < fields.length)) return type;
   return `${type}(${shown.join(' ')}${shown.length < fields.length ? ' ...' : ''})`;
+}
+
+function countItems([name, value]: readonly [string, unknown]): [string, unknown] {
+  const isLong = Array.isArray(value) && value.some((item) => typeof item === 'object');
+  return [name, isLong ? `[${value.length} ${value.length === 1 ? 'item' : 'items'}]` : value];
 }
 
 /** Formats changes as `term: 1 -> 2, +x: 5, -y`, where a sign marks an added or removed value. */
@@ -75,17 +78,11 @@ function formatFields(
   fields: readonly (readonly [string, unknown])[],
   format: ValueFormat,
 ): string[] {
-  const toNames = (value: unknown): unknown =>
-    Array.isArray(value)
-      ? value.map(toNames)
-      : typeof value === 'number'
-        ? (format.names?.[value] ?? value)
-        : value;
   return fields
     .filter(([, value]) => value !== undefined && value !== '')
     .map(
       ([name, value]) =>
-        `${name}=${formatValue(NODE_FIELDS.has(name) ? toNames(value) : value, format)}`,
+        `${name}=${formatValue(NODE_FIELDS.has(name) ? toNodeNames(value, format.names) : value, format)}`,
     );
 }
 

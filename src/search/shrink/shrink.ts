@@ -13,6 +13,7 @@ import {
   type PropertyResult,
   type RunResult,
   type RunSubject,
+  DETECTION_TIME,
 } from '../../scenario/index.ts';
 import type { Fault } from '../../sim/index.ts';
 import {
@@ -237,7 +238,7 @@ export function shrink(options: ShrinkOptions): ShrinkResult {
     ...collectFindings(trials, last, before),
     minimal,
     after: {
-      ...measureSize(last.document, last.result),
+      ...measureShrunkSize(last.document, last.result),
       ...(own === undefined && measureActiveSize(last, trials)),
     },
     ...(stoppedBy !== null && { stoppedBy }),
@@ -339,7 +340,7 @@ function collectFindings(
     ...collectEvidence(result, failure?.property),
     hash: result.hash,
     before,
-    after: measureSize(document, result),
+    after: measureShrunkSize(document, result),
     runs: trials.runs,
     elapsedMs: trials.elapsedMs(),
   };
@@ -360,13 +361,24 @@ function measureSize(document: ScenarioDocument, result: RunResult | null): Shri
   };
 }
 
+/** If the violation is in the final operations, which no script lists, the run needs them too. */
+function measureShrunkSize(document: ScenarioDocument, result: RunResult): ShrinkSize {
+  const { history, properties, scenario } = result;
+  const needsFinal = properties.some(
+    ({ verdict, operations }) =>
+      verdict === 'violated' &&
+      operations.some((index) => history.operation(index).invokeTimeUs >= scenario.durationUs),
+  );
+  return { ...measureSize(document, result), ...(needsFinal && { operations: history.length }) };
+}
+
 function collectEvidence(
   { properties, history }: RunResult,
   property: string | undefined,
 ): Pick<ShrinkFindings, 'because' | 'witness' | 'alsoViolated'> {
   const main = properties.find(({ name }) => name === property);
   return {
-    because: main?.because ?? [],
+    because: main?.because.filter((_, at) => main.reasons?.[at]?.kind !== DETECTION_TIME) ?? [],
     witness: main?.operations.map((index) => history.operation(index)) ?? [],
     alsoViolated: properties
       .filter((one) => one !== main && one.verdict === 'violated' && one.declared === 'holds')

@@ -6,7 +6,7 @@ import { findCausalPast } from '../../../src/report/explain-protocols/find-past.
 import { runScenario } from '../../../src/scenario/index.ts';
 import { compileDocument, readSubject } from '../../../src/search/index.ts';
 import { factText } from '../../../src/util/index.ts';
-import { NODE_FIELDS } from '../../../src/report/explain-protocols/format-data.ts';
+import { NODE_FIELDS } from '../../../src/report/text/node-fields.ts';
 import { PLAIN } from '../../../src/report/text/format.ts';
 import { formatPast } from '../../../src/report/text/past-lines.ts';
 
@@ -154,4 +154,21 @@ it('knows each field in which a message has the number of a node', () => {
     .map(([, name]) => name);
   expect(fields).toContain('leader');
   expect(fields.filter((name) => !NODE_FIELDS.has(name))).toEqual([]);
+});
+
+it('marks the step in which a stale read was served, and shows it first', () => {
+  const { past } = explain(
+    `
+protocol: raft
+config: { reads: anyLocal }
+duration: 2s
+workload: default
+faults: default
+`,
+    '2',
+  );
+  const [deciding, ...others] = past.steps.filter(({ isDeciding }) => isDeciding);
+  expect(others).toEqual([]);
+  expect(deciding.rank).toBe(0);
+  expect(factText(deciding.text)).toContain('serves a read');
 });
