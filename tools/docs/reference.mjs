@@ -93,8 +93,8 @@ function renderServers({ title, where, presets }) {
   return `## ${title}\n\nUsage: ${where}.\n\n${renderTable(['name', 'not simulated'], rows)}`;
 }
 
-function renderPresetsPage() {
-  const [servers, ...groups] = source.listPresetGroups();
+async function renderPresetsPage() {
+  const [servers, ...groups] = await source.listPresetGroups();
   return `# Presets and simulated servers
 
 The products that a scenario can name, and the features of each that are **not** simulated. A simulated server rejects an
@@ -168,7 +168,7 @@ ${renderTable(['option', 'description'], [...shared.values()])}
 
 const pages = {
   'scenario-file.md': renderScenarioPage(root, source.createSchema(), source),
-  'presets.md': renderPresetsPage(),
+  'presets.md': await renderPresetsPage(),
   'properties.md': renderPropertiesPage(),
   'cli.md': renderCommandsPage(),
 };
