@@ -9,7 +9,7 @@ import { getFields } from './format-data.ts';
 import { getWritten } from './wrong-value.ts';
 
 /** The ways in which an action can carry a value. */
-export type Channel = 'receives' | 'sends' | 'drops' | 'stores' | 'loses' | 'applies';
+export type Channel = 'receives' | 'sends' | 'drops' | 'stores' | 'loses' | 'forgets' | 'applies';
 export type CarrierTest = (action: Action, channel: Channel) => boolean;
 
 /** A number in such a field equals a written value only by chance. */
@@ -55,7 +55,10 @@ function parseLines(text: string | null): unknown[] {
   });
 }
 
-function listData({ trigger, effects, notes, files }: Action, channel: Channel): unknown[] {
+function listData(
+  { trigger, effects, notes, files, changes }: Action,
+  channel: Channel,
+): unknown[] {
   const ofNotes = (wanted: string): unknown[] =>
     notes.filter(({ role }) => role === wanted).map(({ data }) => data);
   switch (channel) {
@@ -73,9 +76,14 @@ function listData({ trigger, effects, notes, files }: Action, channel: Channel):
         .flat()
         .filter((value) => typeof value === 'string');
     case 'stores':
-      return files.map((act) =>
-        act.kind === 'change' ? [act.file, parseLines(decodeText(act.bytes))] : [],
-      );
+      return [
+        files.map((act) =>
+          act.kind === 'change' ? [act.file, parseLines(decodeText(act.bytes))] : [],
+        ),
+        changes.map(({ path, after }) => ({ [path.at(-1)!]: after })),
+      ];
+    case 'forgets':
+      return changes.map(({ path, before }) => ({ [path.at(-1)!]: before }));
     case 'loses':
       return files.map((act) =>
         act.kind === 'loss' ? parseLines(decodeText(getLostBytes(act))) : [],

@@ -1,6 +1,7 @@
 // Follows a wrong value back through users' code, which has no correct version to compare with:
 // who received it, who stored it, and where it was lost.
 
+import type { Operation } from '../../history/index.ts';
 import { Kind, type Message } from '../../sim/index.ts';
 import { groupBy } from '../../util/index.ts';
 import type { Action } from './actions.ts';
@@ -85,11 +86,19 @@ export function followValue(
   // An unsynced write may be lost without harm, unless someone was told of it.
   const harmful = lost.findLast((loss) => relied.includes(loss));
   const findDeciding = (): Action | undefined => {
-    if (subject === undefined) return last;
+    // A user's invariant may notice a mistake long after it was made.
+    if (subject === undefined)
+      return last?.effects.some(({ kind }) => kind === Kind.CRASH) === true ? last : undefined;
     if (subject.kind === 'lock') return findRelease(mentioned, focus, serverCount);
     if (subject.kind === 'transaction') return relied.at(-1)?.action;
     if (harmful !== undefined && (isEntry || wrong.missed !== undefined)) return harmful.action;
-    return findLateOverwrite(actions, wrong, response) ?? (isDivergence ? undefined : response);
+    const reset = atEnd.findLast(
+      (action) =>
+        wrong.missed !== undefined && tests[0]!(action, 'forgets') && !tests[0]!(action, 'stores'),
+    );
+    return (
+      reset ?? findLateOverwrite(actions, wrong, response) ?? (isDivergence ? undefined : response)
+    );
   };
   const atEnd = actions.filter(
     ({ trigger, row }) => trigger.node === end?.trigger.node && row < end.row,
@@ -117,12 +126,35 @@ export function followValue(
       ...held.slice(0, MAX_AT_END),
       ...paths.flatMap(({ commit }) => commit),
       ...errors.slice(-1),
+      ...listWork(actions, wrong.missed, serverCount)
+        .filter(({ effects }) =>
+          effects.some(({ kind, peer }) => kind === Kind.SEND && peer >= serverCount),
+        )
+        .slice(-1),
+      ...listWork(actions, isDivergence ? undefined : wrong.observer, serverCount)
+        .slice(-MAX_AT_END - 1)
+        .reverse(),
       ...listWins(atEnd).slice(-1),
       ...atEnd.filter(isRestore).slice(-1),
       ...paths.flatMap(({ spread }) => spread),
     ],
     isComplete: paths.length > 0 && paths.every(({ isFollowed }) => isFollowed),
   };
+}
+
+/** Lists what the servers did for an operation before its client had the result. */
+function listWork(
+  actions: readonly Action[],
+  operation: Operation | undefined,
+  serverCount: number,
+): Action[] {
+  if (operation === undefined) return [];
+  return actions.filter(
+    ({ operations, trigger }) =>
+      operations.has(operation.index) &&
+      trigger.node < serverCount &&
+      trigger.timeUs <= operation.completeTimeUs,
+  );
 }
 
 /** Lists the vote by which the node of an action had last become the leader, and that win. */
@@ -140,11 +172,8 @@ function listLastOfEachKind(
   serverCount: number,
 ): Action[] {
   const own = actions.filter(
-    ({ trigger }) =>
-      trigger.node >= 0 &&
-      trigger.node < serverCount &&
-      trigger.kind !== Kind.DROP &&
-      trigger.kind !== Kind.FAULT_START,
+    ({ trigger: { node, kind } }) =>
+      node < serverCount && ![Kind.DROP, Kind.FAULT_START, Kind.START, Kind.CRASH].includes(kind),
   );
   const isInvolved = ({ trigger }: Action): boolean =>
     nodes.includes(trigger.node) || nodes.includes(trigger.peer);

@@ -24,7 +24,7 @@ const GRANTS = [
   ['cause', 9],
   // A diagram shows the faults too.
   ['diagram', 26],
-  ['witness', 8],
+  ['witness', 9],
   ['faults', 4],
   ['steps', 18],
   ['evidence', 5],

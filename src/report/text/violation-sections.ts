@@ -1,5 +1,6 @@
 import { DETECTION_TIME } from '../../scenario/index.ts';
 import { splitExplanation, type Explanation } from '../explanation.ts';
+import { MAX_WITNESS } from '../explain-protocols/wrong-value.ts';
 import { drawExperiment } from './experiment-table.ts';
 import { getTextWidth, wrapMessage, type Style } from './format.ts';
 import { formatDecidingStep, formatPast } from './past-lines.ts';
@@ -32,6 +33,8 @@ export function listViolationSections(
   // The last step shows when it happened.
   const untimed = past && violation.reasons?.filter(({ kind }) => kind !== DETECTION_TIME);
   const reasons = listReasons({ ...violation, ...(untimed && { reasons: untimed }) }, style);
+  // The operations of a long counterexample, such as a sum, say less than its reasons do.
+  const isLong = witness.length > MAX_WITNESS;
   const [first, ...rest] = reasons;
   const why = first && { lines: ['', '  Why no valid order exists:', ...first.lines] };
   return [
@@ -40,8 +43,8 @@ export function listViolationSections(
     ...(witness.length <= 1
       ? [createSection('evidence', [...witness, ...reasons], [''])]
       : [
-          createSection('witness', witness, ['']),
-          createSection('proof', why === undefined ? [] : [why, ...rest]),
+          createSection(isLong ? 'notes' : 'witness', witness, ['']),
+          createSection(isLong ? 'evidence' : 'proof', why === undefined ? [] : [why, ...rest]),
         ]),
     {
       role: 'steps',

@@ -8,7 +8,7 @@ import { compileDocument, readSubject } from '../../../src/search/index.ts';
 import { factText } from '../../../src/util/index.ts';
 import { NODE_FIELDS } from '../../../src/report/text/node-fields.ts';
 import { PLAIN } from '../../../src/report/text/format.ts';
-import { formatPast } from '../../../src/report/text/past-lines.ts';
+import { formatDecidingStep } from '../../../src/report/text/past-lines.ts';
 
 function explain(yaml: string, seed = '1') {
   const scenario = compileDocument(readSubject(yaml, 'past.yaml'));
@@ -114,7 +114,7 @@ describe('the comparison with the correct code', () => {
     expect(factText(step.departure.shared)).toMatch(input);
     expect(factText(step.departure.correct)).toMatch(omitted);
     expect(factText(step.departure.actual)).not.toMatch(omitted);
-    expect(formatPast(past, PLAIN, 10).join('\n')).toMatch(omitted);
+    expect(formatDecidingStep(past, PLAIN).join('\n')).toMatch(omitted);
   });
 
   it('shows a write to disk that is left out, long before it matters', () => {

@@ -3,7 +3,7 @@ import { expect, it } from 'vitest';
 import { replayStory, toFailedRun } from '../../../src/report/replay-story.ts';
 import { splitExplanation } from '../../../src/report/explanation.ts';
 import { factText } from '../../../src/util/index.ts';
-import { runOperations, writeAdapter } from './run-adapter.ts';
+import { runOperations, writeAdapter } from './operations.ts';
 
 const UNSYNCED_STORE = `
 import fs from 'node:fs';
