@@ -80,7 +80,13 @@ export function findCausalPast(
   const wrong = findWrongValue(history, property.operations);
   const response = wrong.observer && findResponse(all, wrong.observer.index, result);
   const mentioned = listCitedActions(all, property, focus, result);
-  const clues = { wrong, response, mentioned, isDivergence: property.name === CONVERGENCE };
+  const clues = {
+    wrong,
+    response,
+    mentioned,
+    isDivergence: property.name === CONVERGENCE,
+    isOpaque: scenario.subject.isOpaque === true,
+  };
   const trail = isOurs(scenario)
     ? undefined
     : followValue(all, focus, clues, scenario.servers.length);

@@ -40,13 +40,15 @@ interface Clues {
   readonly mentioned: readonly Action[];
   /** Whether replicas failed to converge, which is no fault of the read that shows it. */
   readonly isDivergence: boolean;
+  /** Whether the state of the nodes is hidden, so that only their messages can explain a stall. */
+  readonly isOpaque: boolean;
 }
 
 /** @guess Chooses the steps to show. */
 export function followValue(
   all: readonly Action[],
   focus: Focus,
-  { wrong, response, mentioned, isDivergence }: Clues,
+  { wrong, response, mentioned, isDivergence, isOpaque }: Clues,
   serverCount: number,
 ): Trail {
   const { subject, quoted, last } = focus;
@@ -77,11 +79,15 @@ export function followValue(
       (subject === undefined && action.trigger.node === last?.trigger.node),
   );
   const paths = tests.map((test) => listPath(actions, test, end?.trigger.node, serverCount));
-  if (tests.length === 0 && (last === undefined || isDivergence))
+  const isAboutOne = subject?.kind === 'lock' || subject?.kind === 'transaction';
+  if (isOpaque && !isAboutOne && tests.length === 0 && (last === undefined || isDivergence))
     return {
       deciding: undefined,
-      actions: listLastOfEachKind(actions, end?.nodes ?? focus.nodes, serverCount),
-      isComplete: true,
+      actions: [
+        ...mentioned,
+        ...listLastOfEachKind(actions, end?.nodes ?? focus.nodes, serverCount),
+      ],
+      isComplete: isDivergence || mentioned.length === 0,
     };
   // An unsynced write may be lost without harm, unless someone was told of it.
   const harmful = lost.findLast((loss) => relied.includes(loss));

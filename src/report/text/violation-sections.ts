@@ -1,4 +1,3 @@
-import { DETECTION_TIME } from '../../scenario/index.ts';
 import { splitExplanation, type Explanation } from '../explanation.ts';
 import { MAX_WITNESS } from '../explain-protocols/wrong-value.ts';
 import { drawExperiment } from './experiment-table.ts';
@@ -30,9 +29,7 @@ export function listViolationSections(
       createSection('cause', listReasons({ because: [], ...experiment }, style), ['']),
     ];
   const deciding = past === undefined ? [] : formatDecidingStep(past, style);
-  // The last step shows when it happened.
-  const untimed = past && violation.reasons?.filter(({ kind }) => kind !== DETECTION_TIME);
-  const reasons = listReasons({ ...violation, ...(untimed && { reasons: untimed }) }, style);
+  const reasons = listReasons(violation, style);
   // The operations of a long counterexample, such as a sum, say less than its reasons do.
   const isLong = witness.length > MAX_WITNESS;
   const [first, ...rest] = reasons;

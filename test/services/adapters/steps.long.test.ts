@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 
 import { replayStory, toFailedRun } from '../../../src/report/replay-story.ts';
-import { splitExplanation } from '../../../src/report/explanation.ts';
+import { onNextMacrotask } from '../../../src/sim/engine/promise-jobs.ts';
 import { factText } from '../../../src/util/index.ts';
 import { runOperations, writeAdapter } from './operations.ts';
 
@@ -23,7 +23,7 @@ it('follows a lost write to the power loss that took it', async () => {
       faults: [{ at: '500ms', kind: 'power-loss', target: 'n1', for: '10ms' }],
     },
   );
-  const { steps } = splitExplanation(replayStory(toFailedRun(result, { seed: '1' }))).past!;
+  const { steps } = await onNextMacrotask(() => replayStory(toFailedRun(result, { seed: '1' })));
   const deciding = steps.filter(({ isDeciding }) => isDeciding);
   expect(deciding.map(({ timeUs, nodes }) => [timeUs, nodes])).toEqual([[500_000, ['n1']]]);
   expect(steps.filter(({ faultId }) => faultId !== undefined)).toHaveLength(1);
