@@ -58,7 +58,7 @@ export function describeSkipped(omissions: readonly Omission[]): string[] {
   );
 }
 
-/** Notes about a gap that some runs have by chance. */
+/** Notes about a gap that depends on the seed. */
 const OCCASIONAL_KINDS: readonly string[] = [UNTESTED_HISTORY, 'unchecked-writes'];
 
 /** Notes that say only what was not tested, so they cannot help to understand a failure. */
