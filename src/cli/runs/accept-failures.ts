@@ -60,7 +60,7 @@ function saveIfNew(
 
 const SECONDARY = '   (in any kind, after a known violation)';
 
-export function formatAccepted(entries: readonly SavedEntry[]): string[] {
+export function formatAccepted(entries: readonly SavedEntry[], isInterrupted: boolean): string[] {
   const lines = entries.flatMap(({ file, violations }) => [
     `accepted ${file}`,
     ...violations.map(
@@ -68,5 +68,9 @@ export function formatAccepted(entries: readonly SavedEntry[]): string[] {
         `  ${visible(formatIdentity(violation))}${violation.isSecondary ? SECONDARY : ''}`,
     ),
   ]);
-  return [...(entries.length === 0 ? ['no failure was accepted'] : lines), ''];
+  return [
+    ...(entries.length === 0 ? ['no failure was accepted'] : lines),
+    ...(isInterrupted ? ['To accept the remaining failures, run the same command again.'] : []),
+    '',
+  ];
 }

@@ -133,10 +133,7 @@ function listSkippedChecks(
     Object.keys(result.tally.operations).length === 0 &&
     isOnlyServices([...new Set(listRows(result).map(({ property }) => property))]);
   return [
-    [
-      'skipped',
-      describeRows(result, never, 'not checked in any run (`splitbrain run -v` shows why)'),
-    ],
+    ['skipped', describeRows(result, never, 'not checked in any run (`run -v` shows why)')],
     ['not checked', hasOnlyServiceChecks ? ['responses: the clients do not call `record()`'] : []],
   ];
 }

@@ -28,7 +28,7 @@ export function formatExperimentCoverage(
   if (notCarriedOut.length > 0) {
     const more = notCarriedOut.length > MAX_NAMED_EXPERIMENTS ? ', ...' : '';
     const names = notCarriedOut.slice(0, MAX_NAMED_EXPERIMENTS).join(', ') + more;
-    const text = `${notCarriedOut.length} could not be carried out (${names}); \`splitbrain run --seed ${notCarriedOut[0]!}\` shows why`;
+    const text = `${notCarriedOut.length} could not be carried out (${names}); \`run --seed ${notCarriedOut[0]!}\` shows why`;
     lines.push(...wrapAfterLabel('    ', text, WIDTH));
   }
   for (const { check, uncoveredRoutes: routes } of checks)

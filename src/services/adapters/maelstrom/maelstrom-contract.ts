@@ -99,7 +99,7 @@ export function createMaelstromContract(settings: AdapterSettings): Contract<Mae
     }),
     startServer: async (node) => {
       if (options.keepsState !== true) node.note(UNTESTED_RESTARTS);
-      if (options.faults !== 'all') node.note(UNTESTED_FAULTS);
+      if (options.faults !== 'all' && node.context.servers.length > 1) node.note(UNTESTED_FAULTS);
       await startReplica(node, { term: null }, {}, []);
     },
     startClient: (node) =>
