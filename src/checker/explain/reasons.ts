@@ -160,7 +160,7 @@ export class Reasons {
     const elsewhere = writers.length === 0 ? this.#findWriteOfOtherKey(op, seen) : undefined;
     if (elsewhere !== undefined)
       return because(
-        'found what nobody put',
+        'found in another key',
         fact`${id} saw ${text}, which no operation wrote to this key. ${this.#id(elsewhere.index)} wrote it to ${String(elsewhere.key)}.`,
       );
     return writers.length === 0

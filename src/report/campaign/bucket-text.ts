@@ -58,7 +58,7 @@ export function listBucketSections(
   const head = `${getVerdictSign(style, 'violated')} ${bucket.scenario}: ${formatFailureName(formatSignature(bucket), bucket)}`;
   // The prefix of numbered nodes, as in n1 and c1, is not a place.
   const isPrefix = bucket.place?.service?.length === 1;
-  const place = formatPlace(isPrefix ? omit(bucket.place!, 'service') : (bucket.place ?? {}));
+  const place = formatPlace(isPrefix ? omit(bucket.place, 'service') : (bucket.place ?? {}));
   const runs = subjects.length === 1 ? tally.runs : countRuns(tally, bucket.scenario);
   const facts = `${bucket.count} of ${runs} runs   shortest: seed ${bucket.seed}, trace ${bucket.hash.slice(0, 8)}`;
   const label = (name: string, text = ''): string[] =>

@@ -12,7 +12,7 @@ import { getWritten } from './wrong-value.ts';
 export type Channel = 'receives' | 'sends' | 'drops' | 'stores' | 'loses' | 'forgets' | 'applies';
 export type CarrierTest = (action: Action, channel: Channel) => boolean;
 
-/** A number in such a field equals a written value only by chance. */
+/** A number in such a field equals a written value only by coincidence. */
 const COUNTER =
   /term|index|seq|commit|reply|version|time|key|place|epoch|ballot|slot|code|(?:^|_)id$|^\$/i;
 

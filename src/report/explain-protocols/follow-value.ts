@@ -63,6 +63,7 @@ export function followValue(
       actions: [
         ...votes,
         ...listRestart(actions, second),
+        ...listBetweenVotes(actions, votes, second),
         ...explainLosses(own.slice(-1), actions),
       ],
       isComplete: false,
@@ -89,7 +90,7 @@ export function followValue(
       ],
       isComplete: isDivergence || mentioned.length === 0,
     };
-  // An unsynced write may be lost without harm, unless someone was told of it.
+  // An unsynced write may be lost without harm, unless the node had acknowledged it.
   const harmful = lost.findLast((loss) => relied.includes(loss));
   const findDeciding = (): Action | undefined => {
     // A user's invariant may notice a mistake long after it was made.
@@ -146,6 +147,26 @@ export function followValue(
     ],
     isComplete: paths.length > 0 && paths.every(({ isFollowed }) => isFollowed),
   };
+}
+
+/** Whatever made a node forget its first vote happened to it before the second. */
+function listBetweenVotes(
+  actions: readonly Action[],
+  votes: readonly Action[],
+  second: Action | undefined,
+): Action[] {
+  const isOwn = ({ trigger }: Action): boolean => trigger.node === second?.trigger.node;
+  const firstRow = Math.min(...votes.filter(isOwn).map(({ row }) => row));
+  return actions
+    .filter(
+      (one) =>
+        isOwn(one) &&
+        one.row > firstRow &&
+        one.row < second!.row &&
+        one.trigger.kind === Kind.DELIVER &&
+        one.operations.size === 0,
+    )
+    .slice(-2);
 }
 
 /** Lists what the servers did for an operation before its client had the result. */
@@ -256,9 +277,9 @@ function explainLosses(losses: readonly Loss[], actions: readonly Action[]): Act
 
 /** The way of one value through the servers. */
 interface Path {
-  /** Where it entered, and was first stored or passed on. */
+  /** The actions in which it entered, and was first stored or passed on. */
   readonly main: readonly Action[];
-  /** Where it was first applied. */
+  /** The action that first applied it. */
   readonly commit: readonly Action[];
   /** How it reached the other servers, or did not. */
   readonly spread: readonly Action[];

@@ -104,8 +104,9 @@ function isAside(
   subject: ViolationSubject | undefined,
   cited: readonly Action[],
 ): boolean {
-  if (subject?.kind !== 'operations' || isFault(action) || action.trigger.kind === Kind.START)
-    return false;
+  if (isFault(action) || action.trigger.kind === Kind.START) return false;
+  if (subject?.kind === 'election') return action.operations.size > 0;
+  if (subject?.kind !== 'operations') return false;
   return (
     action.operations.size > 0 ||
     cited.every(({ row, trigger }) => trigger.kind === Kind.FAULT_START || action.row < row)

@@ -29,7 +29,7 @@ export function findWrongValue(history: History, indexes: readonly number[]): Wr
     observers
       .map((one) => [one, findMissed(one, listWrites(one), witness, since)] as const)
       .find(([, write]) => write !== undefined);
-  // Of two concurrent writes, the one that completed later is probably the newer one.
+  // If two writes are concurrent, the one that completed later is probably the newer one.
   const stale = findStale('invoke') ?? findStale('complete');
   const reads = observers.filter(({ f }) => f === 'read' || f === 'cas');
   const [observer, missed] = stale ?? [reads.length === 1 ? reads[0] : undefined, undefined];

@@ -173,9 +173,9 @@ const findReplica = (program: NodeProgram): Replica | undefined =>
 
 export function readReplicaLane(program: NodeProgram): LaneState | null {
   const replica = findReplica(program);
-  if (replica === undefined) return null;
+  if (replica === undefined || !(program instanceof AdapterNode)) return null;
   const { term, isLeader = term !== null } = replica;
-  const { context } = IncarnationEnv.hostOf((program as AdapterNode).env).simulation;
+  const { context } = IncarnationEnv.hostOf(program.env).simulation;
   const hasRoles = replica.isLeader !== undefined || context.get(HAS_LEADERS) === true;
   if (!hasRoles)
     return { tone: 'rest', role: 'up', label: '', fields: omit({ ...replica }, 'term') };
