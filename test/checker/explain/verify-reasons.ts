@@ -68,6 +68,8 @@ function isTrue(reason: Fact, history: History, object: LiveObject): boolean | u
     );
   }
   if (kind === 'found what nobody put') return sees(a, value) && writers(false).length === 0;
+  if (kind === 'found in another key')
+    return sees(a, value) && puts(b) === value && b.key !== a.key;
   if (kind === 'found too late') return writers(false).length > 3;
   if (kind === 'found what failed')
     return (
