@@ -102,7 +102,10 @@ export function describeEffects(action: Action, result: RunResult): FactOrText[]
   const { markTexts = {} } = result.scenario.subject;
   // The last mark of each name has the state in which the action ended.
   const latest = marks.filter((mark) => mark === marks.findLast(({ name }) => name === mark.name));
-  const printed = effects.find(({ kind }) => kind === Kind.PRINT);
+  // A line that is addressed to splitbrain only repeats a mark.
+  const printed = effects.find(
+    ({ kind, payload }) => kind === Kind.PRINT && !String(payload).startsWith('splitbrain:'),
+  );
   return [
     ...(hasRestart(result) ? describeFileChanges(files, isFromPeer) : []),
     ...latest.map(({ name, detail }) => formatMarkWords(name, detail, {}, markTexts)),

@@ -77,7 +77,10 @@ export function findCausalPast(
   // The runs may have parted long ago. The bug then probably acted again in an action of that shape.
   const shape = departure && getShape(departure.action);
   const repetition = departure && last && actions.findLast((action) => getShape(action) === shape);
-  const wrong = findWrongValue(history, property.operations);
+  const wrong = findWrongValue(
+    history,
+    property.operations.length > 0 ? property.operations : listRejected(last, property, result),
+  );
   const response = wrong.observer && findResponse(all, wrong.observer.index, result);
   const mentioned = listCitedActions(all, property, focus, result);
   const clues = {
@@ -131,6 +134,18 @@ export function findCausalPast(
     steps: createSteps({ cited, ranked, departure, deciding }, focus, result),
     faults: [...new Set([...rankedFaults, ...faults.map(({ fault }) => fault.id).reverse()])],
   };
+}
+
+/** Lists the operation whose reply an adapter's monitor has rejected, without checking the history. */
+function listRejected(
+  last: Action | undefined,
+  { subject }: PropertyResult,
+  { scenario }: RunResult,
+): number[] {
+  const isReply = last?.effects.some(({ kind }) => kind === Kind.COMPLETE) === true;
+  return isReply && subject === undefined && scenario.subject.isOpaque === true
+    ? [...last.operations].slice(0, 1)
+    : [];
 }
 
 /** A bug may act on another lock or transaction first. If the runs then part, only that is known. */

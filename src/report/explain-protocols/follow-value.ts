@@ -95,7 +95,7 @@ export function followValue(
   const findDeciding = (): Action | undefined => {
     // A user's invariant may notice a mistake long after it was made.
     if (subject === undefined)
-      return last?.effects.some(({ kind }) => kind === Kind.CRASH) === true ? last : undefined;
+      return last?.effects.some(({ kind }) => kind === Kind.CRASH) === true ? last : response;
     if (subject.kind === 'lock') return findRelease(mentioned, focus, serverCount);
     if (subject.kind === 'transaction') return relied.at(-1)?.action;
     if (harmful !== undefined && (isEntry || wrong.missed !== undefined)) return harmful.action;

@@ -38,7 +38,14 @@ export function findWrongValue(history: History, indexes: readonly number[]): Wr
   );
   const cited =
     witness.length > MAX_WITNESS ? [] : witness.filter(({ f }) => f !== 'read').reverse();
-  const writes = missed === undefined ? new Set([...cited, ...seen]) : [missed];
+  // A failed cas shows no value, but it should have seen the latest write.
+  const latest =
+    observer?.status === 'fail'
+      ? listWrites(observer)
+          .filter(({ status, complete }) => status === 'ok' && complete < observer.invoke)
+          .slice(-1)
+      : [];
+  const writes = missed === undefined ? new Set([...latest, ...cited, ...seen]) : [missed];
   const source = observer && all.findLast((write) => getWritten(write) === getSeen(observer));
   return { observer, missed, seen: source, writes: [...writes].slice(0, MAX_WRITES) };
 }
