@@ -4,7 +4,7 @@ import type { FileAct } from '../../sim/index.ts';
 import { fact, type Fact } from '../../util/index.ts';
 import { shorten } from './format-data.ts';
 
-export type FileLoss = Extract<FileAct, { kind: 'loss' }>;
+type FileLoss = Extract<FileAct, { kind: 'loss' }>;
 
 const MAX_CONTENT_LENGTH = 56;
 /** The message that a step receives already shows what it stores. */

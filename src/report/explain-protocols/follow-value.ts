@@ -10,7 +10,7 @@ import { findSecondVote, listVotes, listWins } from './elections.ts';
 import { getShape, type Focus } from './select-actions.ts';
 import type { WrongValue } from './wrong-value.ts';
 
-export interface Trail {
+interface Trail {
   readonly deciding: Action | undefined;
   /** The most telling first. */
   readonly actions: readonly Action[];
