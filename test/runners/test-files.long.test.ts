@@ -71,7 +71,7 @@ const afterRun = (code: string): string =>
 it.each([
   [
     0,
-    'no violation',
+    '2 passed, 0 failed',
     `let limit; beforeEach(() => { limit = 5; return () => { limit = 0; }; }); check('t', () => limit);`,
   ],
   [0, 'other', `check('other', () => 0); describe.only('d', () => { ${PASSES} });`],
