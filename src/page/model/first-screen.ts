@@ -40,5 +40,7 @@ export function chooseFirstScreen(run: OpenRun): FirstScreen | null {
   // The state of the nodes is unknown, so the picture is of the operations that the clients saw.
   const pictures = listPictures({ run, runs: [run], topics: [] });
   const picture = pictures.find(({ kind }) => kind === 'history');
-  return { ...shown, picture, pictured: undefined };
+  // Without any picture, the text of the run is shown, which has the other steps.
+  const own = picture === undefined && deciding === undefined ? [] : shown.steps;
+  return { steps: own, stepsUs, picture, pictured: undefined };
 }

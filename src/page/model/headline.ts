@@ -62,6 +62,7 @@ function describeResult(reported: PropertyData, head: RunHead): string {
   return capitalizeUnlessName(text, [
     ...head.nodes.map(({ name }) => name),
     ...head.faults.map(({ id }) => id),
+    ...new Set(head.operations.flatMap(({ key }) => (typeof key === 'string' ? key : []))),
   ]);
 }
 

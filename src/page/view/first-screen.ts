@@ -30,6 +30,7 @@ export function mountFirstScreen(store: Store, copy: (text: string) => void): vo
       screen = chooseFirstScreen(run);
       drawnWidthPx = 0;
       element.hidden = screen === null;
+      element.classList.toggle('has-picture', screen?.picture !== undefined);
       replace(host);
       replace(element, ...(screen?.steps ?? []).map(renderStep), host);
       mountNextActions(store, copy);

@@ -70,10 +70,14 @@ export function findCausalPast(
     last,
   };
   const isUnrelated = createUnrelatedTest(actions, focus, history);
-  const departure = chooseDeparture(
-    listDepartures(result, property.name, all),
-    (action) => cone.has(action.row) && !isUnrelated(action),
-  );
+  const isRelated = (action: Action): boolean => cone.has(action.row) && !isUnrelated(action);
+  const departure = chooseDeparture(listDepartures(result, property.name, all), isRelated);
+  // A bug that already changes the start-up, or another key, has not decided anything there.
+  const firstRequest = all.find(({ operations }) => operations.size > 0);
+  const isDecisive =
+    departure !== undefined &&
+    isRelated(departure.action) &&
+    departure.action.row >= (firstRequest?.row ?? 0);
   // The runs may have parted long ago. The bug then probably acted again in an action of that shape.
   const shape = departure && getShape(departure.action);
   const repetition = departure && last && actions.findLast((action) => getShape(action) === shape);
@@ -95,7 +99,11 @@ export function findCausalPast(
     : followValue(all, focus, clues, scenario.servers.length);
   const deciding =
     trail === undefined
-      ? (departure?.action ?? (property.operations.length > 0 ? response : last))
+      ? isDecisive
+        ? departure.action
+        : property.operations.length > 0
+          ? response
+          : last
       : trail.deciding;
   const starts = actions.filter(({ trigger }) => trigger.kind === Kind.FAULT_START);
   // The table of operations already shows what the clients saw.

@@ -1,4 +1,4 @@
-import type { History } from '../../history/index.ts';
+import { FAIL, type History } from '../../history/index.ts';
 import type { ViolationSubject } from '../../protocols/index.ts';
 import { Kind, type FaultBegun, type Message } from '../../sim/index.ts';
 import { groupBy, addToGroup, isMapping } from '../../util/index.ts';
@@ -46,6 +46,7 @@ export function rankActions(
     const worksForIt = [...action.operations].some((index) => operations.has(index));
     if (!worksForIt && !chain.includes(action) && isUnrelated(action)) return [];
     const isLinked = chain.includes(action) || causes.has(action);
+    if (!isLinked && subject?.kind === 'lock' && isIdleAttempt(action, nodes, history)) return [];
     if (!isLinked && !worksForIt && isAside(action, subject, cited)) return [];
     if (!isLinked && isNoise(action, worksForIt || about.has(action), subject)) return [];
     const isRoutine = [Kind.SYNCED, Kind.TIMER, Kind.WAKE].includes(action.trigger.kind);
@@ -111,6 +112,15 @@ function isAside(
     action.operations.size > 0 ||
     cited.every(({ row, trigger }) => trigger.kind === Kind.FAULT_START || action.row < row)
   );
+}
+
+/** Whether it belongs to an attempt that did not get the lock, or only starts that of a bystander. */
+function isIdleAttempt(action: Action, nodes: readonly number[], { columns }: History): boolean {
+  const { operations, effects, trigger } = action;
+  if (operations.size === 0 || isFault(action)) return false;
+  if (!nodes.includes(trigger.node) && effects.some(({ kind }) => kind === Kind.INVOKE))
+    return true;
+  return [...operations].every((index) => columns.status[index] === FAIL);
 }
 
 /** Returns a test for the attempts to lock that ended before those of the violation began. */
