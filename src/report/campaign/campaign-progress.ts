@@ -23,9 +23,13 @@ export function formatProgressLine({
 }: CampaignProgress): string {
   const fraction = total === Infinity ? '' : ` / ${total}`;
   const kinds = Object.keys(tally.buckets).length;
+  const failures =
+    kinds === 0
+      ? '0 failures'
+      : `${formatCount(kinds, 'distinct failure')} in ${formatCount(tally.failed, 'run')}`;
   return (
     `${(elapsedMs / 1_000).toFixed(0)} s   ${done}${fraction} ${nameWorkUnits(tally)}   ${formatRate(done, elapsedMs)}/s   ` +
-    `${workers} ${workers === 1 ? 'worker' : 'workers'}   ${formatCount(kinds, 'distinct failure')} in ${formatCount(tally.failed, 'run')}   ${tally.inconclusive} inconclusive${formatRemaining(remainingMs)}`
+    `${workers} ${workers === 1 ? 'worker' : 'workers'}   ${failures}   ${tally.inconclusive} inconclusive${formatRemaining(remainingMs)}`
   );
 }
 

@@ -55,7 +55,7 @@ describe('the summary of fuzz', () => {
   it('has at most 12 lines for a healthy `fuzz core`', async () => {
     const args = 'fuzz core --seeds 5 -j 0 --no-state'.split(' ');
     const { code, stdout, stderr } = await shop.cli(args, { env: { SPLITBRAIN_PROGRESS: '' } });
-    // A slow machine prints its progress after 10 s, as in a long campaign.
+    // A slow machine prints its progress after 30 s, as in a long campaign.
     const lines = (stderr.replaceAll(/^\d{2,} s .*\n/gm, '') + stdout).trimEnd().split('\n');
     expect(code).toBe(0);
     expect(lines.length).toBeLessThanOrEqual(12);
