@@ -201,9 +201,7 @@ describe('the violation', () => {
     const { page } = await browser.open(await reports.write('keys', ['showcase']), {
       hash: '#e=1',
     });
-    expect(await page.getByTestId('cause').textContent()).toMatch(
-      /^The violation needs fault cut \(isolate n1\)\./,
-    );
+    expect(await page.getByTestId('cause').textContent()).toMatch(/cut \(isolate n1\)/);
     await page.keyboard.press('n');
     await waitForRedraw(page);
     expect(await page.locator('.fault-line').textContent()).toContain('the violation needs: cut');

@@ -38,7 +38,7 @@ describe('the first screen of a stale read', () => {
         const { y, height } = (await part.boundingBox())!;
         expect(y + height).toBeLessThanOrEqual(720);
       }
-      expect(await parts[1].textContent()).toMatch(/serves a read .* as follower/);
+      expect(await parts[1].textContent()).toMatch(/as follower/);
       expect(await page.locator('#deciding [data-role=follower]').count()).toBeGreaterThan(0);
       expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBe(width);
       expect((await listControls(page)).length).toBeLessThanOrEqual(3);

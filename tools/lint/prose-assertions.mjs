@@ -11,7 +11,7 @@ const MIN_WORDS = 5;
 const MIN_SHARE = 0.5;
 /** Emulated servers and the catalogue repeat other messages, and compat holds released files. */
 const SKIPPED =
-  /^(src\/(redis|report\/page\/texts)|test\/(compat|conformance|lint|redis))$|node_modules$/;
+  /^(src\/(redis|page\/texts)|test\/(compat|conformance|lint|redis))$|node_modules$/;
 /** A comment with these words exempts the statement or table row below it. */
 const EXEMPTION = 'Not product wording';
 
