@@ -10,7 +10,7 @@ const FIRST_FILES = [
   'discovery/init.long',
   'packages/project-guide',
   'packages/races',
-  'campaign/heap',
+  'fuzz/heap',
   'e2e/guides',
   'runners/first-test',
   'packages/packages',
