@@ -147,7 +147,7 @@ function createShrunkDocument(
     ...omit(document, 'claim', 'source', 'baseline', 'tags'),
     name,
     origin: { ...origin, original: origin.original ?? original },
-    title: `${displayName(failure.property)} violated (${experiment === undefined ? 'shrunk run' : 'experiment'})`,
+    title: `${experiment === undefined ? 'Shrunk from' : 'Experiment for'} a violation of ${displayName(failure.property)}`,
   };
 }
 

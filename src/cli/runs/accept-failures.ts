@@ -58,7 +58,7 @@ function saveIfNew(
   });
 }
 
-const SECONDARY = '   (in any kind, after a known violation)';
+const SECONDARY = '   (any violation of it that follows a known one)';
 
 export function formatAccepted(entries: readonly SavedEntry[], isInterrupted: boolean): string[] {
   const lines = entries.flatMap(({ file, violations }) => [

@@ -34,7 +34,7 @@ function describeProof(proof: CauseProof | null, schedule: readonly FaultData[])
       ? ''
       : ` ${candidates - checked} of ${candidates} faults were not checked, because the rerun limit was reached.`;
   if (faults.length === 0)
-    return `No single fault is needed: no rerun with one fault removed passed the check.${rest}`;
+    return `No single fault was shown to be needed: with any one removed, the check failed or was not exercised.${rest}`;
   const which = faults.length === 1 ? 'it' : 'any one of them';
   const evidence = isReduced
     ? `The same violation occurs without the unrelated faults, and disappears when ${which} is left out too. The other faults lead to a different violation.`

@@ -130,7 +130,7 @@ export function formatBeliefOutcome(
   if (!data.isContinued || data.status === 'unknown') return [];
   const wrapped = wrapAfterLabel(
     '  ',
-    `If the run continues, the data is ${describeData(data)}.`,
+    `If this run continues, its data is ${describeData(data)}.${data.status === 'unsafe' ? '' : ' Other seeds may differ.'}`,
     width,
   );
   const { name, file, subject, tags } = result.scenario;

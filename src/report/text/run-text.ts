@@ -184,7 +184,7 @@ export function listRunSections(
       ...formatOpenVerdicts(result, reported, style),
       ...(belief.length > 0 ? [] : formatCutShort(result, style, '  ')),
     ]),
-    createSection('verdicts', belief.length > 0 ? [{ lines: belief }] : [], ['']),
+    createSection('cause', belief.length > 0 ? [{ lines: belief }] : [], ['']),
     ...tables,
   ];
 }
@@ -366,9 +366,12 @@ function formatCutShort(
   const names = listNames(open);
   const isAvoidable = world.isStoppedByViolation && world.obstacle === null;
   // Only `simTest()` has no event limit, and it has no command line.
-  const setting = scenario.maxEvents === Infinity ? 'runToEnd: true' : '--set runToEnd=true';
+  const setting =
+    scenario.maxEvents === Infinity
+      ? '`runToEnd: true`'
+      : '`--set runToEnd=true`, without `--expect`,';
   const text = isAvoidable
-    ? `${count} cut short when the run stopped: \`${setting}\` decides ${open.length === 1 ? 'it' : 'them'}`
+    ? `${count} cut short when the run stopped: ${setting} decides ${open.length === 1 ? 'it' : 'them'}`
     : `${count} cut short${names === '' ? '' : ` (${names})`}: ${open[0]!.sentence}`;
   return wrap(text, getTextWidth(style, WIDTH) - 4, '  ').map((line) => margin + line);
 }

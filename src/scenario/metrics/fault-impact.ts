@@ -16,6 +16,8 @@ export interface FaultPeriod {
   readonly id: string;
   readonly startUs: number;
   readonly endUs: number;
+  /** Set for a kind that is harmless alone, such as clock drift. */
+  readonly isHarmless?: boolean;
 }
 
 interface ImpactInput {
@@ -104,18 +106,20 @@ export function measureImpact(input: ImpactInput): ClientImpact {
     startupUs,
     isStartupSlow: servedUs <= firstFaultUs && usualUs > 0 && (startupUs ?? 0) > usualUs,
     faults: faults.map((fault) => {
-      const outages = kinds.map((kind) => findOutage(kind, fault));
+      const outages = kinds.map((kind) => findOutage(kind, fault, faults));
       const longest = findLongest(outages.filter((one) => one !== undefined));
       const clients = kinds.map((kind, index): Availability => {
         const outage = outages[index];
         if (outage !== undefined) return toOutage(outage, kind, fault);
-        // Clients that all wait for one kind of request do not try the other.
+        // Clients that all wait for one kind of request do not try the other, so an early success says little.
         const wasServed =
           longest === undefined
             ? listSent(kind, fault).some(isServed)
             : kind.requests.some(
                 (one) =>
-                  isServed(one) && one.sentUs >= longest.startUs && one.endedUs < longest.endUs,
+                  isServed(one) &&
+                  one.sentUs >= (longest.startUs + longest.endUs) / 2 &&
+                  one.endedUs < longest.endUs,
               );
         return { operations: kind.operations, status: wasServed ? 'available' : 'not tried' };
       });
@@ -137,10 +141,20 @@ export function measureImpact(input: ImpactInput): ClientImpact {
 }
 
 /** Returns the longest outage during a fault, without any part that preceded the fault. */
-function findOutage(kind: Kind, fault: FaultPeriod): Wait | undefined {
+function findOutage(kind: Kind, fault: FaultPeriod, all: readonly FaultPeriod[]): Wait | undefined {
+  // The clients were served under this fault, until a later one came. The outage is listed for that.
+  const followsLater = (wait: Wait): boolean =>
+    wait.startUs > fault.startUs + kind.thresholdUs &&
+    all.some(
+      (one) =>
+        one.isHarmless !== true &&
+        one.startUs > fault.startUs &&
+        one.startUs <= wait.startUs + kind.thresholdUs &&
+        isDuring(wait, one, kind),
+    );
   const longest = findLongest(
     kind.waits
-      .filter((wait) => isDuring(wait, fault, kind))
+      .filter((wait) => isDuring(wait, fault, kind) && !followsLater(wait))
       .map((wait) => ({ ...wait, startUs: Math.max(wait.startUs, fault.startUs) })),
   );
   if (longest === undefined || getLengthUs(longest) > kind.thresholdUs) return longest;

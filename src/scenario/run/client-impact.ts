@@ -36,5 +36,10 @@ function toPeriod(report: FaultReport, runEndUs: number): FaultPeriod | null {
   const { holdsTargets = false, atOnce = false, harmless = false } = getFaultDefinition(kind);
   if (startUs === null || (effect === 0 && !(holdsTargets && targets.length > 0))) return null;
   // A forced timer is over at once, although its report stays active until all faults end.
-  return { id, startUs, endUs: atOnce && harmless ? startUs : (endUs ?? runEndUs) };
+  return {
+    id,
+    startUs,
+    isHarmless: harmless,
+    endUs: atOnce && harmless ? startUs : (endUs ?? runEndUs),
+  };
 }

@@ -36,7 +36,7 @@ export function runToEnd(result: RunResult): RunResult {
 }
 
 export function assessData(result: RunResult): DataSafety {
-  const finished = isStoppedByBelief(result) ? runToEnd(result) : result;
+  const finished = isStoppedBeforeData(result) ? runToEnd(result) : result;
   const isContinued = finished !== result;
   const checks = finished.properties.filter(
     ({ name }) => isConsistency(name) || findConcern(result, name) === 'data',
@@ -47,13 +47,11 @@ export function assessData(result: RunResult): DataSafety {
   const isOpen =
     properties.length === 0 ||
     checks.some(({ verdict, excused }) => verdict !== 'holds' || excused) ||
-    // Any other violation may be about the data too.
-    finished.properties.some(
-      ({ name, verdict, excused }) =>
-        (verdict === 'violated' || excused) &&
-        name !== 'liveness' &&
-        findConcern(result, name) !== 'belief',
-    );
+    // Unless the protocol says which invariants concern the data, any violation may.
+    (!declaresConcerns(result) &&
+      finished.properties.some(
+        ({ name, verdict, excused }) => (verdict === 'violated' || excused) && name !== 'liveness',
+      ));
   if (isOpen) return { status: 'unknown', properties: [], isContinued };
   const isStrong = properties.some(({ name }) => name === 'linearizable');
   return { status: isStrong ? 'safe' : 'partly checked', properties, isContinued };
@@ -62,7 +60,7 @@ export function assessData(result: RunResult): DataSafety {
 /** For a run that stopped at a violated belief. Returns null if it tried the harmful timing. */
 export function findUntriedTiming(result: RunResult): UntriedTiming | null {
   const { scenario } = result;
-  const finished = isStoppedByBelief(result) ? runToEnd(result) : result;
+  const finished = isStoppedBeforeData(result) ? runToEnd(result) : result;
   const findTiming = ({ world }: RunResult): HarmfulTiming | null =>
     scenario.subject.findUntriedTiming?.(world.monitor) ?? null;
   const timing = finished === result ? null : findTiming(finished);
@@ -74,14 +72,20 @@ export function findUntriedTiming(result: RunResult): UntriedTiming | null {
   return { description: timing.description, settings: timing.settings, seed: seed ?? null };
 }
 
-function isStoppedByBelief(result: RunResult): boolean {
+/** Whether a protocol that tells beliefs from data stopped at a violation that is not about the data. */
+function isStoppedBeforeData(result: RunResult): boolean {
   const { isStoppedByViolation, obstacle, violations } = result.world;
   return (
     isStoppedByViolation &&
     obstacle === null &&
+    declaresConcerns(result) &&
     violations.length > 0 &&
-    violations.every(({ invariant }) => findConcern(result, invariant) === 'belief')
+    violations.every(({ invariant }) => findConcern(result, invariant) !== 'data')
   );
+}
+
+function declaresConcerns({ scenario }: RunResult): boolean {
+  return scenario.subject.invariants.some(({ concerns }) => concerns === 'data');
 }
 
 function findConcern({ scenario }: RunResult, property: string): InvariantDefinition['concerns'] {

@@ -24,6 +24,8 @@ export type OutageTallies = Record<string, FaultOutages>;
 export function measureOutages(result: RunResult): OutageTallies {
   const { scenario, seed } = result;
   const tallies: OutageTallies = {};
+  // The requests in progress would look like an outage.
+  if (result.world.isStoppedByViolation) return tallies;
   for (const { id, clients } of measureClientImpact(result)?.faults ?? []) {
     const index = scenario.faults.findIndex((fault) => fault.id === id);
     if (index < 0) continue;

@@ -56,3 +56,26 @@ it('faults share an outage, and reads that no client sent during it are not trie
     [{ status: 'not tried' }, { durationUs: 200_000, overlaps: ['f1'] }],
   ]);
 });
+
+it('an outage that begins under a later fault is not that of a lasting one', () => {
+  const rows: RequestRow[] = [...serve(0), ...serve(60), ...serve(200), [0, 'write', 1, 305, 800]];
+  const { faults } = measure(rows, ['lasting', 50, 9_000], ['later', 300, 700]);
+  expect(faults.map(({ clients }) => clients[0])).toMatchObject([
+    { status: 'available' },
+    { durationUs: 495_000, overlaps: ['lasting'] },
+  ]);
+});
+
+it('a read at the start of an outage of writes does not show that reads were available', () => {
+  const getReads = (atMs: number) =>
+    measure(
+      [
+        ...serve(0),
+        [1, 'read', 1, 20, 30],
+        [0, 'write', 1, 60, 560],
+        [1, 'read', 1, atMs, atMs + 10],
+      ],
+      ['f1', 50, 500],
+    ).faults[0]!.clients[0]!.status;
+  expect([getReads(70), getReads(400)]).toEqual(['not tried', 'available']);
+});
