@@ -103,8 +103,17 @@ export function followValue(
       (action) =>
         wrong.missed !== undefined && tests[0]!(action, 'forgets') && !tests[0]!(action, 'stores'),
     );
+    // After a restart, the reply may only report what was lost or recovered wrongly before it.
+    const followsRestart = actions.some(
+      ({ trigger, row }) =>
+        trigger.kind === Kind.START &&
+        row < (response?.row ?? 0) &&
+        trigger.timeUs > (wrong.missed?.invokeTimeUs ?? Infinity),
+    );
     return (
-      reset ?? findLateOverwrite(actions, wrong, response) ?? (isDivergence ? undefined : response)
+      reset ??
+      findLateOverwrite(actions, wrong, response) ??
+      (isDivergence || followsRestart ? undefined : response)
     );
   };
   const atEnd = actions.filter(

@@ -217,7 +217,7 @@ export function shrink(options: ShrinkOptions): ShrinkResult {
     },
     limits,
     (now) => {
-      const found = collectFindings(now, now.best, before);
+      const found = collectFindings(now, now.best, before, first);
       options.onFound?.({ ...found, original, minimal: false, ...unexplained });
     },
     own ?? createRuns(scenario.subject),
@@ -235,7 +235,7 @@ export function shrink(options: ShrinkOptions): ShrinkResult {
     words === undefined ? [] : [[id, words] as const],
   );
   const found = {
-    ...collectFindings(trials, last, before),
+    ...collectFindings(trials, last, before, first),
     minimal,
     after: {
       ...measureShrunkSize(last.document, last.result),
@@ -331,6 +331,7 @@ function collectFindings(
   trials: Trials,
   { document, failure, result }: Trial,
   before: ShrinkSize,
+  first: RunResult,
 ): Omit<ShrinkFindings, 'minimal' | 'necessity' | 'twin' | 'explained'> {
   return {
     seed: trials.seed,
@@ -339,7 +340,7 @@ function collectFindings(
     changedSettings: trials.bug.listChangedSettings(document),
     ...collectEvidence(result, failure?.property),
     hash: result.hash,
-    before,
+    before: needsFinalOperations(result) ? { ...before, operations: first.history.length } : before,
     after: measureShrunkSize(document, result),
     runs: trials.runs,
     elapsedMs: trials.elapsedMs(),
@@ -362,14 +363,17 @@ function measureSize(document: ScenarioDocument, result: RunResult | null): Shri
 }
 
 /** If the violation is in the final operations, which no script lists, the run needs them too. */
-function measureShrunkSize(document: ScenarioDocument, result: RunResult): ShrinkSize {
-  const { history, properties, scenario } = result;
-  const needsFinal = properties.some(
+function needsFinalOperations({ history, properties, scenario }: RunResult): boolean {
+  return properties.some(
     ({ verdict, operations }) =>
       verdict === 'violated' &&
       operations.some((index) => history.operation(index).invokeTimeUs >= scenario.durationUs),
   );
-  return { ...measureSize(document, result), ...(needsFinal && { operations: history.length }) };
+}
+
+function measureShrunkSize(document: ScenarioDocument, result: RunResult): ShrinkSize {
+  const size = measureSize(document, result);
+  return needsFinalOperations(result) ? { ...size, operations: result.history.length } : size;
 }
 
 function collectEvidence(
