@@ -31,6 +31,7 @@ const OPEN_TO = {
 const WITH_SERVICES = [
   'services',
   'api',
+  'cli/search/presets.ts',
   'bench/speed/services-bench.ts',
   'bench/speed/topology-bench.ts',
   ...['doctor', 'init', 'selfcheck'].flatMap((name) => [`cli/${name}`, `cli/commands/${name}.ts`]),

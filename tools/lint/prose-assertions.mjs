@@ -10,8 +10,7 @@ const MIN_WORDS = 5;
 /** Share of a text's words that must be in phrases of the product. */
 const MIN_SHARE = 0.5;
 /** Emulated servers and the catalogue repeat other messages, and compat holds released files. */
-const SKIPPED =
-  /^(src\/(redis|page\/texts)|test\/(compat|conformance|lint|redis))$|node_modules$/;
+const SKIPPED = /^(src\/(redis|page\/texts)|test\/(compat|conformance|lint|redis))$|node_modules$/;
 /** A comment with these words exempts the statement or table row below it. */
 const EXEMPTION = 'Not product wording';
 

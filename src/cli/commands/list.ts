@@ -19,7 +19,6 @@ import { formatMetricUnit, formatProtocol, formatProtocolList } from '../../repo
 import { AUTO_PROFILE, NEMESIS_GENERATORS, NEMESIS_PROFILES } from '../../sim/index.ts';
 import { CommandError, EXIT } from '../io/exit-codes.ts';
 import { print, printLines } from '../io/output.ts';
-import { listPresetGroups } from '../search/presets.ts';
 import { listScenarios } from '../search/list-scenarios.ts';
 
 export interface ListOptions {
@@ -138,7 +137,8 @@ function listBugs(pattern: string | undefined, json: boolean): void {
 }
 
 async function listPresets(pattern: string | undefined, json: boolean): Promise<void> {
-  const all = (await listPresetGroups()).flatMap(({ title, presets }) =>
+  const { listPresetGroups } = await import('../search/presets.ts');
+  const all = listPresetGroups().flatMap(({ title, presets }) =>
     presets.map((preset) => ({ kind: title, ...preset })),
   );
   const filter = createFilter(

@@ -1,3 +1,4 @@
+import { SERVERS } from '../../services/servers/index.ts';
 import {
   BREAKER_NOTES,
   CACHE_NOTES,
@@ -28,18 +29,16 @@ const toPresets = (notes: Readonly<Record<string, PresetNote>>): Preset[] =>
   Object.entries(notes).map(([name, note]) => ({ name, ...note }));
 
 /** Every preset and simulated server, for `list --presets` and docs/reference/presets.md. */
-export const listPresetGroups = async (): Promise<readonly PresetGroup[]> => [
+export const listPresetGroups = (): readonly PresetGroup[] => [
   {
     title: 'Backing services',
     where:
       'under `services:` in a scenario file (`cache: redis`), or imported from `splitbrain/services`',
-    presets: Object.entries((await import('../../services/servers/catalogue.ts')).SERVERS).map(
-      ([name, { description, lacks }]) => ({
-        name,
-        description,
-        lacks,
-      }),
-    ),
+    presets: Object.entries(SERVERS).map(([name, { description, lacks }]) => ({
+      name,
+      description,
+      lacks,
+    })),
   },
   {
     title: 'Replicated stores',

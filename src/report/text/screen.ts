@@ -27,7 +27,7 @@ const GRANTS = [
   ['witness', 9],
   ['faults', 4],
   ['steps', 18],
-  ['evidence', 5],
+  ['evidence', 9],
   ['steps', 24],
   ['faults', 6],
   ['settings', 3],

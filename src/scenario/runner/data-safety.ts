@@ -47,8 +47,8 @@ export function assessData(result: RunResult): DataSafety {
   const isOpen =
     properties.length === 0 ||
     checks.some(({ verdict, excused }) => verdict !== 'holds' || excused) ||
-    // Unless the protocol says which invariants concern the data, any violation may.
-    (!declaresConcerns(result) &&
+    // Unless the protocol tells beliefs from data, any violation may be about the data too.
+    (!separatesBeliefs(result) &&
       finished.properties.some(
         ({ name, verdict, excused }) => (verdict === 'violated' || excused) && name !== 'liveness',
       ));
@@ -78,14 +78,14 @@ function isStoppedBeforeData(result: RunResult): boolean {
   return (
     isStoppedByViolation &&
     obstacle === null &&
-    declaresConcerns(result) &&
+    separatesBeliefs(result) &&
     violations.length > 0 &&
     violations.every(({ invariant }) => findConcern(result, invariant) !== 'data')
   );
 }
 
-function declaresConcerns({ scenario }: RunResult): boolean {
-  return scenario.subject.invariants.some(({ concerns }) => concerns === 'data');
+function separatesBeliefs({ scenario }: RunResult): boolean {
+  return scenario.subject.invariants.some(({ concerns }) => concerns === 'belief');
 }
 
 function findConcern({ scenario }: RunResult, property: string): InvariantDefinition['concerns'] {
