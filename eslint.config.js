@@ -137,6 +137,7 @@ export default defineConfig(
   },
   {
     files: ['src/{sim,protocols,redis,resilience,checker,history,services/servers}/**/*.ts'],
+    ignores: ['src/sim/host/**'],
     plugins: { determinism },
     rules: {
       ...rules,
@@ -158,7 +159,7 @@ export default defineConfig(
       'src/scenario/{run,checks}/**/*.ts',
     ],
     ignores: [
-      'src/sim/{faults,guard}/**',
+      'src/sim/{faults,guard,host}/**',
       'src/sim/engine/promise-jobs.ts',
       'src/history/formats/**',
     ],
@@ -167,6 +168,7 @@ export default defineConfig(
   },
   {
     files: ['src/{sim,protocols,redis,resilience}/**/*.ts'],
+    ignores: ['src/sim/host/**'],
     rules: {
       'no-restricted-imports': [
         'error',

@@ -94,7 +94,7 @@ function renderServers({ title, where, presets }) {
 }
 
 async function renderPresetsPage() {
-  const [servers, ...groups] = await source.listPresetGroups();
+  const [servers, ...groups] = source.listPresetGroups();
   return `# Presets and simulated servers
 
 The products that a scenario can name, and the features of each that are **not** simulated. A simulated server rejects an

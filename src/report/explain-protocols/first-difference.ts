@@ -1,8 +1,9 @@
 import type { RunResult } from '../../scenario/index.ts';
-import { type Point, describeRequest } from '../../sim/index.ts';
+import { type Point } from '../../sim/index.ts';
 import { runCorrectCode } from './departure.ts';
 import { shorten } from './format-data.ts';
 import { formatSeconds } from '../text/format.ts';
+import { describeRequest } from '../text/request-text.ts';
 
 const MAX_CALL_LENGTH = 100;
 

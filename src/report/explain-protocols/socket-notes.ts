@@ -1,11 +1,12 @@
 // Turns the TCP traffic of an adapter into its commands and messages.
 
 import type { RunResult } from '../../scenario/index.ts';
-import { Kind, Segment, type Call, type Point, describeRequest } from '../../sim/index.ts';
+import { Kind, Segment, type Call, type Point } from '../../sim/index.ts';
 import { fact, isMapping, type Fact } from '../../util/index.ts';
 import { formatSeconds } from '../text/format.ts';
 import type { Note } from './causal-past.ts';
 import { formatValue, shorten } from './format-data.ts';
+import { describeRequest } from '../text/request-text.ts';
 
 const MAX_REQUEST_LENGTH = 110;
 const MAX_RESPONSE_LENGTH = 60;

@@ -14,7 +14,7 @@ import { CampaignError } from './seeds.ts';
 /** An aspect of coverage, with the reasons why a run did not test it, or null if it did. */
 export type Aspect = readonly [name: string, reasons: readonly string[] | null];
 
-/** What a subject adds to the counts of a campaign. */
+/** The counts that a subject adds to those of a campaign. */
 export interface Tallies {
   /** Lists the goals of the subject, which a campaign must reach in some run. */
   listGoals?(world: World): readonly (readonly [name: string, isReached: boolean])[];

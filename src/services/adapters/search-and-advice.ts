@@ -1,4 +1,4 @@
-// What the core needs to know to search the runs of an adapter, and to name its options in a fix.
+// The search settings of an adapter, and the fixes that name its options.
 
 import type { RunSubject } from '../../scenario/model/subject.ts';
 import { fact, type Fact } from '../../util/index.ts';

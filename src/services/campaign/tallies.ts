@@ -1,4 +1,4 @@
-// What the runs of services and of user-defined nodes add to the counts of a campaign.
+// The counts that services and user-defined nodes add to those of a campaign.
 
 import type { Tallies, Aspect } from '../../search/campaign/campaign-subject.ts';
 import { RuleMonitor } from '../checks/rule-monitor.ts';

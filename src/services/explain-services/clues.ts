@@ -1,4 +1,5 @@
-import { type Call, getRequestText } from '../../sim/index.ts';
+import { type Call } from '../../sim/index.ts';
+import { getRequestText } from '../../report/text/request-text.ts';
 
 /** An id or a value that a failure names, and that calls may mention. */
 export interface Clue {

@@ -1,10 +1,11 @@
 // How calls depend on each other through rows and keys. It uses only what the decoders state.
 
-import { isWriteAccess, type Call, type DataAccess, getRequestText } from '../../sim/index.ts';
+import { isWriteAccess, type Call, type DataAccess } from '../../sim/index.ts';
 import { groupBy } from '../../util/index.ts';
 import { containsValue, getResponseText } from './clues.ts';
 import { getEndEvent, getRoot, type RunRecord } from './run-record.ts';
 import { getServerName } from '../fault-tolerance/service-state.ts';
+import { getRequestText } from '../../report/text/request-text.ts';
 
 /** Whether a call writes data that it names, unlike a commit. */
 export function changesData({ data }: Call): boolean {

@@ -1,11 +1,12 @@
 import { listFactValues } from '../../util/index.ts';
 import { type PropertyResult } from '../../scenario/index.ts';
 import { matchRoute } from '../../services/servers/index.ts';
-import { type Call, getRequestText } from '../../sim/index.ts';
+import { type Call } from '../../sim/index.ts';
 import { extractClues, mentions, selectClues, type Clue } from './clues.ts';
 import type { Lead } from './lead.ts';
 import { getEndEvent, hasFailed, isMessage, type RunRecord } from './run-record.ts';
 import { findInvariantRun, type CheckRead } from '../invariants/run-state.ts';
+import { getRequestText } from '../../report/text/request-text.ts';
 
 const MAX_LEAD_CALLS = 2;
 /** If no more responses have the value, all are shown, because any of them may be the wrong one. */

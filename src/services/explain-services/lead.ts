@@ -7,7 +7,7 @@ import {
   isReferenceTo,
   SERVICE_RECOVERS,
 } from '../../scenario/index.ts';
-import { SOCKET, type Call, type NodeId, getRequestText } from '../../sim/index.ts';
+import { SOCKET, type Call, type NodeId } from '../../sim/index.ts';
 import { findOperationRows } from '../../report/trace/operation-rows.ts';
 import {
   extractClues,
@@ -20,6 +20,7 @@ import {
 } from './clues.ts';
 import { findInvariantLead } from './invariant-lead.ts';
 import { getEndEvent, hasFailed, isMessage, isUnanswered, type RunRecord } from './run-record.ts';
+import { getRequestText } from '../../report/text/request-text.ts';
 
 /** The starting point of a story: what the violation itself points to. */
 export interface Lead {

@@ -1,4 +1,4 @@
-import { isWrite, type Call, getRequestText } from '../../sim/index.ts';
+import { isWrite, type Call } from '../../sim/index.ts';
 import { groupBy } from '../../util/index.ts';
 import { listSlowingFaults } from './call-faults.ts';
 import type { Explanation } from './causes/explain.ts';
@@ -7,6 +7,7 @@ import { getEndEvent, getRoot, hasFailed, isMessage } from './run-record.ts';
 import { listSubscriptions } from './service-history.ts';
 import { inOrder, type Slice } from './slice.ts';
 import { listLastCalls } from './workers.ts';
+import { getRequestText } from '../../report/text/request-text.ts';
 
 /** The calls that a diagram may show. */
 export interface Selection {

@@ -1,4 +1,4 @@
-import { isWrite, type Call, type NodeId, getRequestText } from '../../sim/index.ts';
+import { isWrite, type Call, type NodeId } from '../../sim/index.ts';
 import {
   extractUniqueIds,
   getResponseText,
@@ -11,6 +11,7 @@ import { changesData, DataFlow, hasTakenEffect } from './data-flow.ts';
 import type { Lead } from './lead.ts';
 import { getRoot, isMessage, type RunRecord } from './run-record.ts';
 import { findWorkers, type Worker } from './workers.ts';
+import { getRequestText } from '../../report/text/request-text.ts';
 
 /** The part of a run that has a path to the violation. All lists are in the order of the run. */
 export interface Slice {

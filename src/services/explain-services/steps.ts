@@ -4,14 +4,7 @@ import {
   formatRequest,
   STATUS_NAMES,
 } from '../../history/index.ts';
-import {
-  CRASH,
-  getFaultDefinition,
-  type Call,
-  type NodeId,
-  type Point,
-  describeRequest,
-} from '../../sim/index.ts';
+import { CRASH, getFaultDefinition, type Call, type NodeId, type Point } from '../../sim/index.ts';
 import { describeOutcome } from '../../report/text/describe-fault.ts';
 import { describeLoss } from '../../report/text/primary-lines.ts';
 import type { FaultSpan } from '../../report/trace/fault-spans.ts';
@@ -32,6 +25,7 @@ import type { StoryEvents } from './select-events.ts';
 import { inOrder } from './slice.ts';
 import { describeExit, describeResult, isQuery } from './step-text.ts';
 import type { StoryStep } from '../../scenario/run/failure-story.ts';
+import { describeRequest } from '../../report/text/request-text.ts';
 
 /** A step before its time and the state of the nodes are filled in from its row. */
 type Draft = Omit<StoryStep, 'timeUs' | 'event' | 'down' | 'nodes'> & {

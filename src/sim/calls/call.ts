@@ -106,3 +106,7 @@ export type CallOrigin = Pick<Call, 'site' | 'callers' | 'parent' | 'files'>;
 
 /** The moments of a call at which a trigger can fire. */
 export type CallStage = 'sent' | 'delivered' | 'answered';
+
+export function isSqlStatement({ protocol, kind }: Call): boolean {
+  return kind === 'request' && (protocol === 'postgres' || protocol === 'mysql');
+}

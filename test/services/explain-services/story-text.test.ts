@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 
 import { containsValue, extractClues } from '../../../src/services/explain-services/clues.ts';
-import { simplifySql } from '../../../src/sim/calls/request-text.ts';
+import { simplifySql } from '../../../src/report/text/request-text.ts';
 import { listLogEntries } from '../../../src/services/explain-services/log-text.ts';
 import type { IndexedRow } from '../../../src/services/explain-services/run-record.ts';
 import type { FailureStory } from '../../../src/scenario/run/failure-story.ts';

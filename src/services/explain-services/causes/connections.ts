@@ -1,6 +1,6 @@
 // Causes in which a call failed, or a service lost its connection or its subscription.
 
-import { type Call, type NodeId, getRequestText, describeRequest } from '../../../sim/index.ts';
+import { type Call, type NodeId } from '../../../sim/index.ts';
 import { excerpt } from '../../../report/text/excerpt.ts';
 import { formatSeconds } from '../../../report/text/format.ts';
 import { listFaultsOfCall, listFaultsOfConnection, listSlowingFaults } from '../call-faults.ts';
@@ -12,6 +12,7 @@ import type { Cause, CauseFinder } from './cause.ts';
 import type { Phrases } from './phrases.ts';
 import { findMissingWrite } from './writes.ts';
 import { describeWorker } from '../../fault-tolerance/describe-worker.ts';
+import { getRequestText, describeRequest } from '../../../report/text/request-text.ts';
 
 const MAX_FATE_LENGTH = 280;
 const MIN_SLOW_CALL_US = 1_000_000;

@@ -1,10 +1,4 @@
-import {
-  type Call,
-  type DataAccess,
-  type NodeId,
-  type Point,
-  describeRequest,
-} from '../../../sim/index.ts';
+import { type Call, type DataAccess, type NodeId, type Point } from '../../../sim/index.ts';
 import { excerpt, shortenIds } from '../../../report/text/excerpt.ts';
 import { formatSeconds } from '../../../report/text/format.ts';
 import type { FaultSpan } from '../../../report/trace/fault-spans.ts';
@@ -12,6 +6,7 @@ import { findFaultOfExit, listFaultsOfCall } from '../call-faults.ts';
 import type { IndexedRow, RunRecord } from '../run-record.ts';
 import type { Slice } from '../slice.ts';
 import { describeEnding, describeExit, isQuery } from '../step-text.ts';
+import { describeRequest } from '../../../report/text/request-text.ts';
 
 const MAX_QUOTE_LENGTH = 56;
 const MAX_QUERY_LENGTH = 160;

@@ -1,6 +1,6 @@
 // Causes in which a write was lost, repeated, or separated from the writes that belong with it.
 
-import { CRASH, isWrite, Primaries, type Call, getRequestText } from '../../../sim/index.ts';
+import { CRASH, isWrite, Primaries, type Call } from '../../../sim/index.ts';
 import { groupBy } from '../../../util/index.ts';
 import { describeLoss } from '../../../report/text/primary-lines.ts';
 import { isIdentifier, mentions } from '../clues.ts';
@@ -11,6 +11,7 @@ import type { Slice } from '../slice.ts';
 import type { Cause, CauseFinder } from './cause.ts';
 import type { Phrases } from './phrases.ts';
 import { isInForeignTransaction } from '../../fault-tolerance/leaked-transactions.ts';
+import { getRequestText } from '../../../report/text/request-text.ts';
 
 /** A statement ran in another request's transaction, or was acknowledged without a commit. */
 export const findOpenTransaction: CauseFinder = ({ run, lead, writes }, say) => {

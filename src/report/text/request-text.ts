@@ -1,4 +1,4 @@
-import type { Call } from './call.ts';
+import { isSqlStatement, type Call } from '../../sim/index.ts';
 
 const SQL_TABLE = /^(?:\w+(?: ignore)? into|update|delete from|select\b.*?\bfrom) +([\w.]+)/i;
 
@@ -8,10 +8,6 @@ export function describeRequest(call: Call): string {
 
 export function getRequestText({ text, body }: Call): string {
   return body === null ? text : `${text} ${body}`;
-}
-
-export function isSqlStatement({ protocol, kind }: Call): boolean {
-  return kind === 'request' && (protocol === 'postgres' || protocol === 'mysql');
 }
 
 /**
