@@ -53,10 +53,10 @@ export function describeUnexpectedHash(opened: OpenedRun, result: RunResult): st
   const causes =
     describeEnvironmentChange(opened.environment, environment) ??
     `If the hash is from another host, compare that host with this one: ${here}.`;
-  return `The run is deterministic, but it is not the expected one. ${causes}${describeOwnCause(opened)} If the code or the scenario has changed, omit --expect. Otherwise check the hash, the seed and the file for a typo.`;
+  return `The run is deterministic, but it is not the expected one. ${causes}${formatSubjectAdvice(opened)} If the code or the scenario has changed, omit --expect. Otherwise check the hash, the seed and the file for a typo.`;
 }
 
-function describeOwnCause({ scenario }: OpenedRun): string {
+function formatSubjectAdvice({ scenario }: OpenedRun): string {
   const { changedHash } = scenario.subject.advice ?? {};
   return changedHash === undefined ? '' : ` ${changedHash}`;
 }
@@ -76,5 +76,5 @@ function describeLikelyChange(opened: OpenedRun, result: RunResult): string {
     getUsedHostVariables() === undefined
       ? 'your code or its scenario'
       : 'your code, its scenario or a variable that it reads from the shell';
-  return `The run is deterministic, so ${inputs} has probably changed.${describeOwnCause(opened)}`;
+  return `The run is deterministic, so ${inputs} has probably changed.${formatSubjectAdvice(opened)}`;
 }

@@ -38,7 +38,7 @@ export function findPromptUs(requests: readonly ClientRequest[], firstFaultUs: n
   const latencies = (faultFree.length > 0 ? faultFree : served).map(
     ({ sentUs, endedUs }) => endedUs - sentUs,
   );
-  return LATENCY_FACTOR * getPercentile(latencies, 50);
+  return LATENCY_FACTOR * computePercentileOrZero(latencies, 50);
 }
 
 /** Returns the length above which a wait is an outage. */
@@ -50,10 +50,10 @@ export function findThresholdUs(
   const usual = waits
     .filter(({ endUs, endedBy }) => endedBy === 'success' && endUs <= firstFaultUs)
     .map(({ startUs, endUs }) => endUs - startUs);
-  return Math.max(promptUs, WAIT_FACTOR * getPercentile(usual, 95));
+  return Math.max(promptUs, WAIT_FACTOR * computePercentileOrZero(usual, 95));
 }
 
-function getPercentile(values: number[], percent: number): number {
+function computePercentileOrZero(values: number[], percent: number): number {
   values.sort((a, b) => a - b);
   return values.length === 0 ? 0 : percentile(values, percent);
 }
