@@ -7,9 +7,9 @@ import { expect, onTestFinished } from 'vitest';
 import { requireBuild } from '../e2e/cli.ts';
 
 const ROOT = join(import.meta.dirname, '../..');
-/** The README's ways to install. */
-export const [PACKED, GIT_URL, CHECKOUT] = /## Install[^]*?```sh\n([^]*?)\n```/
-  .exec(readFileSync(join(ROOT, 'README.md'), 'utf8'))![1]!
+/** The ways to install, from the guide. */
+export const [PACKED, GIT_URL, CHECKOUT] = /```sh\n([^]*?)\n```/
+  .exec(readFileSync(join(ROOT, 'docs/guides/install.md'), 'utf8'))![1]!
   .split('\n');
 
 /** Creates an empty project, beside which a test puts `../splitbrain`, and returns its folder. */
