@@ -64,6 +64,17 @@ describe('the description of a planned fault', () => {
     expect(describeFault(fault!)).toEqual(matchMessage('f1', '123ms', '99.95%', '20ms'));
   });
 
+  it.each([
+    ['sent', 'api', 'db', 'api sends `update *` to db'],
+    ['delivered', 'api', 'db', 'db receives `update *` from api'],
+    ['answered', null, null, 'a node answers `update *`'],
+  ] as const)('names who acts on a request that is %s, and quotes it', (on, from, to, text) => {
+    const when = { kind: 'request', request: 'update *', from, to, on, nth: 2 } as const;
+    expect(describeFault({ ...fault!, start: { when, delayUs: 0 } })).toContain(
+      `${text} for the 2nd`,
+    );
+  });
+
   it('keeps exact times for comparing schedules', () => {
     expect(describeFaultExactly(fault!)).toContain('at 123.456ms');
   });

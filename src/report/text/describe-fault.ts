@@ -154,10 +154,8 @@ function describeTrigger(trigger: Trigger): string {
     case 'disk':
       return `${trigger.node ?? 'a node'} calls ${trigger.change}(${trigger.file ?? ''}) on its disk${formatOccurrence(trigger.nth)}`;
     case 'request': {
-      const to = trigger.to === null ? '' : ` to ${trigger.to}`;
-      const from = trigger.from === null ? '' : ` from ${trigger.from}`;
       const where = trigger.newConnection === true ? ' on a new connection' : '';
-      return `${trigger.request}${from}${to} is ${trigger.on}${where}${formatOccurrence(trigger.nth)}${describeWindow(trigger)}`;
+      return `${describeRequest(trigger)}${where}${formatOccurrence(trigger.nth)}${describeWindow(trigger)}`;
     }
     case 'event':
       return `event ${trigger.event} is reached`;
@@ -166,6 +164,14 @@ function describeTrigger(trigger: Trigger): string {
     case 'operation':
       return `${trigger.id} is ${trigger.edge === 'invoke' ? 'invoked' : 'completed'}`;
   }
+}
+
+/** Quotes the pattern, because SQL such as `with * update products *` reads as part of a sentence. */
+function describeRequest({ request, from, to, on }: Extract<Trigger, { kind: 'request' }>): string {
+  if (on === 'sent')
+    return `${from ?? 'a node'} sends \`${request}\`${to === null ? '' : ` to ${to}`}`;
+  const verb = on === 'delivered' ? 'receives' : 'answers';
+  return `${to ?? 'a node'} ${verb} \`${request}\`${from === null ? '' : ` from ${from}`}`;
 }
 
 function describeWindow({ sinceUs, sinceFault, beforeUs, withinUs }: RequestWindow): string {
