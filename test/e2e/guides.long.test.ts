@@ -96,6 +96,25 @@ it('the guide for a single service finds and fixes a bug, and the CI guide conti
   );
 });
 
+it('the guide to services finds a race and a dropped request, and its invariant a lost booking', () => {
+  const findExample = (page: string, start: string): string =>
+    new RegExp(`\`\`\`js\n(${start}[^]*?)\`\`\``).exec(
+      readFileSync(join(ROOT, 'docs/guides', page), 'utf8'),
+    )![1]!;
+  const simulation = findExample('services.md', 'import . simulation');
+  writeFileSync(join(folder, 'splitbrain.sim.js'), simulation);
+  const steps = follow('services.md', 6);
+  expect(steps.map(({ code }) => code)).toEqual([0, 0, 1, 0, 0, 1]);
+  expect(steps.at(-1)!.text).toContain('booking: graceful-shutdown');
+
+  const invariants = findExample('invariants.md', 'invariants:');
+  writeFileSync(
+    join(folder, 'splitbrain.sim.js'),
+    `import assert from 'node:assert/strict';\n${simulation.replace('faults:', () => `${invariants}faults:`)}`,
+  );
+  expect(follow('invariants.md', 16)[0]!.text).toContain('booking: no seat is sold twice');
+});
+
 it('the custom protocol guide finds the planted bugs', () => {
   const steps = follow('../reference/custom-protocols.md', 10);
   const codeOf = (words: string): number =>

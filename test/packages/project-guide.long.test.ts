@@ -26,7 +26,7 @@ it('the project guide finds both bugs of the shop, and its patches fix them', ()
   });
   const run = (line: string) => {
     const script = line
-      .replace('../splitbrain', `'${ROOT}'`)
+      .replace('node_modules/splitbrain', `'${ROOT}'`)
       .replace('npx splitbrain', `'${process.execPath}' '${BIN}'`);
     return spawnSync('bash', ['--norc', '-c', script], {
       cwd,

@@ -229,7 +229,7 @@ ${renderRows(listRows('trigger', triggerKeys, 'when.'))}
 ## Files with services
 
 A file with \`services\` has no \`protocol\`, \`protocolFile\`, \`bug\`, \`topology\`, \`config\`, \`capacity\`, \`workload\` or \`script\`,
-and only \`name\` and \`services\` are required. [The services manual](../guides/services.md) has examples.
+and only \`name\` and \`services\` are required. [Services, clients and mocks](services.md) describes their behaviour.
 
 ${renderRows(
   listRows(
