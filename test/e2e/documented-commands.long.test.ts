@@ -14,7 +14,7 @@ const SHORT =
   /^(?:run|show|diff|report|list|replay|fuzz|export|sweep|shrink|likelihood|explore|doctor|scenario schema)\b/;
 /** `fuzz` without arguments runs the project that `init` set up, and the guide tests cover it. */
 const NEEDS_USER_INPUT =
-  /^fuzz$|[|<>\\;]|\.(?:jsonl|edn)|my-scenario|simulation\.mjs|--open|--step|--resume|--known/;
+  /^fuzz$|[|<>\\;]|\.(?:jsonl|edn)|my-scenario|rolled-back-write|simulation\.mjs|--open|--step|--resume|--known/;
 /** The accepted exit codes. An outdated command exits with 64, and an outdated hash with 3. */
 const acceptedCodes = (command: string): number[] =>
   command.startsWith('diff') ? [0, 3] : [0, 1, 2];

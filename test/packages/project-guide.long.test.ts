@@ -15,16 +15,17 @@ const listBlocks = (language: string): string[] =>
     block!.trim(),
   );
 
-it('the project guide finds both bugs of the shop, and its patches fix them', () => {
+/** Creates an empty project, and returns a function that runs a command of a guide in it. */
+function createShell() {
   requireBuild();
-  // In this folder, the shop finds express and pg without an installation.
+  // In this folder, the examples find their packages without an installation.
   const parent = join(import.meta.dirname, '.cache');
   mkdirSync(parent, { recursive: true });
   const cwd = mkdtempSync(join(parent, 'shop-'));
   onTestFinished(() => {
     rmSync(cwd, { recursive: true });
   });
-  const run = (line: string) => {
+  return (line: string) => {
     const script = line
       .replace('node_modules/splitbrain', `'${ROOT}'`)
       .replace('npx splitbrain', `'${process.execPath}' '${BIN}'`);
@@ -34,6 +35,10 @@ it('the project guide finds both bugs of the shop, and its patches fix them', ()
       env: { ...process.env, NO_COLOR: '1', CI: '' },
     });
   };
+}
+
+it('the project guide finds both bugs of the shop, and its patches fix them', () => {
+  const run = createShell();
   const commands = listBlocks('sh')
     .flatMap((block) => block.split('\n'))
     .map((line) => line.replace(/\s+#.*/, ''))
@@ -53,4 +58,16 @@ it('the project guide finds both bugs of the shop, and its patches fix them', ()
   // The CI guide continues with this command.
   const verified = run('npx splitbrain corpus verify');
   expect(verified.status, verified.stdout).toBe(0);
+}, 300_000);
+
+it('the failover guide loses an order, and its fix does not', () => {
+  const run = createShell();
+  const guide = readFileSync(join(ROOT, 'docs/guides/failover.md'), 'utf8');
+  const [, copy, command] = /^(cp .*)\n(npx .*)$/m.exec(guide)!;
+  expect(run(copy!).status).toBe(0);
+  expect(run(command!)).toMatchObject({
+    status: 1,
+    stdout: expect.stringContaining('every confirmed order is stored'),
+  });
+  expect(run(command!.replace(':rolled-back-write', ':fixed')).status).toBe(0);
 }, 300_000);
