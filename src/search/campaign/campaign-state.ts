@@ -23,6 +23,8 @@ export interface CampaignHeader {
   /** A hash of the scenarios and the run plan. */
   readonly digest: string;
   readonly scenarios: readonly string[];
+  /** A hash of each of `scenarios`. Missing in the files of older versions. @internal */
+  readonly scenarioDigests?: readonly string[];
   readonly seeds: string;
   readonly shard: string | null;
   /**
@@ -146,9 +148,13 @@ export class CampaignState {
     const differing = (['digest', 'seeds', 'shard'] as const).filter(
       (key) => header[key] !== this.#header[key],
     );
+    const describe = (key: (typeof differing)[number]): string =>
+      key === 'digest'
+        ? describeDigestChange(header, this.#header)
+        : `${key} ${String(header[key])}, now ${String(this.#header[key])}`;
     if (differing.length > 0)
       throw new CampaignError(
-        `${path} belongs to another campaign (${differing.map((key) => `${key} ${String(header[key])}, now ${String(this.#header[key])}`).join('; ')}). Run without --resume to start over, or use that campaign's options.`,
+        `${path} belongs to another campaign (${differing.map(describe).join('; ')}). Run without --resume to start over, or use that campaign's options.`,
       );
     this.hasUnknownInputs =
       lines.length > 0 &&
@@ -173,6 +179,20 @@ export class CampaignState {
           'Run without --resume to test the current code.',
       );
   }
+}
+
+/** Says why two campaigns have different digests. */
+function describeDigestChange(before: CampaignHeader, now: CampaignHeader): string {
+  const { scenarios, scenarioDigests } = before;
+  if (!Array.isArray(scenarioDigests)) return 'a scenario or an option has changed';
+  if (String(scenarios) !== String(now.scenarios))
+    return `scenarios ${String(scenarios)}, now ${String(now.scenarios)}`;
+  const changed = now.scenarios.filter(
+    (_, index) => scenarioDigests[index] !== now.scenarioDigests?.[index],
+  );
+  return changed.length === 0
+    ? 'the options that choose the runs have changed'
+    : `${changed.join(', ')} ${changed.length === 1 ? 'has' : 'have'} changed`;
 }
 
 function makePendingLine(): { ranges: RangeSet; tally: Tally; inputs: InputFingerprints } {

@@ -418,6 +418,7 @@ function createHeader(
       builtInVerifyPercent: undefined,
     }),
     scenarios: options.subjects.map(({ document }) => document.name),
+    scenarioDigests: options.subjects.map(({ document }) => hashJson(document)),
     seeds: seeds.text,
     shard: shard === null ? null : `${shard.index}/${shard.of}`,
     ...(inputBase === null ? {} : { inputBase }),
@@ -425,8 +426,11 @@ function createHeader(
 }
 
 function computeDigest({ subjects }: CampaignOptions, plan: RunPlan): string {
-  const identity = JSON.stringify([subjects.map(({ document }) => document), plan]);
-  return createHash('sha256').update(identity).digest('hex').slice(0, 16);
+  return hashJson([subjects.map(({ document }) => document), plan]);
+}
+
+function hashJson(value: unknown): string {
+  return createHash('sha256').update(JSON.stringify(value)).digest('hex').slice(0, 16);
 }
 
 /**

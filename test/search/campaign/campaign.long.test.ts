@@ -5,6 +5,7 @@ import { afterAll, describe, expect, it } from 'vitest';
 
 import { readSubject, type Subject } from '../../../src/search/documents/document.ts';
 import { runCampaign, type CampaignOptions } from '../../../src/search/campaign/campaign.ts';
+import { DEFAULT_PLAN } from '../../../src/search/campaign/seed-runner.ts';
 import { parseSeeds } from '../../../src/search/campaign/seeds.ts';
 import { listBuckets } from '../../../src/search/campaign/bucket.ts';
 import { evaluateCampaign } from '../../../src/search/campaign/verdict.ts';
@@ -213,6 +214,19 @@ describe('the campaign state file', () => {
     await expect(
       campaign(subject, '3', { stateFile: join(folder, 'none'), resume: true }),
     ).rejects.toThrow('--resume: cannot read');
+  });
+
+  it('names the scenario that changed, or else the options', async () => {
+    const stateFile = join(folder, 'changed.jsonl');
+    const resume = { stateFile, resume: true };
+    const before = toySubject([]);
+    await campaign(before, '2', { stateFile });
+    await expect(campaign(toySubject([NEMESIS]), '2', resume)).rejects.toThrow(
+      `(${before.document.name} has changed)`,
+    );
+    await expect(
+      campaign(before, '2', { ...resume, plan: { ...DEFAULT_PLAN, strategy: 'pct' } }),
+    ).rejects.toThrow('options that choose the runs');
   });
 
   it('ends the campaign with its results so far if it cannot be written', async () => {
