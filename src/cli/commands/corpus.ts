@@ -106,7 +106,7 @@ function addEntry(
 
 /** Implements `corpus list`. */
 export function listCorpus(options: CorpusOptions): number {
-  const { entries: rows, unreadCode } = readEntries(options.dir, (file) => ({
+  const { entries: rows, unreadCode } = readEntries(listCorpusFiles(options.dir), (file) => ({
     ...file,
     ...readExpectation(file),
   }));
@@ -199,14 +199,14 @@ export async function pruneCorpus(options: CorpusOptions): Promise<number> {
 
 /** Reads every entry. An unreadable one is reported and skipped. */
 function readEntries<T>(
-  dir: string,
+  files: readonly CorpusFile[],
   read: (file: CorpusFile) => T,
 ): {
   readonly entries: readonly T[];
   readonly unread: readonly CorpusFile[];
   readonly unreadCode: number;
 } {
-  const { read: entries, unread, codes } = readEach(listCorpusFiles(dir), read);
+  const { read: entries, unread, codes } = readEach(files, read);
   return { entries, unread, unreadCode: Math.max(EXIT.ok, ...codes) };
 }
 
@@ -223,7 +223,8 @@ async function verifyAll(
   readonly signalCode: number | null;
 }> {
   // Read every file first, so that a mistake in the last one is reported immediately.
-  const { entries, unread, unreadCode } = readEntries(dir, (file) => ({
+  const listed = listCorpusFiles(dir, { mayBeIncomplete: true });
+  const { entries, unread, unreadCode } = readEntries(listed, (file) => ({
     file,
     pinned: readExpectation(file),
     subject: toSubjectData(readSubject(readSource(file.scenarioFile), file.scenarioFile)),

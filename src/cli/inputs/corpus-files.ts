@@ -4,6 +4,7 @@ import { packageVersion } from '../../report/index.ts';
 import { PROTOCOLS, readCompletedDocument } from '../../scenario/index.ts';
 import {
   listEntryFiles,
+  listIncompleteEntries,
   parseExpectation,
   withCurrentNames,
   type CorpusFile,
@@ -16,12 +17,24 @@ import { readText, readSource } from './find-scenarios.ts';
 
 export type { CorpusFile };
 
-/** @throws CommandError if the folder has no entries. */
-export function listCorpusFiles(dir: string, { mayBeEmpty = false } = {}): CorpusFile[] {
+/**
+ * With `mayBeIncomplete`, a scenario without its `.expect.json` is enough: the caller reports it.
+ * @throws CommandError if the folder has no entries.
+ */
+export function listCorpusFiles(
+  dir: string,
+  { mayBeEmpty = false, mayBeIncomplete = false } = {},
+): CorpusFile[] {
   if (existsSync(dir) && !statSync(dir).isDirectory())
     throw new CommandError(`--dir ${dir}: expected the corpus folder, but this is a file`);
   const files = listEntryFiles(dir);
-  if (files.length === 0 && !mayBeEmpty)
+  const [incomplete] = files.length === 0 && !mayBeEmpty ? listIncompleteEntries(dir) : [];
+  if (incomplete !== undefined && !mayBeIncomplete)
+    throw new CommandError(
+      `no corpus entries in ${dir}: ${incomplete} has no .expect.json. Restore that file`,
+      EXIT.nothingSelected,
+    );
+  if (files.length === 0 && !mayBeEmpty && incomplete === undefined)
     throw new CommandError(
       `no corpus entries in ${dir}. Save a failing run with \`splitbrain corpus add\``,
       EXIT.nothingSelected,

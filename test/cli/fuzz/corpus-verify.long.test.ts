@@ -1,4 +1,4 @@
-import { readFileSync, rmSync } from 'node:fs';
+import { mkdirSync, readFileSync, rmSync } from 'node:fs';
 import { afterEach, beforeEach, expect, it } from 'vitest';
 
 import { Workshop } from '../../e2e/cli.ts';
@@ -38,6 +38,14 @@ const edit = (file: string, from: string | RegExp, to: string) =>
   shop.write(file, read(file).replace(from, to));
 const verify = async (flags = '') =>
   JSON.parse((await cli(`corpus verify --json${flags}`)).stdout).entries[0];
+
+it('is inconclusive if the only entry lacks its .expect.json', async () => {
+  mkdirSync(shop.path('corpus'));
+  shop.write('corpus/lone.yaml', READS);
+  const named = expect.stringContaining('lone.yaml');
+  expect(await cli('corpus verify')).toMatchObject({ code: 2, stdout: named });
+  expect(await cli('corpus list')).toMatchObject({ code: 4, stderr: named });
+});
 
 it('applies a fixed setting of the source, but not a weaker test', async () => {
   await cli('run reads.yaml');
