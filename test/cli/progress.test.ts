@@ -60,3 +60,11 @@ it('a log gets the status at growing intervals', async () => {
   });
   expect(stderr.trim().split('\n')).toEqual(['2', '6', '14', '30', '60', '90']);
 });
+
+it('a status that is wider than the terminal ends after a whole word', async () => {
+  const start = `${'x'.repeat(90)} 372`;
+  const stderr = await capture('auto', (printer) => {
+    printer.show(`${start} unknown`);
+  });
+  expect(stderr).toBe(`${start} ...${ERASE_ONE}`);
+});

@@ -86,8 +86,15 @@ export class ProgressPrinter {
   #draw(): void {
     const width = (this.#terminal.columns || 100) - 1;
     const lines = this.#phase === null ? this.#status : [...this.#status, `${this.#phase}...`];
-    drawStatus(lines.map((line) => visible(maskSecrets(line)).slice(0, width)));
+    drawStatus(lines.map((line) => cutAtWord(visible(maskSecrets(line)), width)));
   }
+}
+
+/** Shortens a line to `width` characters, without splitting a word unless it is the only one. */
+function cutAtWord(line: string, width: number): string {
+  if (line.length <= width) return line;
+  const start = line.slice(0, Math.max(0, width - 3));
+  return `${start.replace(/(?<=\S) +\S*$/, '')} ...`.slice(0, width);
 }
 
 /** Erases the progress of a command that has ended, and ignores further phases. */

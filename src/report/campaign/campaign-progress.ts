@@ -2,6 +2,7 @@
 // dependencies.
 import {
   listBuckets,
+  listGoals,
   listMissedGoals,
   type CampaignProgress,
   type Tally,
@@ -97,9 +98,13 @@ function faults({ tally }: CampaignProgress): string {
 
 function formatGoals({ tally, subjects }: CampaignProgress): string {
   const missed = listMissedGoals({ tally, subjects });
-  return missed.length === 0
+  if (missed.length > 0) return `${missed.length} coverage goals missed (${missed[0]!})`;
+  // An optional goal, or one that no run could reach, is neither missed nor reached.
+  const goals = listGoals(tally);
+  const reached = goals.filter(({ runs }) => runs > 0).length;
+  return reached === goals.length
     ? 'every coverage goal reached'
-    : `${missed.length} coverage goals missed (${missed[0]!})`;
+    : `${reached} of ${goals.length} coverage goals reached`;
 }
 
 function formatFailures({ tally }: CampaignProgress): string {

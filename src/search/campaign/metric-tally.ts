@@ -67,7 +67,7 @@ function pickExtreme(a: Extreme, b: Extreme, sign: 1 | -1): Extreme {
 
 /** Returns a percentile, counted from the highest value down if `lowIsBad` is set. */
 export function getPercentile(
-  { runs, counts }: MetricTally,
+  { runs, counts, lowest, highest }: MetricTally,
   percent: number,
   lowIsBad: boolean,
 ): number {
@@ -76,11 +76,9 @@ export function getPercentile(
     .map(([value, count]) => [Number(value), count] as const)
     .sort(([a], [b]) => (a - b) * sign);
   let left = Math.ceil((runs * percent) / 100);
-  for (const [value, count] of sorted) {
-    left -= count;
-    if (left <= 0) return value;
-  }
-  return sorted.at(-1)![0];
+  const [value] = sorted.find(([, count]) => (left -= count) <= 0) ?? sorted.at(-1)!;
+  // The counted values are rounded, so one can lie beyond the exact extremes.
+  return Math.min(Math.max(value, lowest.value), highest.value);
 }
 
 function roundValue(value: number): number {

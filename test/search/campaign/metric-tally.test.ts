@@ -33,6 +33,16 @@ describe('a metric tally', () => {
     expect(getPercentile(buildTallies(RUNS)['store/outage-max']!, 99, true)).toBe(3);
   });
 
+  it('keeps a rounded percentile between the extremes', () => {
+    const metric = buildTallies([
+      ['1', 1_004],
+      ['2', 1_897],
+    ])['store/outage-max']!;
+    expect([getPercentile(metric, 99, false), getPercentile(metric, 99, true)]).toEqual([
+      1_897, 1_004,
+    ]);
+  });
+
   it('breaks a tie with the smallest seed', () => {
     const metric = buildTallies([
       ['10', 7],
