@@ -1,15 +1,12 @@
-import { readFileSync } from 'node:fs';
-import { join } from 'node:path';
 import { afterEach, beforeEach, expect, it } from 'vitest';
 
 import type { Workshop } from './cli.ts';
 import { CAMPAIGN, createProject, KNOWN, verify, walkLoop } from './failure-loop.ts';
+import { listUnprintedLines, readGuide } from './guide-output.ts';
 import { SYSTEMS } from './loop-systems.ts';
 import { useCliProcess } from './cli-process.ts';
 
 const cli = useCliProcess();
-
-const ROOT = join(import.meta.dirname, '../..');
 
 let shop: Workshop;
 beforeEach(() => {
@@ -72,15 +69,19 @@ it('an accepted crash does not pass a campaign in which no request succeeds', as
   });
 });
 
-it('the debugging guide walks the loop with the exit codes that it states', async () => {
-  const page = readFileSync(join(ROOT, 'docs/guides/debugging.md'), 'utf8');
+it('the debugging guide walks the loop with the exit codes and the output that it states', async () => {
+  const page = readGuide('debugging.md');
   const [, scenario] = /```yaml\n([^]*?)```/.exec(page);
   const steps = [...page.matchAll(/^npx splitbrain (.*?) +# exits with (\d)/gm)];
   expect(steps.length).toBeGreaterThan(5);
+  const [fix, accept] = [page.indexOf('`reads: readIndex`'), page.indexOf('## Accept a failure')];
+  let printed = '';
   for (const { 1: command, 2: code, index } of steps) {
-    const isFixed = index > page.indexOf('`reads: readIndex`');
-    shop.write('reads.yaml', isFixed ? scenario.replace('anyLocal', 'readIndex') : scenario);
-    const result = await shop.cli(command.replace(/^fuzz/, '$& -j 0 --shrink-runs 5').split(' '));
+    const isFixed = index > fix && index < accept;
+    shop.write('reads.yaml', isFixed ? scenario.replace('leaderLocal', 'readIndex') : scenario);
+    const result = await shop.cli(command.replace(/^fuzz/, '$& -j 0').split(' '));
     expect(result.code, command + result.stdout + result.stderr).toBe(Number(code));
+    printed += result.stdout;
   }
+  expect(listUnprintedLines(page, printed)).toEqual([]);
 });

@@ -32,9 +32,9 @@ afterAll(() => {
   shop.remove();
 });
 
-/** The commands of the recipe in docs/guides/ci.md. */
+/** The commands of the recipe in docs/reference/corpus.md. */
 function recipe(): readonly string[] {
-  const page = readFileSync(join(ROOT, 'docs/guides/ci.md'), 'utf8');
+  const page = readFileSync(join(ROOT, 'docs/reference/corpus.md'), 'utf8');
   const [, block] = /```bash\n([^]*?)```/.exec(page)!;
   return block!
     .trim()

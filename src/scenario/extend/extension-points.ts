@@ -3,7 +3,7 @@ import type { ProtocolRules } from './rules.ts';
 interface ExtensionPoint<Rules> {
   /** The keys of `nodes.classes` that are subclassed. */
   readonly classes: readonly string[];
-  /** The methods that may be overridden, in the order of docs/guides/change-a-rule.md. */
+  /** The methods that may be overridden, in the order of docs/reference/rules.md. */
   readonly rules: readonly (keyof Rules & string)[];
   /**
    * The invariants that a safe override can violate. List one only if other checks catch the harm

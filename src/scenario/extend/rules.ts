@@ -1,5 +1,5 @@
 // The public view of the classes that `extendProtocol` subclasses. Each member is a compatibility
-// promise: add one only with a row in docs/guides/change-a-rule.md and a test.
+// promise: add one only with a row in docs/reference/rules.md and a test.
 
 import type { NodeEnv, NodeId } from '../../sim/index.ts';
 import type { RaftRules } from './raft-rules.ts';

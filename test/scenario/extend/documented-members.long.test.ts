@@ -1,4 +1,4 @@
-// Runs each protocol through a subclass that only observes, and compares what it sees with the guide.
+// Runs each protocol through a subclass that only observes, and compares what it sees with the docs.
 
 import { readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
@@ -8,14 +8,11 @@ import { PROTOCOLS } from '../../../src/scenario/model/registry.ts';
 import { displayName } from '../../../src/util/index.ts';
 import { extend, run } from './variants.ts';
 
-const guide = readFileSync(
-  new URL('../../../docs/guides/change-a-rule.md', import.meta.url),
-  'utf8',
-);
+const page = readFileSync(new URL('../../../docs/reference/rules.md', import.meta.url), 'utf8');
 
 /** Returns the code spans in the first two cells of each row of a section's table. */
 function readTable(heading: string): string[][][] {
-  const section = guide.split('\n## ').find((text) => text.startsWith(`${heading}\n`))!;
+  const section = page.split(/\n#+ /).find((text) => text.startsWith(`${heading}\n`))!;
   return [...section.matchAll(/^\| (`.*?) \| (`.*?) \|/gm)].map((row) =>
     row.slice(1).map((cell) => [...cell.matchAll(/`(.*?)`/g)].map((span) => span[1]!)),
   );
@@ -25,6 +22,14 @@ const listNames = (heading: string, key: string): string[] =>
   readTable(heading)
     .flatMap(([keys, names]) => (keys!.includes(key) ? names! : []))
     .map((name) => name.replace(/\(.*/, ''));
+
+/** A protocol with many rules has its own table. The others share one. */
+function listRules(protocol: string): string[] {
+  const section = page.split(/\n#+ /).find((text) => text.startsWith(`\`${protocol}\`\n`));
+  return section === undefined
+    ? listNames('Transactions and replicated stores', protocol)
+    : [...section.matchAll(/^\| `(\w+)\(/gm)].map(([, name]) => name!);
+}
 
 const drop = (types: string) => `{ at: 0ms, kind: messages, types: [${types}], drop: 40% }`;
 const ISOLATE_LEADER = '{ at: 500ms, for: 700ms, kind: isolate, target: leader }';
@@ -91,7 +96,7 @@ it.each(Object.keys(EXTENSION_POINTS))(
   '%s has the documented rules, state and messages',
   (name) => {
     const { rules, mechanismChecks } = EXTENSION_POINTS[name];
-    expect(listNames('Rules', name)).toEqual(rules);
+    expect(listRules(name)).toEqual(rules);
     expect(listNames('Safety checks and mechanism checks', name)).toEqual(
       mechanismChecks.map(displayName),
     );
