@@ -15,7 +15,7 @@ const productEntries = [
 ];
 
 export default {
-  project: ['src/**/*.ts!', '{test,tools}/**/*.{ts,js,mjs}'],
+  project: ['src/**/*.ts!', '{test,tools}/**/*.{ts,js,mjs}', 'site/{,.vitepress/**/}*.mjs'],
   entry: [
     ...productEntries.map((file) => `src/${file}!`),
     // Vitest loads these.
@@ -38,6 +38,8 @@ export default {
     'test/services/runtime/{http2,net}/run-case.ts',
     // `npm run docs` runs these by path.
     'tools/docs/{config,consensus,gallery,locks,readme,reference,replication,scenario-index}.mjs',
+    // VitePress loads these.
+    'site/.vitepress/{config,theme/index}.mjs',
     // The build runs this by path.
     'tools/build/assets.mjs',
     // Scripts that have no npm script.

@@ -66,17 +66,8 @@ export class Browser {
   }
 
   async open(file: string, options: PageOptions = {}): Promise<OpenPage> {
-    const page = await (await this.#windowFor(options)).newPage();
     const url = pathToFileURL(file).href;
-    const errors: string[] = [];
-    const requests: string[] = [];
-    page.on('pageerror', (error) => errors.push(error.message));
-    page.on('console', (message) => {
-      if (message.type() === 'error' || message.type() === 'warning') errors.push(message.text());
-    });
-    page.on('request', (request) => {
-      if (!request.url().startsWith(url)) requests.push(request.url());
-    });
+    const { page, errors, requests } = await this.openBlank(url, options);
     await injectHooks(page);
     if (options.clock === true) await page.clock.install();
     if (options.init !== undefined) await page.addInitScript(options.init);
@@ -89,6 +80,21 @@ export class Browser {
       await page.evaluate('window.__playground || window.__r?.set({ isExpanded: true })');
       await waitForRedraw(page);
     }
+    return { page, errors, requests };
+  }
+
+  /** Opens an empty page, which records its errors, and its requests that are not below `url`. */
+  async openBlank(url: string, options: PageOptions = {}): Promise<OpenPage> {
+    const page = await (await this.#windowFor(options)).newPage();
+    const errors: string[] = [];
+    const requests: string[] = [];
+    page.on('pageerror', (error) => errors.push(error.message));
+    page.on('console', (message) => {
+      if (message.type() === 'error' || message.type() === 'warning') errors.push(message.text());
+    });
+    page.on('request', (request) => {
+      if (!request.url().startsWith(url)) requests.push(request.url());
+    });
     return { page, errors, requests };
   }
 

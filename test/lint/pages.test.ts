@@ -2,6 +2,7 @@ import { existsSync, readFileSync } from 'node:fs';
 import { dirname, join, normalize, sep } from 'node:path';
 import { expect, it } from 'vitest';
 
+import { listPaths, parseContents } from '../../tools/docs/contents.mjs';
 import { pagesOf } from '../../tools/docs/pages.mjs';
 
 const ROOT = join(import.meta.dirname, '../..');
@@ -15,15 +16,32 @@ it('every page is reachable from README.md', () => {
   expect(pagesOf(ROOT).filter((page) => !reached.has(normalize(page)))).toEqual([]);
 });
 
+it('docs/README.md, from which the site gets its navigation, lists every page once', () => {
+  const listed = listPaths(parseContents(textOf('docs/README.md')));
+  const isInDocs = (page: string): boolean => page.startsWith('docs/') && page !== 'docs/README.md';
+  expect(listed.filter(isInDocs).sort()).toEqual(pagesOf(ROOT).filter(isInDocs).sort());
+});
+
 it('every link to a heading resolves', () => {
   const anchorsOf = (page: string): string[] =>
-    [...textOf(page).matchAll(/^#+ (.+)$/gm)].map(([, heading]) =>
+    [
+      ...textOf(page)
+        .replaceAll(/^```[^]*?^```/gm, '')
+        .matchAll(/^#+ (.+)$/gm),
+    ].map(([, heading]) =>
       heading!
         .toLowerCase()
         .replaceAll(/[^\p{L}\p{N}\s_-]/gu, '')
         .replaceAll(' ', '-'),
     );
-  const lost = pagesOf(ROOT).flatMap((page) =>
+  const pages = [
+    ...pagesOf(ROOT),
+    'ARCHITECTURE.md',
+    'CHANGELOG.md',
+    'CONTRIBUTING.md',
+    'examples/raft-lab/README.md',
+  ];
+  const lost = pages.flatMap((page) =>
     [...textOf(page).matchAll(/\]\((?!\w+:)([^)#\s]*)#([^)\s]+)\)/g)].flatMap(
       ([link, target, anchor]) => {
         const file = target === '' ? page : normalize(join(dirname(page), target!));

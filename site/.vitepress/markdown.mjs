@@ -1,0 +1,73 @@
+// Makes VitePress render the pages as GitHub does.
+import { posix } from 'node:path';
+
+import { slug } from 'github-slugger';
+
+import { isExternal, resolveLink } from '../links.mjs';
+import { findStagedPath } from '../stage.mjs';
+
+/** A table with a longer cell than this holds sentences, which narrow columns make unreadable. */
+const MAX_SHORT_CELL = 60;
+
+/** Runs `change` on each token of this type before it is rendered. */
+function beforeRender(md, type, change) {
+  const render = md.renderer.rules[type];
+  md.renderer.rules[type] = (tokens, index, options, env, self) => {
+    change(tokens[index], env);
+    return render(tokens, index, options, env, self);
+  };
+}
+
+function rewriteLinks(md) {
+  const rewrite = (attribute) => (token, env) => {
+    const url = token.attrGet(attribute);
+    if (isExternal(url) || url.startsWith('#')) return;
+    const { path, anchor } = resolveLink(env.relativePath, url);
+    const staged = posix.join('/', findStagedPath(path));
+    token.attrSet(attribute, encodeURI(anchor === '' ? staged : `${staged}#${anchor}`));
+  };
+  beforeRender(md, 'link_open', rewrite('href'));
+  beforeRender(md, 'image', rewrite('src'));
+}
+
+/** Gives the cells of a table of sentences their column's name. A phone shows its rows as cards. */
+function labelCells(md) {
+  md.core.ruler.push('label_cells', ({ tokens }) => {
+    tokens.forEach((table, start) => {
+      if (table.type !== 'table_open') return;
+      const end = tokens.findIndex(({ type }, index) => index > start && type === 'table_close');
+      const cells = tokens.slice(start, end).flatMap((token, index) => {
+        if (token.type !== 'th_open' && token.type !== 'td_open') return [];
+        const { children } = tokens[start + index + 1];
+        return { token, text: children.map(({ content }) => content).join('') };
+      });
+      // A Chinese character is as wide as two letters.
+      const getWidth = (text) => text.replaceAll(/\p{Script=Han}/gu, '..').length;
+      if (cells.every(({ text }) => getWidth(text) <= MAX_SHORT_CELL)) return;
+      const head = cells.filter(({ token }) => token.type === 'th_open');
+      table.attrSet('class', 'sentences');
+      if (head.length === 2) return;
+      cells.forEach(({ token }, index) =>
+        token.attrSet('data-label', head[index % head.length].text),
+      );
+    });
+  });
+  md.renderer.rules.table_open = (tokens, index, options, env, self) =>
+    `<table tabindex="0"${self.renderAttrs(tokens[index])}>\n`;
+}
+
+export const markdown = {
+  theme: { light: 'github-light-default', dark: 'github-dark-default' },
+  anchor: { slugify: (heading) => slug(heading) },
+  // It would remove text in braces.
+  attrs: { disable: true },
+  config(md) {
+    beforeRender(md, 'code_inline', (token) => {
+      // Vue would evaluate `{{name}}`.
+      token.attrSet('v-pre', '');
+      // A line must not break inside a flag such as `--json`.
+      if (/^\S{1,24}$/.test(token.content)) token.attrSet('class', 'word');
+    });
+    md.use(rewriteLinks).use(labelCells);
+  },
+};
