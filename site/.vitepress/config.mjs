@@ -11,7 +11,7 @@ const ICON = `data:image/svg+xml,${encodeURIComponent(
   '<svg xmlns="http://www.w3.org/2000/svg" viewBox="0 0 32 32"><path fill="#3b6fe0" d="M15 2a14 14 0 0 0-2 28l2-10-4-7z"/><path fill="#e8772e" d="M19 2a14 14 0 0 1-2 28l2-10-4-7z"/></svg>',
 )}`;
 
-const sections = parseContents(readFileSync(join(STAGE, 'docs/index.md'), 'utf8'));
+const sections = parseContents(readFileSync(join(STAGE, findStagedPath('docs/README.md')), 'utf8'));
 const toLink = (path) => `/${findStagedPath(path).replace(/(?:(?<=^|\/)index)?\.md$/, '')}`;
 
 function toSidebarItem({ text, path, items }, depth) {

@@ -3,6 +3,7 @@ import { posix } from 'node:path';
 
 import { slug } from 'github-slugger';
 
+import { readChapters } from '../../tools/docs/claims.mjs';
 import { isExternal, resolveLink } from '../links.mjs';
 import { findStagedPath } from '../stage.mjs';
 
@@ -56,6 +57,26 @@ function labelCells(md) {
     `<table tabindex="0"${self.renderAttrs(tokens[index])}>\n`;
 }
 
+/** Links each claim in the scenario index to its lesson. Only the site has a playground to link to. */
+function linkLessons(md) {
+  const claims = readChapters().flatMap(({ sections }) => sections.flatMap(({ claims }) => claims));
+  md.core.ruler.push('link_lessons', ({ env, tokens, Token }) => {
+    const page = /\/scenario-index(\.zh)?\.md$/.exec(env.relativePath);
+    if (page === null) return;
+    const language = page[1] === undefined ? 'en' : 'zh';
+    const toHtml = (content) => Object.assign(new Token('html_inline', '', 0), { content });
+    for (const { type, content, children } of tokens) {
+      const claim =
+        type === 'inline' && claims.find(({ text }) => content.startsWith(text[language]));
+      if (!claim) continue;
+      const hash = `run=${claim.scenarios.join('&run=')}&claim=${claim.id}&lang=${language}`;
+      const href = md.utils.escapeHtml(`../../playground/#${hash}`);
+      children.unshift(toHtml(`<a class="lesson" href="${href}" target="_self">`));
+      children.push(toHtml('</a>'));
+    }
+  });
+}
+
 export const markdown = {
   theme: { light: 'github-light-default', dark: 'github-dark-default' },
   anchor: { slugify: (heading) => slug(heading) },
@@ -68,6 +89,6 @@ export const markdown = {
       // A line must not break inside a flag such as `--json`.
       if (/^\S{1,24}$/.test(token.content)) token.attrSet('class', 'word');
     });
-    md.use(rewriteLinks).use(labelCells);
+    md.use(rewriteLinks).use(labelCells).use(linkLessons);
   },
 };

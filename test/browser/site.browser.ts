@@ -74,11 +74,12 @@ it.each([
   await page.waitForURL((url) => url.href.includes(target));
 });
 
-it('plays a lesson of the playground', async () => {
-  await visit('');
-  await page.locator('.VPNavBar').getByRole('link', { name: 'Playground' }).click();
-  await page.locator('#guide .main a').first().click();
-  await page.locator('#desk[aria-busy=false]').waitFor();
+it('plays the lesson of a claim in the scenario index', async () => {
+  await visit('docs/reference/scenario-index.html');
+  const link = page.locator('td a').first();
+  const claim = await link.innerText();
+  await link.click();
+  await page.locator('#desk[aria-busy=false]').getByTestId('claim').getByText(claim).waitFor();
   await page.locator('#caption .turn .primary').click();
   await page
     .getByTestId('caption')
@@ -142,14 +143,14 @@ it('does not build with a dead link or a dead anchor, and names the page', () =>
   writeFileSync(join(source, 'README.md'), '# A\n\n## 2PC & `init`\n\n```sh\n# comment\n```\n');
   writeFileSync(join(source, 'README.zh.md'), '# 甲\n\n[甲](#甲)\n');
   writeFileSync(
-    join(source, 'docs/a.md'),
+    join(source, 'docs/README.md'),
     '[a](../README.md#2pc--init)\n[b](missing.md)\n\n[c](../README.md#comment)\n',
   );
   const args = [MAIN, '--source', source, '--out', workshop.path('unbuilt')];
   const { status, stderr } = spawnSync(process.execPath, args, { encoding: 'utf8' });
   expect(status).toBe(1);
   expect(stderr.match(/^\S+ dead link [^:]+/gm)).toEqual([
-    'docs/a.md:2: dead link missing.md',
-    'docs/a.md:4: dead link ../README.md#comment',
+    'docs/README.md:2: dead link missing.md',
+    'docs/README.md:4: dead link ../README.md#comment',
   ]);
 });
