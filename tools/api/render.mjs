@@ -114,7 +114,10 @@ export function renderLibraryPage({ entries }) {
   );
   return `# Library reference
 
-The signature of each function and class, and the name of each type. Your editor shows the description and members of a type.
+Use the library to define simulations, run them from tests and check histories in code. A _history_ is the record of what clients
+requested and received. An _entry point_ is a path that you import from.
+
+This page has the signature of each function and class, and the name of each type. Your editor shows the members of a type.
 [Custom protocols](custom-protocols.md) and [Test runners](../guides/test-runners.md) show how to use them.
 
 ${renderTable(

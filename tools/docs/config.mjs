@@ -24,7 +24,8 @@ function shortenType({ type, preset }) {
     .replace(/^one of /, '')
     .replace('integer of ', 'integer ')
     .replace('at least ', '≥ ')
-    .replace('more than ', '> ');
+    .replace('more than ', '> ')
+    .replace(/^≥ 0$/, '');
 }
 
 /** Lists the keys below a section, at any depth, such as `tiers.<name>.cache.ttl`. */
@@ -69,9 +70,11 @@ const sections = Object.values(PROTOCOLS).map(({ name, configTable }) => ({
 
 const text = `# Configuration keys
 
-The keys of a scenario's \`config\` section, by protocol. All are optional. Durations are written \`500us\`, \`150ms\`, \`2s\`
-or \`1m\`, and also take \`h\` and \`d\`. A value has the type of its default. A key that several protocols share is described once.
-\`splitbrain list --protocols raft\` prints all keys of one protocol.
+These keys tune a built-in _protocol_, the algorithm that a scenario simulates, such as \`raft\`. Set them in the \`config\` section of a
+[scenario file](scenario-file.md), or with an option such as \`--set config.preVote=true\`. \`splitbrain list --protocols raft\` prints the keys of one protocol.
+
+All keys are optional. A value has the type of its default, and a number cannot be negative unless its range says so.
+Durations are written \`500us\`, \`150ms\`, \`2s\` or \`1m\`, and also take \`h\` and \`d\`.
 
 ${renderProtocolSections(
   ['key', 'default (allowed values)', 'description'],

@@ -22,6 +22,17 @@ export function renderProtocolSections(
   describeShared = ([name]) => name,
 ) {
   const firstSeen = new Map();
+  /** Names the shared rows, or the exceptions if those are much fewer. */
+  const listShared = (other, names) => {
+    const all = [...firstSeen.values()]
+      .filter(({ name }) => name === other)
+      .map(({ row }) => row[0]);
+    const exceptions = all.filter((name) => !names.includes(name));
+    const isShorter = exceptions.length > 0 && exceptions.length < names.length / 4;
+    return isShorter && names.every((name) => all.includes(name))
+      ? `all except ${exceptions.join(', ')}`
+      : names.join(', ');
+  };
   const rendered = sections.map(({ name, rows }) => {
     const shared = new Map();
     const newRows = rows.filter((row) => {
@@ -34,7 +45,9 @@ export function renderProtocolSections(
     return [
       `## ${name}`,
       ...(newRows.length === 0 ? [] : [renderTable(head, newRows)]),
-      ...[...shared].map(([other, names]) => `As in [${other}](#${other}): ${names.join(', ')}.`),
+      ...[...shared].map(
+        ([other, names]) => `As in [${other}](#${other}): ${listShared(other, names)}.`,
+      ),
     ].join('\n\n');
   });
   return rendered.join('\n\n');

@@ -17,6 +17,9 @@ const { displayConfigKeys, displayName } = source;
 /** An option that this many commands share is described once. */
 const MIN_SHARED_COMMANDS = 2;
 
+/** The usual description of `<run>`, which the top of the page explains instead. */
+const RUN_ARGUMENT = 'last, last-failed, a run folder, or a scenario';
+
 /** The works that many properties cite, by their short name. */
 const WORKS = {
   Bernstein: 'Bernstein, Hadzilacos & Goodman 1987',
@@ -36,9 +39,11 @@ function renderPropertiesPage() {
   }));
   return `# Properties
 
-Every run is checked against the built-in properties and its protocol's invariants. All must pass, unless the scenario
-expects a violation: \`properties: { linearizable: violated }\`. A property that a scenario lists must be exercised, or the
-run is inconclusive. [Histories](histories.md) defines the consistency levels.
+A _property_ is a statement that must be true of a run. When splitbrain reports one as violated, look up its name here.
+
+A run is checked against the built-in properties and those of its protocol. All must hold, unless the scenario
+expects a violation: \`properties: { linearizable: violated }\`. If a run never exercises a property that its scenario lists, the
+run is _inconclusive_: it neither passes nor fails. [Histories](histories.md) defines the consistency levels.
 
 ## Built-in properties
 
@@ -144,19 +149,27 @@ function renderCommandsPage() {
       shared.set(row[0], row);
   const isShared = (row) => shared.get(row[0])?.[1] === row[1];
   const sections = commands.map(({ name, usage, description, parameters, options }) => {
-    const rows = [...parameters, ...options.filter((row) => !isShared(row))];
+    const rows = [
+      ...parameters.filter(([, text]) => text !== RUN_ARGUMENT),
+      ...options.filter((row) => !isShared(row)),
+    ];
     const flags = options.filter(isShared).map(([term]) => code(/--[\w-]+/.exec(term)[0]));
     return [
       `## ${name}`,
-      `${code(`${name} ${usage}`)}: ${description.replaceAll(/\s+/g, ' ').replace(/\.?$/, '.')}`,
+      // The heading has the name, and every command takes options.
+      (usage === '[options]' ? '' : `${code(`${name} ${usage.replace('[options] ', '')}`)}: `) +
+        description.replaceAll(/\s+/g, ' ').replace(/\.?$/, '.'),
       ...(rows.length === 0 ? [] : [renderTable(['argument', 'description'], rows)]),
       ...(flags.length === 0 ? [] : [`[Shared options](#shared-options): ${flags.join(', ')}.`]),
     ].join('\n\n');
   });
   return `# Command-line reference
 
-Every command and option. \`npx splitbrain <command> --help\` also shows examples. [Output](output.md) describes the JSON,
+This page lists every command and option. \`npx splitbrain <command> --help\` also shows examples. [Output](output.md) describes the JSON,
 the files and the exit codes, and [Aliases](aliases.md) lists older spellings.
+
+A _scenario_ describes a system and its faults. A _run_ is one simulation of it, and a _seed_ decides the run's random choices.
+Unless a command says otherwise, \`<run>\` is \`last\`, \`last-failed\`, the folder of a saved run, or a scenario. The [glossary](glossary.md) explains the other terms.
 
 ${sections.join('\n\n')}
 

@@ -1,15 +1,18 @@
 // Writes the English and the Chinese scenario index from claims/. `--check` only compares them.
-import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { readFileSync, writeFileSync } from 'node:fs';
 
-import { parse } from 'yaml';
-
+import { readChapters } from './claims.mjs';
 import { code, renderTable } from './markdown.mjs';
 
 const ROOT = new URL('../../', import.meta.url);
 const MARKER = '<!-- `npm run docs` generates the rest of this page from claims/. -->';
 const PAGES = {
-  en: ['scenario-index.md', ['Claim', 'Command', 'Why']],
-  zh: ['scenario-index.zh.md', ['论断', '命令', '原因']],
+  en: ['scenario-index.md', ['Claim', 'Scenarios']],
+  zh: ['scenario-index.zh.md', ['论断', '场景']],
+};
+const REASONS = {
+  en: (link) => `The reasons are in ${link}.`,
+  zh: (link) => `各条论断的原因见 ${link}。`,
 };
 const CORRECTIONS = {
   en: (belief) => ` This corrects the belief that ${belief}.`,
@@ -17,18 +20,16 @@ const CORRECTIONS = {
 };
 
 const read = (path) => readFileSync(new URL(path, ROOT), 'utf8').replaceAll('\r\n', '\n');
-const chapters = readdirSync(new URL('claims', ROOT))
-  .sort()
-  .map((file) => parse(read(`claims/${file}`)));
+const chapters = readChapters();
 
 function renderChapters(language, head) {
-  const renderRow = ({ text, refutes, scenarios, reason }) => [
+  const renderRow = ({ text, refutes, scenarios }) => [
     text[language] + (refutes === undefined ? '' : CORRECTIONS[language](refutes[language])),
-    code(`splitbrain run ${scenarios.join(' ')}`),
-    reason[language],
+    code(scenarios.join(' ')),
   ];
   return chapters.flatMap((chapter) => [
     `## ${chapter.title[language]}`,
+    REASONS[language](`[claims/${chapter.file}](../../claims/${chapter.file})`),
     ...chapter.sections.flatMap(({ title, claims }) => [
       ...(title === undefined ? [] : [`### ${title[language]}`]),
       renderTable(head, claims.map(renderRow)),
