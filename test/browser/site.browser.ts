@@ -68,7 +68,7 @@ it.each([
   ['熔断', 'scenario-index.zh.html'],
 ])('finds %s', async (term, target) => {
   await visit('');
-  await page.getByRole('button', { name: 'Search' }).click();
+  await page.getByRole('button', { name: 'Search', exact: true }).click();
   await page.getByPlaceholder('Search').fill(term);
   await page.locator(`.VPLocalSearchBox a[href*="${target}"]`).first().click();
   await page.waitForURL((url) => url.href.includes(target));

@@ -30,7 +30,7 @@ export function renderProtocolSections(
     const exceptions = all.filter((name) => !names.includes(name));
     const isShorter = exceptions.length > 0 && exceptions.length < names.length / 4;
     return isShorter && names.every((name) => all.includes(name))
-      ? `all except ${exceptions.join(', ')}`
+      ? `the whole table except ${exceptions.join(', ')}`
       : names.join(', ');
   };
   const rendered = sections.map(({ name, rows }) => {
