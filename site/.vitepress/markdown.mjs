@@ -9,6 +9,7 @@ import { findStagedPath } from '../stage.mjs';
 
 /** A table with a longer cell than this holds sentences, which narrow columns make unreadable. */
 const MAX_SHORT_CELL = 60;
+const MAX_UNBROKEN_WORD = 28;
 
 /** Runs `change` on each token of this type before it is rendered. */
 function beforeRender(md, type, change) {
@@ -16,6 +17,18 @@ function beforeRender(md, type, change) {
   md.renderer.rules[type] = (tokens, index, options, env, self) => {
     change(tokens[index], env);
     return render(tokens, index, options, env, self);
+  };
+}
+
+function renderInlineCode(md) {
+  md.renderer.rules.code_inline = (tokens, index) => {
+    // A line must not break inside a name or a flag, such as `--json`.
+    const html = tokens[index].content.replaceAll(/\S+/g, (word) => {
+      const text = md.utils.escapeHtml(word);
+      return word.length <= MAX_UNBROKEN_WORD ? `<span class="word">${text}</span>` : text;
+    });
+    // Without `v-pre`, Vue would evaluate `{{name}}`.
+    return `<code v-pre>${html}</code>`;
   };
 }
 
@@ -57,7 +70,7 @@ function labelCells(md) {
     `<table tabindex="0"${self.renderAttrs(tokens[index])}>\n`;
 }
 
-/** Links each claim in the scenario index to its lesson. Only the site has a playground to link to. */
+/** Adds to each claim of the scenario index its reason, and a link to its lesson in the playground. */
 function linkLessons(md) {
   const claims = readChapters().flatMap(({ sections }) => sections.flatMap(({ claims }) => claims));
   md.core.ruler.push('link_lessons', ({ env, tokens, Token }) => {
@@ -72,7 +85,8 @@ function linkLessons(md) {
       const hash = `run=${claim.scenarios.join('&run=')}&claim=${claim.id}&lang=${language}`;
       const href = md.utils.escapeHtml(`../../playground/#${hash}`);
       children.unshift(toHtml(`<a class="lesson" href="${href}" target="_self">`));
-      children.push(toHtml('</a>'));
+      const reason = md.utils.escapeHtml(claim.reason[language]);
+      children.push(toHtml(`</a> <span class="reason" v-pre>${reason}</span>`));
     }
   });
 }
@@ -83,12 +97,6 @@ export const markdown = {
   // It would remove text in braces.
   attrs: { disable: true },
   config(md) {
-    beforeRender(md, 'code_inline', (token) => {
-      // Vue would evaluate `{{name}}`.
-      token.attrSet('v-pre', '');
-      // A line must not break inside a flag such as `--json`.
-      if (/^\S{1,24}$/.test(token.content)) token.attrSet('class', 'word');
-    });
-    md.use(rewriteLinks).use(labelCells).use(linkLessons);
+    md.use(renderInlineCode).use(rewriteLinks).use(labelCells).use(linkLessons);
   },
 };
