@@ -7,7 +7,7 @@ const SIMULATED_KEYS =
   'healthcheck restart scale deploy ports expose container_name hostname domainname networks ' +
   'network_mode extra_hosts volumes volumes_from tmpfs secrets configs';
 
-/** Keys that concern only Docker or the host. docs/reference/compose.md lists them. */
+/** Keys that concern only Docker or the host. */
 const HARMLESS_KEYS =
   'annotations attach blkio_config cap_add cap_drop cgroup cgroup_parent cpu_count cpu_percent ' +
   'cpu_period cpu_quota cpu_rt_period cpu_rt_runtime cpu_shares cpus cpuset credential_spec develop ' +
