@@ -1,0 +1,120 @@
+// Follows docs/tutorial as a reader would. The pages are the only copy of the code and its output:
+// - A `ts` block is a whole file, and a `diff` block changes one. Their first line names the file.
+// - An `sh` block has one command on each line, which must succeed unless its comment says otherwise.
+// - A `text` block quotes the output of the last command. A line `...` stands for omitted lines.
+import { spawnSync } from 'node:child_process';
+import {
+  mkdtempSync,
+  readdirSync,
+  readFileSync,
+  rmSync,
+  symlinkSync,
+  writeFileSync,
+} from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { expect } from 'vitest';
+
+import { requireBuild } from '../e2e/cli.ts';
+
+const ROOT = join(import.meta.dirname, '../..');
+const PAGES = join(ROOT, 'docs/tutorial');
+const INSTALL_VITEST = 'npm install --save-dev vitest@4';
+
+export const CHAPTERS = [
+  'README.md',
+  ...readdirSync(PAGES)
+    .filter((page) => /^\d/.test(page))
+    .sort(),
+];
+
+/** A folder that contains only the packed file, until `follow` is called. */
+export class TutorialProject {
+  readonly folder = mkdtempSync(join(tmpdir(), 'splitbrain-tutorial-'));
+  #output = '';
+
+  constructor() {
+    requireBuild();
+    this.run(`npm pack --ignore-scripts "${ROOT}"`);
+  }
+
+  follow(page: string): void {
+    const text = readFileSync(join(PAGES, page), 'utf8');
+    for (const [, language, block] of text.matchAll(/^```(\w*)\n([^]*?)\n```$/gm)) {
+      if (language === 'ts') writeFileSync(this.#locateFile(block), `${block}\n`);
+      else if (language === 'diff') this.applyDiff(block);
+      else if (language === 'sh') for (const line of block.split('\n')) this.run(line);
+      else if (language === 'text') this.#expectOutput(block);
+      else throw new Error(`${page} has a block of the unknown language "${language}"`);
+    }
+  }
+
+  /** Each hunk must match in exactly one place, or a reader could not apply it either. */
+  applyDiff(diff: string): void {
+    const file = this.#locateFile(diff);
+    let code = readFileSync(file, 'utf8');
+    for (const hunk of diff.split(/^ \/\/ (?:\.\.\.|\S+\.ts)\n/m).slice(1)) {
+      const lines = hunk.trimEnd().split('\n');
+      const without = (sign: string) =>
+        lines.flatMap((line) => (line.startsWith(sign) ? [] : `${line.slice(1)}\n`)).join('');
+      const parts = code.split(without('+'));
+      expect(parts, hunk).toHaveLength(2);
+      code = parts.join(without('-'));
+    }
+    writeFileSync(file, code);
+  }
+
+  run(line: string): string {
+    if (line === INSTALL_VITEST) return this.#linkVitest();
+    // These variables would change the output, or make the inner Vitest a worker of the outer one.
+    const inherited = Object.entries(process.env).filter(
+      ([name]) => !/^(?:VITEST|npm_|FORCE_COLOR|GITHUB_|(?:CI|NODE_ENV|TEST)$)/.test(name),
+    );
+    const { status, stdout, stderr } = spawnSync('bash', ['--norc', '-c', line], {
+      cwd: this.folder,
+      encoding: 'utf8',
+      env: {
+        ...Object.fromEntries(inherited),
+        NO_COLOR: '1',
+        npm_config_audit: 'false',
+        npm_config_offline: 'true',
+      },
+    });
+    this.#output = stdout + stderr;
+    const exitCode = Number(/# exits with (\d+)/.exec(line)?.[1] ?? 0);
+    expect(status, `${line}\n${this.#output}`).toBe(exitCode);
+    return this.#output;
+  }
+
+  checkTypes(): void {
+    const types = `--types node --typeRoots "${ROOT}/node_modules/@types"`;
+    this.run(
+      `node "${ROOT}/node_modules/typescript-native/bin/tsc" --noEmit --strict --skipLibCheck --module nodenext ${types} *.ts`,
+    );
+  }
+
+  remove(): void {
+    rmSync(this.folder, { recursive: true, force: true });
+  }
+
+  #locateFile(block: string): string {
+    return join(this.folder, /^ ?\/\/ (\S+\.ts)\n/.exec(block)![1]);
+  }
+
+  #expectOutput(quotation: string): void {
+    let rest = `\n${this.#output}`;
+    for (const part of quotation.split(/^ *\.\.\.$/m).filter((one) => one.trim() !== '')) {
+      const lines = `\n${part.replaceAll(/^\n+|\n+$/g, '')}\n`;
+      expect(rest).toContain(lines);
+      rest = rest.slice(rest.indexOf(lines) + lines.length - 1);
+    }
+  }
+
+  /** The repository's pinned Vitest stands in for the newest, so that the test needs no network. */
+  #linkVitest(): string {
+    const modules = join(this.folder, 'node_modules');
+    symlinkSync(join(ROOT, 'node_modules/vitest'), join(modules, 'vitest'));
+    symlinkSync('../vitest/vitest.mjs', join(modules, '.bin/vitest'));
+    return '';
+  }
+}
