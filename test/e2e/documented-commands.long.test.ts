@@ -8,7 +8,8 @@ import { splitWords } from './cli-process.ts';
 import { Workshop } from './cli.ts';
 
 const ROOT = join(import.meta.dirname, '../..');
-const PAGES = pagesOf(ROOT);
+/** `test/tutorial` runs the commands of the tutorial. */
+const PAGES = pagesOf(ROOT).filter((page) => !page.startsWith('docs/tutorial/'));
 /** Commands that run quickly and need no user files. */
 const SHORT =
   /^(?:run|show|diff|report|list|replay|fuzz|export|sweep|shrink|likelihood|explore|doctor|scenario schema)\b/;

@@ -1,7 +1,9 @@
 import { execFileSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
-import { expect, it } from 'vitest';
+import { expect, it, onTestFinished } from 'vitest';
+
+import { Workshop } from './cli.ts';
 
 const root = new URL('../../', import.meta.url);
 
@@ -15,4 +17,28 @@ it('the output and code blocks of the docs are current', () => {
 it('the shortest protocol test has fewer than 40 lines', () => {
   const example = readFileSync(new URL('test/examples/custom-protocol.test.ts', root), 'utf8');
   expect(example.trimEnd().split('\n').length).toBeLessThan(40);
+});
+
+function readReadme() {
+  const workshop = new Workshop();
+  onTestFinished(() => workshop.remove());
+  return { workshop, text: readFileSync(new URL('README.md', root), 'utf8') };
+}
+
+it('the README quotes the failure that npm start prints', async () => {
+  const { workshop, text } = readReadme();
+  const [, quotation] = /```text\n([^]*?)```/.exec(text)!;
+  expect((await workshop.cli(['run', 'showcase'])).stdout).toContain(quotation);
+});
+
+it('the README replays the failure that its search finds', async () => {
+  const { workshop, text } = readReadme();
+  const [fuzz, replay] = [...text.matchAll(/^npx splitbrain (.* bug=.*?) +#/gm)].map(([, line]) =>
+    line!.split(' '),
+  );
+  const found = await workshop.cli([...fuzz!, '--no-shrink', '-j', '0']);
+  expect(found.code).toBe(1);
+  const [, seed, hash] = /--seed (\d+) .*--expect (\w+)/.exec(found.stdout)!;
+  expect(replay!.at(-1)).toBe(seed);
+  expect((await workshop.cli([...replay!, '--expect', hash!])).code).toBe(1);
 });

@@ -9,10 +9,14 @@ beforeAll(() => {
 afterAll(() => project.remove());
 
 // Each page continues in the folder of the previous one.
-it.each(CHAPTERS)('the code, commands and output of %s are current', { timeout: 900_000 }, (page) => {
-  project.follow(page);
-  if (page !== 'README.md') project.checkTypes();
-});
+it.each(CHAPTERS)(
+  'the code, commands and output of %s are current',
+  { timeout: 900_000 },
+  (page) => {
+    project.follow(page);
+    if (page !== 'README.md') project.checkTypes();
+  },
+);
 
 it('the tutorial has five chapters after its introduction', () => {
   expect(CHAPTERS).toHaveLength(6);

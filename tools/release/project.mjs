@@ -20,7 +20,7 @@ const COMMAND_TIMEOUT_SECONDS = 1200;
 
 /** The command line of this checkout, with whose results the steps compare. */
 export const REFERENCE = 'node "$CHECKOUT/bin/splitbrain.js"';
-export const ADAPTER_RUN = 'run raft --protocol simulation/log/simulation.mjs --seed 3';
+export const ADAPTER_RUN = 'run raft --protocol simulation/log/simulation.mjs --seed 1';
 export const SERVICE_RUN = 'run greeting.sim.mjs --seed 1';
 
 /** The service reads a file and imports a dependency, which needs no registry. */
