@@ -44,7 +44,10 @@ function rewriteLinks(md) {
   beforeRender(md, 'image', rewrite('src'));
 }
 
-/** Gives the cells of a table of sentences their column's name. A phone shows its rows as cards. */
+/**
+ * Keeps each number with its unit. In a table of sentences, whose rows a phone shows as cards, it
+ * also gives each cell the name of its column.
+ */
 function labelCells(md) {
   md.core.ruler.push('label_cells', ({ tokens }) => {
     tokens.forEach((table, start) => {
@@ -55,6 +58,8 @@ function labelCells(md) {
         const { children } = tokens[start + index + 1];
         return { token, text: children.map(({ content }) => content).join('') };
       });
+      for (const { token, text } of cells)
+        if (/^[\d,.]+ \S{1,3}$/.test(text)) token.attrSet('class', 'word');
       // A Chinese character is as wide as two letters.
       const getWidth = (text) => text.replaceAll(/\p{Script=Han}/gu, '..').length;
       if (cells.every(({ text }) => getWidth(text) <= MAX_SHORT_CELL)) return;
