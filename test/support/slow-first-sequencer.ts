@@ -2,6 +2,7 @@ import { BaseSequencer, type TestSpecification } from 'vitest/node';
 
 /** Path fragments of the slowest files. They decide only the order, never which files run. */
 const FIRST_FILES = [
+  'tutorial/chapters',
   'experiments/catalogue',
   'packages/correct',
   'playground/lessons',
