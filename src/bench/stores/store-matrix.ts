@@ -4,7 +4,7 @@
 import { findConsistency, impliedBy } from '../../checker/index.ts';
 import { expandNames, PROTOCOLS, runScenario } from '../../scenario/index.ts';
 import { compileDocument, type ScenarioDocument } from '../../search/index.ts';
-import { hasReplicas, type StoreRow } from './store-rows.ts';
+import { hasReplicas, RARE_SEEDS, type StoreRow } from './store-rows.ts';
 
 /**
  * The guarantees that each store is checked for. The last two are invariants, whose names differ by
@@ -96,7 +96,9 @@ export function measureStore(
 ): MeasuredStore {
   return {
     row,
-    broken: situations.map((base) => checkStore(base, row, seeds)),
+    broken: situations.map((base) =>
+      checkStore(base, row, [...seeds, ...(RARE_SEEDS[row.id] ?? [])]),
+    ),
     divided: hasReplicas(row) ? partitionStore(row, '1') : null,
     cost: row.set['protocol'] === 'tiers' ? null : measureStoreCost(row, '1'),
   };

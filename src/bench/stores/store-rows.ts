@@ -5,6 +5,12 @@ export interface StoreRow {
   readonly set: Readonly<Record<string, unknown>>;
 }
 
+/** Seeds that show a violation too rare for a sample of 100 runs, by store. Every sample adds them. */
+export const RARE_SEEDS: Readonly<Record<string, readonly string[]>> = {
+  'one-one': ['165629725'],
+  'cache-aside': ['861', '165629732'],
+};
+
 const replication = (
   id: string,
   title: string,
