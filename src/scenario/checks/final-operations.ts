@@ -66,6 +66,8 @@ export class FinalOperations {
           }
           this.#deadline.sampleBacklog();
           if (error !== undefined) this.lastErrors.set(driver.host.name, error);
+          // This retry is the check's own, so it does not extend the system's chain of messages.
+          this.#world.simulation.chainLength = 0;
           // A client that refuses at once would otherwise keep the clock from reaching the bound.
           if (this.#world.simulation.nowUs > startUs) readNext(driver, index);
           else

@@ -7,6 +7,8 @@ import { ZkSession } from '../../../src/protocols/locks/zookeeper/client/session
 import { Connection } from '../../../src/protocols/locks/zookeeper/client/connection.ts';
 import { Replica } from '../../../src/protocols/locks/zookeeper/server/replica.ts';
 import { AppendOnlyFile, Snapshots } from '../../../src/redis/index.ts';
+import { runScenario } from '../../../src/scenario/runner/run.ts';
+import { bundled } from '../../bundled/bundled.ts';
 import { runText, violatedOf } from '../run-text.ts';
 
 type Method = (this: { id: number }, ...args: unknown[]) => unknown;
@@ -130,4 +132,10 @@ properties: { linearizable: holds, sequential: holds }
   );
   expect(run.faults).toContainEqual(expect.objectContaining({ kind: 'clog', state: 'active' }));
   expect(violatedOf(run)).toEqual([]);
+});
+
+it('the retries of the final reads do not count as a loop of the system', () => {
+  const result = runScenario(bundled('redlock/tokens-as-text'), { seed: '781795831' });
+  expect(violatedOf(result)).toContain('liveness');
+  expect(violatedOf(result)).not.toContain('traffic-bounded');
 });
