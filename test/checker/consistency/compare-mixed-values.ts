@@ -126,7 +126,8 @@ export function testAppends(histories: number): void {
   test('a store with appends to values of any type agrees with brute force, whatever order it reports', () => {
     const random = new RandomStream(`oracle ${FIRST_SEED}`, 'appends');
     const seen = new Set<string>();
-    for (let round = 0; round < histories; round += 1) {
+    // One of the six ways to decide is rare, so some seeds need more histories to reach it.
+    for (let round = 0; round < (seen.size < 6 ? 20 : 1) * histories; round += 1) {
       const rows = generateRows(random, ['read', 'read', 'write', 'append', 'add'], 1);
       const initial = random.pick([null, 7]);
       const states: unknown[][] = [[initial], [initial]];

@@ -11,6 +11,7 @@ import type { Row } from './table.ts';
 
 /** From this seed on, the cause comes three seconds later, so that it cannot disturb a bug's own faults. */
 const FIRST_LATE_SEED = 101;
+const getDelayMs = (seed: number): number => (seed < FIRST_LATE_SEED ? 0 : 3000);
 
 const SCENARIOS = new URL('../../../scenarios/', import.meta.url);
 
@@ -27,19 +28,29 @@ export function listBugs(row: Row): PlantedBug[] {
 
 /** Runs the correct code with the cause as its only fault. */
 export function runExample(row: Row, seed: number): RunResult {
-  return run(row, { ...readBase(row), nemesis: undefined, faults: [], ...row.example }, seed);
+  return run(row, { ...readBase(row), nemesis: undefined, faults: [], ...row.example }, seed, 0);
 }
 
 /** Runs a bug with the cause. Seed 1 takes the bundled scenario that shows the bug, if there is one. */
 export function runBug(row: Row, { id, setup }: PlantedBug, seed: number): RunResult {
   const bundled = seed === 1 ? findBundled(row, id) : undefined;
-  return run(row, bundled ?? { ...withSetup(readBase(row), setup), bug: id }, seed);
+  return run(
+    row,
+    bundled ?? { ...withSetup(readBase(row), setup), bug: id },
+    seed,
+    getDelayMs(seed),
+  );
 }
 
 /** Runs the same scenario without the bug. */
 export function runControl(row: Row, { id, setup }: PlantedBug, seed: number): RunResult {
   const bundled = seed === 1 ? findBundled(row, id) : undefined;
-  return run(row, { ...(bundled ?? withSetup(readBase(row), setup)), bug: undefined }, seed);
+  return run(
+    row,
+    { ...(bundled ?? withSetup(readBase(row), setup)), bug: undefined },
+    seed,
+    getDelayMs(seed),
+  );
 }
 
 function findBundled({ base }: Row, id: string): Document | undefined {
@@ -51,7 +62,7 @@ function findBundled({ base }: Row, id: string): Document | undefined {
   return text && parse(text);
 }
 
-function run(row: Row, document: Document, seed: number): RunResult {
+function run(row: Row, document: Document, seed: number, delayMs: number): RunResult {
   const withCause = {
     ...document,
     // A declared violation is never excused.
@@ -64,7 +75,7 @@ function run(row: Row, document: Document, seed: number): RunResult {
       ...(row.faults ?? []).map(({ id, at, ...rest }) => ({
         ...rest,
         id: id === 'cause' ? id : `with-${id}`,
-        at: `${parseInt(at) + (seed < FIRST_LATE_SEED ? 0 : 3000)}ms`,
+        at: `${parseInt(at) + delayMs}ms`,
       })),
     ],
   };

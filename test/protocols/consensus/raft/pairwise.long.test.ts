@@ -23,9 +23,9 @@ const switches: Readonly<Record<string, readonly Row[]>> = {
     { reconfigureEvery: '250ms', membershipChange: 'joint' },
     { learners: 1 },
   ],
-  transfer: [{}, { transferEvery: '300ms' }],
+  // Each new leader starts to backtrack again, so with both a follower may never catch up.
+  transferOrBacktracking: [{}, { transferEvery: '300ms' }, { backtracking: 'slow' }],
   snapshots: [{}, { snapshotEvery: 10, snapshotChunk: 2 }],
-  backtracking: [{}, { backtracking: 'slow' }],
   flow: [{}, { pipeline: false }, { entriesPerAppend: 1, inflightEntries: 3 }],
   batch: [{}, { batch: '3ms' }],
   disk: [{}, { syncsInFlight: 3 }],
