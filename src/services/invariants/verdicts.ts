@@ -74,7 +74,7 @@ function toResult({ name, kind, withinUs }: Check, outcome: Outcome): CheckResul
       'attempts',
       withinUs === 0
         ? fact`It was checked once, ${last} into the run.`
-        : fact`It failed ${outcome.attempts} times from ${first} to ${last}, after the faults and the clients had stopped.${advice}`,
+        : fact`It was checked ${outcome.attempts} times from ${first} to ${last}, after the faults and the clients had stopped, and never held.${advice}`,
     ),
   ];
   return {

@@ -77,6 +77,26 @@ describe('the story of a failure', () => {
     expect(await tell({ ...createShop({ ON_ERROR: choice }), faults })).toMatchSnapshot();
   });
 
+  it('blames the restart of a server that then issued a number again', async () => {
+    const story = await tell({
+      services: { cache: redis({ persistence: 'none' }), api: program('api') },
+      faults: [{ at: '500ms', kind: 'kill', target: 'cache', for: '10ms' }],
+      async client({ http, wait }) {
+        for (const pause of ['300ms', '600ms']) {
+          await wait(pause);
+          await http.post('api', '/invoices', {});
+        }
+      },
+      invariants: {
+        'numbers differ'({ responses }) {
+          const [first, second] = responses('POST /invoices').map(({ body }) => String(body));
+          assert.notEqual(first, second, `invoice ${first} twice`);
+        },
+      },
+    });
+    expect(story).toMatch(/^ *cache [^`]*`INCR invoice`[^]*again/m);
+  });
+
   it('names the first call in which a planted bug differs from the correct code', async () => {
     const bugs = { volatile: { nodes: { cache: redis({ persistence: 'none' }) } } };
     const faults = [{ at: '500ms', kind: 'kill', target: 'cache', for: '10ms' }] as const;

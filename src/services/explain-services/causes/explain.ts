@@ -27,6 +27,7 @@ import {
   findForgottenWrite,
   findInterruption,
   findOpenTransaction,
+  findReissuedValue,
 } from './writes.ts';
 
 /** The sentences of a story, and the causes that they state. */
@@ -49,6 +50,7 @@ const DECISIVE: readonly CauseFinder[] = [
   findInterruption,
   findDuplicate,
   findRace,
+  findReissuedValue,
   findFailedCall,
   findFatalDisconnect,
   findOverwrite,

@@ -267,3 +267,34 @@ export const findForgottenWrite: CauseFinder = (
   }
   return null;
 };
+
+/** A server generated a value in the violation, went down, and then generated the same value again. */
+export const findReissuedValue: CauseFinder = ({ run, focus, earlier, clues }, say) => {
+  for (const first of focus.filter((call) => isWrite(call) && !hasFailed(call))) {
+    const value = first.response?.text;
+    if (value === undefined || !clues.some((clue) => clue.value === value)) continue;
+    // A client library resends a command outside the request's flow, so it may not be in the focus.
+    const second = earlier.find(
+      (call) =>
+        call.sent.event > first.sent.event &&
+        call.to === first.to &&
+        call.response?.text === value &&
+        getRequestText(call) === getRequestText(first),
+    );
+    if (second === undefined) continue;
+    const exit = run.processRows.find(
+      ({ kind, node, event }) =>
+        kind === CRASH &&
+        node === first.to &&
+        event >= getEffectEvent(first) &&
+        event < getEffectEvent(second),
+    );
+    if (exit !== undefined)
+      return {
+        sentence: `${say.exit(exit)}, after it had answered ${say.callAt(first)} with ${say.text(value)}. After its restart, it gave the same answer again.`,
+        calls: [first, second],
+        exits: [exit],
+      };
+  }
+  return null;
+};

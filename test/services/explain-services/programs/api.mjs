@@ -21,6 +21,7 @@ const routes = {
     await redis('SET', 'visits', visits + 1);
     return visits + 1;
   },
+  'POST /invoices': async () => Number((await redis('INCR', 'invoice')).slice(1)),
   async 'GET /price'() {
     const cached = await redis('GET', 'cached');
     if (cached !== '') return Number(cached);
