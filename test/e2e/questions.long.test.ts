@@ -57,6 +57,22 @@ it('a campaign gives the median and the worst seed, also from shards and after a
   expect((await readJson('merge 1.json 2.json')).outages).toEqual(outages);
 });
 
+it('a campaign counts the runs that did not try a kind of operation', async () => {
+  shop.write(
+    'one-client.yaml',
+    `protocol: raft
+topology: { servers: 3, clients: 1 }
+workload: { mix: { read: 1, write: 1 } }
+duration: 3s
+faults: [{ at: 1s, kind: kill, target: leader, for: 1s }]`,
+  );
+  const fuzz = 'fuzz one-client.yaml --seeds 5 -j 0';
+  const [reads, writes] = (await readJson(fuzz)).outages[0].clients;
+  expect(reads.runs + writes.runs).toBe(5);
+  const { stdout } = await cli(fuzz);
+  for (const { runs } of [reads, writes]) expect(stdout).toContain(` in ${5 - runs} run`);
+});
+
 it.each([
   ['redlock', 'ttl: 2s', 'quorum-max-writeback'],
   ['zookeeper', 'sessionTimeout: 4s', 'czxid'],

@@ -6,7 +6,10 @@ import { formatShortDuration } from '../text/store-metrics.ts';
 
 const MAX_LINES = 6;
 
-interface OutageSummary extends Pick<FaultOutages, 'scenario' | 'openRuns' | 'overlappedRuns'> {
+interface OutageSummary extends Pick<
+  FaultOutages,
+  'scenario' | 'runs' | 'openRuns' | 'overlappedRuns'
+> {
   readonly fault: string;
   readonly description: string;
   readonly clients: readonly {
@@ -23,7 +26,7 @@ interface OutageSummary extends Pick<FaultOutages, 'scenario' | 'openRuns' | 'ov
 export function summarizeOutages({ tally }: CampaignResult): OutageSummary[] {
   return Object.values(tally.outages ?? {})
     .sort((a, b) => compareText(a.scenario, b.scenario) || a.index - b.index)
-    .map(({ scenario, id, action, durations, openRuns, overlappedRuns }) => ({
+    .map(({ scenario, id, action, durations, runs, openRuns, overlappedRuns }) => ({
       scenario,
       fault: id,
       description: describeAction(action),
@@ -37,6 +40,7 @@ export function summarizeOutages({ tally }: CampaignResult): OutageSummary[] {
           worstUs: metric.highest.value,
           seed: metric.highest.seed,
         })),
+      runs,
       openRuns,
       overlappedRuns,
     }))
@@ -61,11 +65,17 @@ export function formatOutages(result: CampaignResult): string[] {
   return ['  Time unavailable (median / worst)', ...lines];
 }
 
-function describeOutages({ clients, openRuns, overlappedRuns }: OutageSummary): string {
-  const parts = clients.map(({ operations, medianUs, worstUs, seed }) => {
-    if (worstUs === 0) return `${operations} available`;
+function describeOutages({
+  clients,
+  runs: allRuns,
+  openRuns,
+  overlappedRuns,
+}: OutageSummary): string {
+  const parts = clients.map(({ operations, runs, medianUs, worstUs, seed }) => {
+    const gap = runs === allRuns ? '' : `, not tried in ${formatCount(allRuns - runs, 'run')}`;
+    if (worstUs === 0) return `${operations} available${gap}`;
     const median = medianUs === 0 ? '0 s' : formatShortDuration(medianUs);
-    return `${operations} ${median} / ${formatShortDuration(worstUs)} (seed ${seed})`;
+    return `${operations} ${median} / ${formatShortDuration(worstUs)} (seed ${seed})${gap}`;
   });
   if (openRuns > 0) parts.push(`a lower bound in ${formatCount(openRuns, 'run')}`);
   if (overlappedRuns > 0)

@@ -94,12 +94,15 @@ function getLongestUs({ clients }: FaultImpact): number {
 /** Returns, for example, `reads available; writes unavailable for 3.01 s (overlaps f2)`. */
 function describeClients(clients: readonly Availability[], hasTime: boolean): string {
   const outages = clients.filter((one) => one.status === 'unavailable');
-  const parts = clients.map((one, index) => {
+  // Beside an outage, `not tried` covers only that time, so it comes after the outage.
+  const untried = clients.filter((one) => one.status === 'not tried' && outages.length > 0);
+  const measured = clients.filter((one) => !untried.includes(one));
+  const parts = measured.map((one, index) => {
     if (one.status !== 'unavailable') return `${one.operations} ${one.status}`;
     const bound = one.endedBy === 'success' ? '' : 'at least ';
     const time = hasTime ? ` from ${formatSeconds(one.startUs)}` : '';
     const end = one.endedBy === 'end of run' ? ', with no later success' : '';
-    const verb = clients[index - 1]?.status === 'unavailable' ? 'for' : 'unavailable for';
+    const verb = measured[index - 1]?.status === 'unavailable' ? 'for' : 'unavailable for';
     return `${one.operations} ${verb} ${bound}${formatShortDuration(one.durationUs)}${time}${end}`;
   });
   const faults = [...new Set(outages.flatMap(({ overlaps }) => overlaps))];
@@ -107,7 +110,10 @@ function describeClients(clients: readonly Availability[], hasTime: boolean): st
     ...(outages.some(({ includesStartup }) => includesStartup) ? ['start-up'] : []),
     ...(faults.length > MAX_NAMED_OVERLAPS ? [formatCount(faults.length, 'fault')] : faults),
   ];
-  return parts.join('; ') + (overlaps.length === 0 ? '' : ` (overlaps ${overlaps.join(', ')})`);
+  return [
+    parts.join('; ') + (overlaps.length === 0 ? '' : ` (overlaps ${overlaps.join(', ')})`),
+    ...untried.map(({ operations }) => `${operations} not tried meanwhile`),
+  ].join('; ');
 }
 
 function describeData({ status, properties }: DataSafety): string {

@@ -11,6 +11,8 @@ export interface FaultOutages {
   readonly action: FaultAction;
   /** The longest outage of each run that tried a kind of operation, by kind. It is 0 without one. */
   readonly durations: MetricTallies;
+  /** The runs that were measured. */
+  runs: number;
   /** The runs in which no success ended the outage, so that its length is a lower bound. */
   openRuns: number;
   /** The runs in which the outage overlapped another fault or the start-up. */
@@ -42,6 +44,7 @@ export function measureOutages(result: RunResult): OutageTallies {
       index,
       action: scenario.faults[index]!.action,
       durations,
+      runs: 1,
       openRuns: Number(outages.some(({ endedBy }) => endedBy !== 'success')),
       overlappedRuns: Number(outages.some((one) => one.overlaps.length > 0 || one.includesStartup)),
     };
@@ -51,8 +54,15 @@ export function measureOutages(result: RunResult): OutageTallies {
 
 export function mergeOutages(total: OutageTallies, part: OutageTallies): void {
   for (const [key, added] of Object.entries(part)) {
-    const sum = (total[key] ??= { ...added, durations: {}, openRuns: 0, overlappedRuns: 0 });
+    const sum = (total[key] ??= {
+      ...added,
+      durations: {},
+      runs: 0,
+      openRuns: 0,
+      overlappedRuns: 0,
+    });
     mergeMetrics(sum.durations, added.durations);
+    sum.runs += added.runs;
     sum.openRuns += added.openRuns;
     sum.overlappedRuns += added.overlappedRuns;
   }
