@@ -224,7 +224,7 @@ function addCheck(program: Command, setExit: SetExit): void {
     )
     .option(
       '--format <format>',
-      'input format: auto, jsonl, json, edn, jepsen-text, porcupine, porcupine-json or kv',
+      'input format: auto, csv, jsonl, json, edn, jepsen-text, porcupine, porcupine-json or kv',
       'auto',
     )
     .addOption(fieldOption())

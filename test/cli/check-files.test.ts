@@ -120,6 +120,25 @@ it.each<[string, Step[], string | undefined]>([
   }
 });
 
+it.each<[string, Step[], boolean]>([
+  ['keys that start with different values', [write, read('b', 0), read('c', 5)], true],
+  ['a wrong value after a write', [write, read('a', 5)], false],
+])('says when earlier data could explain %s', async (_, steps, isExplained) => {
+  const { code, stdout } = await checkSteps(steps);
+  expect([code, stdout.includes('recording')]).toEqual([1, isExplained]);
+});
+
+it('reads CSV with --format csv', async () => {
+  writeFileSync(
+    path('rows.csv'),
+    'client,op,key,value,start,end\n1,write,a,1,0,1\n1,read,a,2,2,3\n',
+  );
+  const { code } = await captureOutput(() =>
+    checkFiles([path('rows.csv')], { format: 'csv', order: 'line' }),
+  );
+  expect(code).toBe(1);
+});
+
 it.each<[string, Step[]]>([
   [
     'transactions',

@@ -70,6 +70,30 @@ export function suggestInitial(
   }
 }
 
+/**
+ * Whether the counterexample is one read of a key that no operation had begun to write. A recording
+ * that starts while the system already has data looks like this.
+ */
+export function startsWithUnwrittenKey(
+  recorded: History,
+  independent: boolean | undefined,
+  { core }: Checked,
+): boolean {
+  const [index] = core;
+  if (index === undefined || core.length > 1 || index >= MAX_OPERATIONS) return false;
+  const { history, transactions } = readValues(recorded, independent);
+  const list = (at: number): Access[] => listAccesses(history.operation(at), transactions);
+  const [read, ...others] = list(index);
+  if (read?.isRead !== true || read.key === undefined || read.value === null || others.length > 0)
+    return false;
+  const { invoke, complete } = history.columns;
+  const key = canonicalJson(read.key);
+  return ![...invoke.subarray(0, MAX_OPERATIONS).keys()]
+    .filter((at) => invoke[at]! < complete[index]!)
+    .flatMap(list)
+    .some((access) => !access.isRead && canonicalJson(access.key ?? null) === key);
+}
+
 function listAccesses(op: Operation, isTransaction: boolean): Access[] {
   const { f, key, input, output, status } = op;
   const micros = output ?? input;

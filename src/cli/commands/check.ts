@@ -8,6 +8,7 @@ import {
   hasDataType,
   isWorkloadOnly,
   scaleBudgets,
+  startsWithUnwrittenKey,
   suggestInitial,
   type Consistency,
   type Model,
@@ -52,7 +53,10 @@ export interface CheckCommandOptions {
 /** A violation can end a search early, and the search for a hint must not go on in its place. */
 const HINT_BUDGET = 100_000;
 
-const FORMATS = ['auto', ...HISTORY_FORMATS];
+const KEY_VALUES_HINT =
+  'If the keys had values before the recording, add a write of each at the start of the history.';
+
+const FORMATS = ['auto', 'csv', ...HISTORY_FORMATS];
 
 /**
  * In `-c linearizable history.edn`, commander reads the file as another consistency level. This
@@ -100,7 +104,9 @@ export async function checkFiles(
     if (signals.signal.aborted) break;
     try {
       const read = readHistory(file, {
-        format: options.format as HistoryFormat | 'auto',
+        // One reader handles whole operations, as JSON or as CSV.
+        format:
+          options.format === 'csv' ? 'porcupine-json' : (options.format as HistoryFormat | 'auto'),
         order: options.order,
         independent: options.independent ?? false,
         fields,
@@ -177,32 +183,41 @@ function withNotes(verdict: AnyVerdict, notes: readonly string[]): AnyVerdict {
   });
 }
 
-/** Names the `--initial` that would explain a violation. The verdict itself does not change. */
+/** Says how an earlier state could explain a violation. The verdict itself does not change. */
 function withInitialHint(
   verdict: AnyVerdict,
   history: History,
   options: ResolvedOptions,
 ): AnyVerdict {
-  if (verdict.verdict !== 'violated' || options.initial !== undefined) return verdict;
+  if (verdict.verdict !== 'violated') return verdict;
   // A custom model may give any meaning to its values, and workloads have their own defaults.
   if (typeof options.model === 'object' || verdict.consistency === 'invariant') return verdict;
   const level = options.consistency === undefined ? {} : { consistency: [verdict.consistency] };
   const budget = Math.min(options.budget ?? Infinity, HINT_BUDGET);
-  const initial = suggestInitial(
-    history,
-    options.independent,
-    verdict,
-    (value) =>
-      checkHistory(
-        history,
-        { ...options, ...level, budget, initial: canonicalJson(value) },
-        [],
-      )[0]!,
-  );
-  if (initial === undefined) return verdict;
+  const initial =
+    options.initial !== undefined
+      ? undefined
+      : suggestInitial(
+          history,
+          options.independent,
+          verdict,
+          (value) =>
+            checkHistory(
+              history,
+              { ...options, ...level, budget, initial: canonicalJson(value) },
+              [],
+            )[0]!,
+        );
+  const addHint = (hint: string): AnyVerdict => ({
+    ...verdict,
+    explanation: `${verdict.explanation}\n\n  ${hint}`,
+  });
+  if (initial === undefined)
+    return startsWithUnwrittenKey(history, options.independent, verdict)
+      ? addHint(KEY_VALUES_HINT)
+      : verdict;
   const json = canonicalJson(initial);
-  const hint = `If the initial value is ${json}, pass --initial ${quoteShellArgument(json)}.`;
-  return { ...verdict, explanation: `${verdict.explanation}\n\n  ${hint}` };
+  return addHint(`If the initial value is ${json}, pass --initial ${quoteShellArgument(json)}.`);
 }
 
 /** Distinguishes an error in one file from an invalid option, which would affect every file. */
