@@ -44,6 +44,7 @@ it.each([
     onTestFinished(() => writeFileSync(path, code));
     expect(code).toContain(fix);
     writeFileSync(path, code.replace(fix, bug));
+    // Not product wording: a command of the reader.
     project.run('npx splitbrain corpus verify --json > result.json # exits with 1');
     const { entries } = JSON.parse(readFileSync(join(project.folder, 'result.json'), 'utf8'));
     expect(entries).toContainEqual(expect.objectContaining({ name, outcome: 'failed' }));

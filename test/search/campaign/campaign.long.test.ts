@@ -226,7 +226,7 @@ describe('the campaign state file', () => {
     );
     await expect(
       campaign(before, '2', { ...resume, plan: { ...DEFAULT_PLAN, strategy: 'pct' } }),
-    ).rejects.toThrow('options that choose the runs');
+    ).rejects.toThrow(/\(the options /);
   });
 
   it('ends the campaign with its results so far if it cannot be written', async () => {

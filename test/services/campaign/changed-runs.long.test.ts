@@ -168,7 +168,7 @@ describe('a campaign with changes', () => {
     const stateFile = join(root, '.splitbrain', 'state.jsonl');
     await campaign([shop], 'source/stock.ts', { stateFile });
     await expect(campaign([shop], 'orders.ts', { stateFile, resume: true })).rejects.toThrow(
-      'options that choose the runs',
+      /\(the options /,
     );
   });
 
