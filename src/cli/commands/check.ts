@@ -192,32 +192,28 @@ function withInitialHint(
   if (verdict.verdict !== 'violated') return verdict;
   // A custom model may give any meaning to its values, and workloads have their own defaults.
   if (typeof options.model === 'object' || verdict.consistency === 'invariant') return verdict;
+  const hint =
+    findInitialOptionHint(verdict, history, options) ??
+    (startsWithUnwrittenKey(history, options.independent, verdict) ? KEY_VALUES_HINT : undefined);
+  if (hint === undefined) return verdict;
+  return { ...verdict, explanation: `${verdict.explanation}\n\n  ${hint}` };
+}
+
+/** Names the `--initial` that would explain a violation, unless the user has passed one. */
+function findInitialOptionHint(
+  verdict: AnyVerdict,
+  history: History,
+  options: ResolvedOptions,
+): string | undefined {
+  if (options.initial !== undefined) return undefined;
   const level = options.consistency === undefined ? {} : { consistency: [verdict.consistency] };
   const budget = Math.min(options.budget ?? Infinity, HINT_BUDGET);
-  const initial =
-    options.initial !== undefined
-      ? undefined
-      : suggestInitial(
-          history,
-          options.independent,
-          verdict,
-          (value) =>
-            checkHistory(
-              history,
-              { ...options, ...level, budget, initial: canonicalJson(value) },
-              [],
-            )[0]!,
-        );
-  const addHint = (hint: string): AnyVerdict => ({
-    ...verdict,
-    explanation: `${verdict.explanation}\n\n  ${hint}`,
-  });
-  if (initial === undefined)
-    return startsWithUnwrittenKey(history, options.independent, verdict)
-      ? addHint(KEY_VALUES_HINT)
-      : verdict;
+  const checkWith = (value: unknown): AnyVerdict =>
+    checkHistory(history, { ...options, ...level, budget, initial: canonicalJson(value) }, [])[0]!;
+  const initial = suggestInitial(history, options.independent, verdict, checkWith);
+  if (initial === undefined) return undefined;
   const json = canonicalJson(initial);
-  return addHint(`If the initial value is ${json}, pass --initial ${quoteShellArgument(json)}.`);
+  return `If the initial value is ${json}, pass --initial ${quoteShellArgument(json)}.`;
 }
 
 /** Distinguishes an error in one file from an invalid option, which would affect every file. */

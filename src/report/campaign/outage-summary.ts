@@ -35,8 +35,7 @@ export function summarizeOutages({ tally }: CampaignResult): OutageSummary[] {
         .map(([operations, metric]) => ({
           operations,
           runs: metric.runs,
-          // The histogram rounds, which must not lift the median above the worst run.
-          medianUs: Math.min(getPercentile(metric, 50, false), metric.highest.value),
+          medianUs: getPercentile(metric, 50, false),
           worstUs: metric.highest.value,
           seed: metric.highest.seed,
         })),
@@ -72,10 +71,10 @@ function describeOutages({
   overlappedRuns,
 }: OutageSummary): string {
   const parts = clients.map(({ operations, runs, medianUs, worstUs, seed }) => {
-    const gap = runs === allRuns ? '' : `, not tried in ${formatCount(allRuns - runs, 'run')}`;
-    if (worstUs === 0) return `${operations} available${gap}`;
+    const untried = runs === allRuns ? '' : `, not tried in ${formatCount(allRuns - runs, 'run')}`;
+    if (worstUs === 0) return `${operations} available${untried}`;
     const median = medianUs === 0 ? '0 s' : formatShortDuration(medianUs);
-    return `${operations} ${median} / ${formatShortDuration(worstUs)} (seed ${seed})${gap}`;
+    return `${operations} ${median} / ${formatShortDuration(worstUs)} (seed ${seed})${untried}`;
   });
   if (openRuns > 0) parts.push(`a lower bound in ${formatCount(openRuns, 'run')}`);
   if (overlappedRuns > 0)
