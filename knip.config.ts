@@ -20,7 +20,7 @@ export default {
     ...productEntries.map((file) => `src/${file}!`),
     // Vitest loads these.
     'test/**/*.{test,browser,config}.ts',
-    'test/support/{ci-reporter.ts,register-hooks.ts,seed-fast-check.ts,source-hooks.mjs,unload-user-code.ts}',
+    'test/support/{ci-reporter.ts,measure-cpu.ts,register-hooks.ts,seed-fast-check.ts,source-hooks.mjs,unload-user-code.ts}',
     'test/entrances/project/*.mjs',
     'test/services/checks/places/*.js',
     'test/browser/page-hooks.ts',
@@ -43,6 +43,7 @@ export default {
     // The build runs this by path.
     'tools/build/assets.mjs',
     // Scripts that have no npm script.
+    'tools/release/gate.mjs',
     'tools/compat/record.mjs',
     'tools/docs/store-scenarios.mjs',
     'tools/histories/{etcd,record,redis}.mjs',

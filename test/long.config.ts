@@ -25,7 +25,7 @@ export const MOCKING = [
   'test/util/secrets/mask-secrets.long.test.ts',
 ];
 
-export const MOCKING_PROJECT = {
+const MOCKING_PROJECT = {
   extends: true,
   test: {
     name: 'mocking',

@@ -11,10 +11,10 @@ jobs:
   test:
     strategy:
       fail-fast: false
-      # A job ends after six hours, so each command has its own.
       matrix:
         command: [sh .ci/run, npm run soak, npm run coverage]
     runs-on: ubuntu-latest
+    timeout-minutes: 120
     # The tests compare with Debian's servers, and installing those needs root.
     container:
       image: node:20-bookworm
@@ -41,5 +41,6 @@ jobs:
           if-no-files-found: ignore
           include-hidden-files: true
           path: |
+            .cache/gate
             .cache/release/soak
             coverage

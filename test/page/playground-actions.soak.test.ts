@@ -3,9 +3,10 @@ import { readFileSync } from 'node:fs';
 import { test } from 'vitest';
 
 import { listScenarioFiles } from '../../src/search/index.ts';
+import { selectSlice } from '../support/seeds.ts';
 import { expectKeptChecks, expectSoundActions, OVER_LIMIT } from './sound-actions.ts';
 
-const FILES = listScenarioFiles();
+const FILES = selectSlice(listScenarioFiles(), 12);
 const VIOLATING = FILES.filter(({ file }) =>
   /^[^#\n]*: violated\b/m.test(readFileSync(file, 'utf8')),
 );

@@ -175,7 +175,7 @@ it('keeps the seed of a soak until it passes, even after an interruption', async
     runWithSeed(join(folder, 'seed'), (seed) => {
       seeds.push(seed);
       if (status === undefined) throw new Error('interrupted');
-      return { status };
+      return status === 'passed';
     });
   await expect(attempt()).rejects.toThrow('interrupted');
   await attempt('failed');

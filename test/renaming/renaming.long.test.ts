@@ -3,7 +3,7 @@ import { test } from 'vitest';
 import { createComparison, SUITES } from './suites.ts';
 import { selectExperiment } from './verdicts.ts';
 
-// Each vocabulary and each suite occurs at least once. The soak has all combinations.
+// Each vocabulary and each suite occurs at least once. The soak has the other combinations.
 test.for<[name: string, words: string, suite: string, search?: string[]]>([
   // Its responses are also wrapped in an envelope.
   ['late-key-race', 'failures', 'small experiments'],

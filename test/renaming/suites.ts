@@ -77,7 +77,8 @@ export const SUITES: Readonly<Record<string, Suite>> = {
   },
   experiments: {
     file: 'experiments/catalogue.sim.js',
-    search: EXPERIMENTS,
+    // These find every bug of the catalogue. Some whole plans take minutes.
+    search: [...EXPERIMENTS, '--seeds', '16'],
     buggy: RACES,
     correct: [...RACES.map((name) => `${name}-fixed`), ...listServices('experiments/correct')],
     locate: (name) => ({

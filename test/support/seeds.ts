@@ -21,3 +21,13 @@ export function countCases({ gate, soak }: Counts): number {
 export function listSeeds(counts: Counts): number[] {
   return Array.from({ length: countCases(counts) }, (_, index) => FIRST_SEED + index);
 }
+
+/**
+ * Returns one of `count` slices of the cases, chosen by the soak's seed. Outside the soak, and with
+ * `SPLITBRAIN_SOAK_ALL=1`, it returns all cases.
+ */
+export function selectSlice<Case>(cases: readonly Case[], count: number): readonly Case[] {
+  if (SOAK_SEED === undefined || process.env['SPLITBRAIN_SOAK_ALL'] === '1') return cases;
+  const step = Math.min(count, cases.length);
+  return cases.filter((_, index) => index % step === FIRST_SEED % step);
+}

@@ -23,9 +23,11 @@ const FIRST_FILES = [
   'browser/playground',
 ];
 
-function rank({ moduleId }: TestSpecification): number {
+function rank({ moduleId, project }: TestSpecification): number {
   const index = FIRST_FILES.findIndex((part) => moduleId.includes(part));
-  return index === -1 ? FIRST_FILES.length : index;
+  if (index !== -1) return index;
+  // A file in a process of its own takes longer than most of those that share one.
+  return FIRST_FILES.length + (project.config.isolate ? 0 : 1);
 }
 
 /**

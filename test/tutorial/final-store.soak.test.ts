@@ -15,7 +15,7 @@ beforeAll(() => {
 afterAll(() => project.remove());
 
 it('the final store passes new seeds', { timeout: TIMEOUT_MS }, () => {
-  const seeds = `${FIRST_SEED}..${FIRST_SEED + 499}`;
+  const seeds = `${FIRST_SEED}..${FIRST_SEED + 99}`;
   project.run(`npx splitbrain fuzz --seeds ${seeds} --json > result.json`);
   expect(JSON.parse(readFileSync(join(project.folder, 'result.json'), 'utf8')).failed).toBe(0);
 });

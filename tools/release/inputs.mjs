@@ -1,7 +1,7 @@
 // The inputs of the steps. A stored result is valid until one of its inputs changes.
 import { execFileSync } from 'node:child_process';
 import { createHash } from 'node:crypto';
-import { readFileSync, statSync } from 'node:fs';
+import { existsSync, readFileSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 
 /** The files that the build or the running package reads. */
@@ -35,6 +35,7 @@ export function listFiles(root, pathspecs) {
 /**
  * Returns a function that computes the key of a step from the release of Node.js, its `settings`,
  * and its `inputs`: lists of pathspecs, in which an exclusion applies only to its own list.
+ * `files` are further inputs by their exact paths, which need not exist.
  */
 export function createStepHasher(root) {
   const hashes = new Map();
@@ -47,9 +48,12 @@ export function createStepHasher(root) {
     for (const file of files) hash.update(`\0${file}\0`).update(readFileSync(join(root, file)));
     return hashes.set(name, hash.digest('hex')).get(name);
   };
-  return ({ inputs, settings }) =>
+  const readOptional = (file) =>
+    existsSync(join(root, file)) ? readFileSync(join(root, file), 'utf8') : null;
+  return ({ inputs, files = [], settings }) =>
     createHash('sha256')
       .update(JSON.stringify([process.version, settings, inputs.map(hashFiles)]))
+      .update(JSON.stringify(files.map(readOptional)))
       .digest('hex')
       .slice(0, 12);
 }

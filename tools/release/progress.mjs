@@ -11,7 +11,7 @@ const UNFINISHED = ['inconclusive', 'skipped', 'outdated', 'not run'];
 const locateStep = (folder, name) => join(folder, name.replaceAll('/', '-'));
 
 /** A result for other inputs is outdated: it proves nothing. */
-function readResult(folder, { name, key }) {
+export function readResult(folder, { name, key }) {
   const file = `${locateStep(folder, name)}.result`;
   if (!existsSync(file)) return { name, status: 'not run', notes: [] };
   const result = JSON.parse(readFileSync(file, 'utf8'));
@@ -24,8 +24,29 @@ export function forgetResults(steps, { folder }) {
   for (const { name } of steps) rmSync(`${locateStep(folder, name)}.result`, { force: true });
 }
 
+/** Forgets the steps whose inputs changed while they ran: they may have seen either version. */
+export function forgetChangedSteps(steps, hashStep, options) {
+  forgetResults(
+    steps.filter((step) => hashStep(step) !== step.key),
+    options,
+  );
+}
+
+export function storeResult(folder, result) {
+  const path = locateStep(folder, result.name);
+  writeFileSync(`${path}.new`, JSON.stringify(result, null, 2));
+  renameSync(`${path}.new`, `${path}.result`);
+}
+
+/** Lists the steps that have no result for their `key`, the outdated ones last. */
+export function listPendingSteps(steps, { folder }) {
+  const select = (...statuses) =>
+    steps.filter((step) => statuses.includes(readResult(folder, step).status));
+  return [...select('failed', 'inconclusive', 'skipped', 'not run'), ...select('outdated')];
+}
+
 /** A step returns `{ status, notes, tests }` or nothing. It fails if it throws, unless it lacks a program. */
-async function runStep({ name, key, run }, { folder, print }) {
+export async function runStep({ name, key, run }, { folder, print }) {
   const path = locateStep(folder, name);
   const startMs = performance.now();
   const result = { name, key, status: 'passed', notes: [] };
@@ -40,23 +61,18 @@ async function runStep({ name, key, run }, { folder, print }) {
   if (result.status === 'failed') result.notes.push(`see ${path}.log`);
   result.durationMs = Math.round(performance.now() - startMs);
   print(`${name}: ${result.status} after ${Math.round(result.durationMs / 1000)} s`);
-  writeFileSync(`${path}.new`, JSON.stringify(result, null, 2));
-  renameSync(`${path}.new`, `${path}.result`);
+  storeResult(folder, result);
+  return result;
 }
 
 /**
- * Runs the steps that have no result for their `key`, the outdated ones last, and saves each result
- * in `folder` at once. Up to `jobs` steps run together, except for those that set `runsAlone`.
+ * Runs the pending steps, and saves each result in `folder` at once.
+ * Up to `jobs` steps run together, except for those that set `runsAlone`.
  */
 export async function runSteps(steps, options) {
   mkdirSync(options.folder, { recursive: true });
-  const select = (...statuses) =>
-    steps.filter((step) => statuses.includes(readResult(options.folder, step).status));
   const running = new Set();
-  for (const step of [
-    ...select('failed', 'inconclusive', 'skipped', 'not run'),
-    ...select('outdated'),
-  ]) {
+  for (const step of listPendingSteps(steps, options)) {
     while (running.size >= (step.runsAlone ? 1 : options.jobs)) await Promise.race(running);
     const ended = runStep(step, options).then(() => running.delete(ended));
     running.add(ended);

@@ -1,29 +1,36 @@
-// The steps of the soak. Each has the path of its tests as its name, so that a folder selects them.
+// The steps of the soak. Each has the path of its test file as its name, so that a folder selects them.
 import { randomInt } from 'node:crypto';
-import { existsSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
 
-import { listOtherReleases } from '../test/node-binaries.mjs';
-import { PRODUCT } from './inputs.mjs';
-import { listSoakFiles, usesSeeds } from './test-files.mjs';
-import { FIXTURES, installNode, listTestInputs, runTests } from './test-steps.mjs';
+import { listOtherReleases, NoBinaryError } from '../test/node-binaries.mjs';
+import { listPendingSteps, readResult, storeResult } from './progress.mjs';
+import { runTestFiles } from './test-batch.mjs';
+import { listNodeDependentFiles, listSoakFiles } from './test-files.mjs';
+import { describeTestInputs, findMongod, installNode, needsMongod } from './test-steps.mjs';
 
 const GIVEN_SEED = process.env.SPLITBRAIN_SOAK_SEED;
 /** The gate uses the seeds from 1. */
 const [MIN_SEED, MAX_SEED] = [1_000_000, 900_000_000];
 
-/** These files take hours, so each is divided into this many steps. */
-const PART_COUNTS = { 'test/renaming/renaming.soak.test.ts': 30 };
-
-/** The tests of `test/releases.config.ts`, which depend on the Node.js release. */
-const RELEASE_PATHS = [
-  'test/services/node-internals',
-  'test/services/runtime',
-  'test/runners/node-release.long.test.ts',
-  'test/packages/packages.long.test.ts',
-];
+export function listSoakSteps() {
+  const createStep = (file, release) => ({
+    name: release === undefined ? file : `${file}/node-${release}`,
+    file,
+    release,
+    ...describeTestInputs(file),
+  });
+  const nodeDependentFiles = listNodeDependentFiles();
+  return [
+    ...listSoakFiles().map((file) => createStep(file)),
+    ...listOtherReleases().flatMap((release) =>
+      nodeDependentFiles.map((file) => createStep(file, release)),
+    ),
+  ];
+}
 
 /**
- * Calls `run` with a new seed, or with that of the last attempt if that did not pass. So a failure
+ * Calls `run` with a new seed, or with that of the last attempt unless that returned true. So a failure
  * cannot go away by chance.
  */
 export async function runWithSeed(seedFile, run) {
@@ -31,56 +38,50 @@ export async function runWithSeed(seedFile, run) {
     ? readFileSync(seedFile, 'utf8')
     : String(randomInt(MIN_SEED, MAX_SEED));
   writeFileSync(seedFile, seed);
-  const result = await run(seed);
-  if (result.status === 'passed') rmSync(seedFile);
-  return result;
+  if (await run(seed)) rmSync(seedFile);
 }
 
-function createFileStep(file, part) {
-  const name = part === undefined ? file : `${file}/${part}`;
-  const run = (log, env) => runTests(log, [file], { env: { SPLITBRAIN_TEST_PART: part, ...env } });
-  const step = { name, inputs: listTestInputs(file) };
-  if (!usesSeeds(file)) return { ...step, run };
-  const runSeed = async (log, seed) => {
-    const command = `SPLITBRAIN_SOAK_SEED=${seed} npm run soak -- ${name}`;
-    console.log(`${name}: seed ${seed}`);
-    const result = await run(log, { SPLITBRAIN_SOAK_SEED: seed });
-    const notes =
-      result.status === 'failed' ? [...result.notes, `repeat: ${command}`] : result.notes;
-    return { ...result, notes, seed };
-  };
-  return {
-    ...step,
-    settings: GIVEN_SEED,
-    run: (log) =>
-      GIVEN_SEED === undefined
-        ? runWithSeed(`${log}.seed`, (seed) => runSeed(log, seed))
-        : runSeed(log, GIVEN_SEED),
-  };
+/** Returns the path that `install` gives. If it cannot, the steps that need the program are skipped. */
+function installOrSkip(install, steps, folder) {
+  if (steps.length === 0) return undefined;
+  try {
+    return install();
+  } catch (error) {
+    if (!(error instanceof NoBinaryError)) throw error;
+    for (const [index, { name, key }] of steps.entries())
+      storeResult(folder, { name, key, status: 'skipped', notes: index ? [] : [error.message] });
+    return undefined;
+  }
 }
 
-function listFileSteps(file) {
-  const count = PART_COUNTS[file];
-  if (count === undefined) return [createFileStep(file)];
-  return Array.from({ length: count }, (_, index) =>
-    createFileStep(file, `${index + 1}-of-${count}`),
+/** Runs one Vitest process for each Node.js release, and returns whether all succeeded. */
+async function runBatches(steps, seed, { folder, jobs }) {
+  const select = (wanted) => steps.filter(({ release }) => release === wanted);
+  const env = { VITEST_MAX_WORKERS: String(jobs) };
+  const withMongod = select(undefined).filter(({ file }) => needsMongod(file));
+  const MONGOD = installOrSkip(findMongod, withMongod, folder);
+  let hasPassed = await runTestFiles(
+    select(undefined).filter((step) => MONGOD !== undefined || !withMongod.includes(step)),
+    { folder, env: { ...env, MONGOD, SPLITBRAIN_SOAK_SEED: seed } },
   );
+  for (const release of listOtherReleases()) {
+    const node = installOrSkip(() => installNode(release), select(release), folder);
+    if (node === undefined) continue;
+    console.log(`== Node.js ${release}`);
+    const options = { folder, node, env: { ...env, SPLITBRAIN_SOAK_SEED: undefined } };
+    if (!(await runTestFiles(select(release), options))) hasPassed = false;
+  }
+  return hasPassed;
 }
 
-function createReleaseStep(path, release) {
-  return {
-    name: `${path}/node-${release}`,
-    inputs: [PRODUCT, FIXTURES, [path]],
-    run: (log) =>
-      runTests(log, [path], { config: 'test/releases.config.ts', node: installNode(release) }),
+export async function runSoak(selected, options, allSteps) {
+  const { folder } = options;
+  const run = async (seed) => {
+    console.log(`Seed: ${seed}`);
+    const hasPassed = await runBatches(listPendingSteps(selected, options), seed, options);
+    if (!hasPassed) console.log(`Repeat: SPLITBRAIN_SOAK_SEED=${seed} npm run soak -- FILE`);
+    return hasPassed && allSteps.every((step) => readResult(folder, step).status !== 'failed');
   };
-}
-
-export function listSoakSteps() {
-  return [
-    ...listSoakFiles().flatMap(listFileSteps),
-    ...listOtherReleases().flatMap((release) =>
-      RELEASE_PATHS.map((path) => createReleaseStep(path, release)),
-    ),
-  ];
+  mkdirSync(folder, { recursive: true });
+  await (GIVEN_SEED === undefined ? runWithSeed(join(folder, 'seed'), run) : run(GIVEN_SEED));
 }

@@ -10,7 +10,7 @@ import { forgetResults, runSteps, summarize } from './progress.mjs';
 
 /** With `summarizesSelection`, the summary and the exit code cover only the steps that were named. */
 export async function runStepCommand(command) {
-  const { script, listSteps, folder, notIncluded, countsTests, prepare } = command;
+  const { script, listSteps, folder, notIncluded, countsTests, prepare, run = runSteps } = command;
   const program = new Command(`npm run ${script} --`)
     .description('Runs the steps that have not passed with the same inputs.')
     .argument('[steps...]', 'names of steps, or their beginnings up to a slash (default: all)')
@@ -47,10 +47,10 @@ export async function runStepCommand(command) {
   };
   console.log(`Logs and results: ${options.folder}`);
   if (!status) {
-    prepare();
+    prepare?.();
     if (restart) forgetResults(selected, options);
     execFileSync(process.execPath, ['tools/build.mjs'], { stdio: 'inherit' });
-    await runSteps(selected, options);
+    await run(selected, options, steps);
     console.log(`This run took ${Math.round(process.uptime())} s.`);
   }
   const { lines, exitCode } = summarize(command.summarizesSelection ? selected : steps, options);

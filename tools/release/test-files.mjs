@@ -31,13 +31,30 @@ export function readWithHelpers(file, sources = new Map()) {
 }
 
 /** Whether a file generates its cases, so that another seed gives it other ones. */
-export function usesSeeds(file) {
+function usesSeeds(file) {
   const sources = readWithHelpers(file);
   return (
     sources.has('test/support/seeds.ts') ||
     [...sources.values()].some((text) => FAST_CHECK_IMPORT.test(text))
   );
 }
+
+/** Lists the files that the gate runs after the quick tests. */
+export const listLongFiles = () =>
+  listFiles(ROOT, ['test/*.long.test.ts', 'test/*.browser.ts', ':!*.soak.browser.ts']);
+
+/** Lists the files whose results depend on the Node.js release. */
+export const listNodeDependentFiles = () =>
+  listFiles(ROOT, [
+    'test/services/node-internals/*.test.ts',
+    'test/services/runtime/*.test.ts',
+    'test/runners/node-release.long.test.ts',
+    'test/packages/packages.long.test.ts',
+    // These are slow, and test nothing that differs between releases.
+    ':!test/services/runtime/watchdog.long.test.ts',
+    ':!test/services/runtime/memory.long.test.ts',
+    ':!test/services/runtime/process-pool.long.test.ts',
+  ]);
 
 export const listReleaseFiles = () => listFiles(ROOT, ['test/*.release.test.ts']);
 

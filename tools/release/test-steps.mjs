@@ -4,7 +4,7 @@ import { existsSync, readFileSync, rmSync } from 'node:fs';
 import { basename, delimiter, dirname } from 'node:path';
 
 import { installProgram, listOtherReleases } from '../test/node-binaries.mjs';
-import { PROGRAMS, runLogged, runScript } from './command.mjs';
+import { GO_ENV, PROGRAMS, runLogged, runScript } from './command.mjs';
 import { PRODUCT, SIMULATOR } from './inputs.mjs';
 import { listReleaseFiles, readWithHelpers } from './test-files.mjs';
 
@@ -14,32 +14,48 @@ const REPORTERS = [
   '--reporter=./test/support/ci-reporter.ts',
 ];
 
-/** Test files share their helpers and fixtures, but no test file depends on another. */
-export const FIXTURES = [
-  'test',
-  'tools/test',
-  'tools/release/test-steps.mjs',
-  ':!*.test.ts',
-  ':!*.browser.ts',
-  ':!*.snap',
-];
-/** These are inputs only of the tests that mention them, so that editing a page outdates few. */
-const OTHER_INPUTS = ['README', 'benchmarks', 'docs', 'tools/docs'];
+const TEST_FILES = [':!*.test.ts', ':!*.browser.ts', ':!*.snap'];
+/** The helpers and fixtures that test files share. */
+const FIXTURES = ['test', 'tools/test', 'tools/release/test-steps.mjs', ...TEST_FILES];
+/** Everything but the pages and the test files. `PRODUCT` and `FIXTURES` add their own Markdown. */
+const CODE = ['.', ':!docs', ':!*.md', ...TEST_FILES];
+/** Code that may read a page or another test file: by itself, or through a tool, git or `npm pack`. */
+const READS_CHECKOUT =
+  /\.md\b|\.(?:test|browser)\.ts|\.snap\b|\b(?:docs|README|benchmarks|git|pack)\b|\bsite[/']|\btools\b(?!\/build\/)/;
+/** The environment variables that select what the tests use or do. */
+const TEST_VARIABLE =
+  /^(?:SPLITBRAIN_|UPDATE_SCREENSHOTS$|CHROMIUM$|CONFORMANCE$|POSTGRES_BIN$|NODE_OPTIONS$|CI$|TZ$)/;
 
-export async function runTests(log, files, options = {}) {
-  const { config = 'test/soak.config.ts', node = process.execPath, env } = options;
+export function runVitest(log, files, flags, options) {
+  const { node = process.execPath, env, signal } = options;
+  const args = [
+    'node_modules/vitest/vitest.mjs',
+    'run',
+    '--config',
+    'test/all.config.ts',
+    ...files,
+    ...flags,
+  ];
+  return runLogged(
+    log,
+    [node, ...args],
+    {
+      // Node.js would read these certificates each time it starts. Few tests download packages.
+      NODE_EXTRA_CA_CERTS: undefined,
+      SPLITBRAIN_TEST_CA_CERTS: process.env.NODE_EXTRA_CA_CERTS,
+      ...GO_ENV,
+      ...env,
+      PATH: `${dirname(node)}${delimiter}${GO_ENV.PATH}`,
+    },
+    signal,
+  );
+}
+
+async function runTests(log, files, options) {
   const report = `${log}.json`;
   rmSync(report, { force: true });
-  const args = ['run', '--config', config, ...files, ...REPORTERS, `--outputFile.json=${report}`];
-  const outcome = await runLogged(log, [node, 'node_modules/vitest/vitest.mjs', ...args], {
-    // Node.js would read these certificates each time it starts. Few tests download packages.
-    NODE_EXTRA_CA_CERTS: undefined,
-    SPLITBRAIN_TEST_CA_CERTS: process.env.NODE_EXTRA_CA_CERTS,
-    VITEST_MAX_WORKERS: '1',
-    ...(files.some(needsMongod) && { MONGOD: findMongod() }),
-    PATH: `${dirname(node)}${delimiter}${process.env.PATH}`,
-    ...env,
-  }).then(
+  const flags = [...REPORTERS, `--outputFile.json=${report}`];
+  const outcome = await runVitest(log, files, flags, options).then(
     (lines) => ({ notes: lines.filter((line) => /^skipped \d+ in /.test(line)) }),
     (error) => {
       if (!existsSync(report)) throw error;
@@ -62,24 +78,32 @@ export function checkTestReport({ testResults }) {
 
 export const installNode = (version) => installProgram(PROGRAMS, `nodejs=${version}`, 'node');
 
-function needsMongod(file) {
+export function needsMongod(file) {
   return file.includes('.soak.') && readSource(file).includes("'MONGOD'");
 }
 
 const readSource = (file) => [...readWithHelpers(file).values()].join('\n');
 
-function findMongod() {
+export function findMongod() {
   const given = process.env.MONGOD ?? 'mongod';
   return spawnSync(given, ['--version']).status === 0
     ? given
     : installProgram(PROGRAMS, 'mongodb=8.3', 'mongod');
 }
 
-export function listTestInputs(file) {
-  const snapshot = `${dirname(file)}/__snapshots__/${basename(file)}.snap`;
-  const source = readSource(file);
-  const others = OTHER_INPUTS.filter((name) => source.includes(name)).map((name) => [`${name}*`]);
-  return [PRODUCT, FIXTURES, [file, snapshot], ...others];
+/**
+ * Returns the inputs of a test file, for `createStepHasher`. They are all files, except that pages and
+ * other tests count only if its code or a helper's mentions one.
+ */
+export function describeTestInputs(file) {
+  const code = readSource(file).replaceAll(/^\s*(?:\/\/.*|\/\*\*.*\*\/| \* .*)$/gm, '');
+  return {
+    inputs: READS_CHECKOUT.test(code) ? [['.']] : [PRODUCT, FIXTURES, CODE],
+    files: [file, `${dirname(file)}/__snapshots__/${basename(file)}.snap`],
+    settings: Object.entries(process.env)
+      .filter(([name]) => TEST_VARIABLE.test(name))
+      .sort(),
+  };
 }
 
 export const HASHES_STEP = {
@@ -96,9 +120,9 @@ export function listReleaseTestSteps() {
     const isTiming = file.startsWith('test/conformance/');
     return {
       name: `${isTiming ? 'timing' : 'figures'}/${basename(file, '.release.test.ts')}`,
-      inputs: listTestInputs(file),
+      ...describeTestInputs(file),
       runsAlone: isTiming,
-      run: (log) => runTests(log, [file], { env: isTiming && { CONFORMANCE: 'timing' } }),
+      run: (log) => runTests(log, [file], { env: isTiming ? { CONFORMANCE: 'timing' } : {} }),
     };
   });
 }

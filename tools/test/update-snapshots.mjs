@@ -8,7 +8,7 @@ const TIERS = [
   { config: 'vitest.config.ts', pattern: /(?<!\.(?:long|soak|release))\.test\.ts$/ },
   { config: 'test/long.config.ts', pattern: /\.long\.test\.ts$/ },
   { config: 'test/browser/vitest.config.ts', pattern: /(?<!\.soak)\.browser\.ts$/ },
-  { config: 'test/soak.config.ts', pattern: /\.(?:soak|release)\.\w+\.ts$/ },
+  { config: 'test/all.config.ts', pattern: /\.(?:soak|release)\.\w+\.ts$/ },
 ];
 
 function hasSnapshots(file) {

@@ -1,16 +1,23 @@
-import { it } from 'vitest';
+import { readFileSync } from 'node:fs';
+import { expect, it } from 'vitest';
 
 import { parseSeeds, runCampaign } from '../../../src/search/index.ts';
 import { BUNDLED } from '../../bundled/bundled.ts';
-import { enumerate, expectComplete, expectPassed, readBundled } from './enumerate.ts';
+import { FIRST_SEED } from '../../support/seeds.ts';
+import { enumerate, expectPassed, readBundled, SMALL_SCENARIOS } from './enumerate.ts';
 
 const SUITES = BUNDLED.filter((name) => name.startsWith('core/'));
+/** `npm run bench:searches` runs all shards. */
+const SEARCHES = JSON.parse(readFileSync('benchmarks/searches/searches.json', 'utf8'));
 
-it.each(SUITES)('%s passes its first 3,000 seeds', { timeout: 0 }, async (name) => {
-  const subjects = [readBundled(name)];
-  expectPassed(await runCampaign({ subjects, seeds: parseSeeds('3000'), workers: 0 }));
+it.each(SUITES)('%s passes 500 new seeds', async (name) => {
+  const seeds = parseSeeds(`${FIRST_SEED}..${FIRST_SEED + 499}`);
+  expectPassed(await runCampaign({ subjects: [readBundled(name)], seeds, workers: 0 }));
 });
 
-it.each(SUITES)('%s survives every single fault', { timeout: 0 }, async (name) => {
-  expectComplete(await enumerate(readBundled(name), { depth: 1 }), 1);
+it.each([...SUITES, ...SMALL_SCENARIOS])('%s survives a shard of its search', async (name) => {
+  expect(SEARCHES).toHaveProperty([name]);
+  const { depth, shards } = SEARCHES[name];
+  const shard = { index: 1 + (FIRST_SEED % shards), of: shards };
+  expectPassed(await enumerate(readBundled(name), { depth, shard }));
 });
