@@ -54,7 +54,7 @@ export {
 export type { Untested, VacuousCause } from './verdict/untested.ts';
 export type { Verdict } from './verdict/verdict.ts';
 export { withWorkMeter } from './work-meter.ts';
-export { scaleBudgets } from './work-budgets.ts';
+export { DEFAULT_MEMORY_BUDGET, scaleBudgets, type MemoryBudget } from './work-budgets.ts';
 export {
   checkBalances,
   hasSubsetSum,

@@ -12,8 +12,8 @@ export function countFinalReads({ clients, keys }: RecoveryContext): number {
 
 /**
  * Returns how many lease expirations recovery may have to wait for in sequence: one for the leases
- * that the faults left behind, and one more for each read if the links lose messages or a response
- * takes longer than `timeoutUs`.
+ * that the faults left behind, and one more for each read if a response takes longer
+ * than `timeoutUs`.
  */
 export function countLeaseExpirations(
   context: RecoveryContext,
@@ -21,13 +21,5 @@ export function countLeaseExpirations(
   timeoutUs: number,
 ): number {
   const late = hops * context.messageUs + 2 * context.syncUs > timeoutUs;
-  return context.mayLose || late ? 1 + countFinalReads(context) : 1;
-}
-
-/** The number of consecutive losses of a retried message to allow for on lossy links. */
-const MAX_CONSECUTIVE_LOSSES = 5;
-
-/** Returns how many attempts a message may need if it is retried until it gets a response. */
-export function countAttempts({ mayLose }: RecoveryContext): number {
-  return mayLose ? 1 + MAX_CONSECUTIVE_LOSSES : 1;
+  return late ? 1 + countFinalReads(context) : 1;
 }

@@ -9,7 +9,7 @@ import { defineProtocol } from '../kit/define-protocol.ts';
 import { excuseWith } from '../kit/exemption.ts';
 import { validateStoreValue } from '../kit/operation-values.ts';
 import type { DelayBound, ProtocolDefinition, RecoveryContext, Wait } from '../kit/protocol.ts';
-import { countAttempts, wait } from '../kit/waits.ts';
+import { wait } from '../kit/waits.ts';
 import { bugs } from './bugs.ts';
 import {
   configTable,
@@ -170,36 +170,29 @@ function recovery(config: StoreConfig, context: RecoveryContext): readonly Wait[
 
 function getReplicaWaits(config: StoreConfig, context: RecoveryContext): readonly Wait[] {
   const { failoverAfterUs, heartbeatUs } = config;
-  const retries = countAttempts(context);
   switch (config.writes) {
     case 'primary':
       return [
         // Two replicas may campaign at once and then each wait up to twice as long. Catch-up
-        // requests may also need retries.
-        wait('failoverAfter', failoverAfterUs, (config.failover === 'automatic' ? 8 : 0) + retries),
+        // requests may also need a retry.
+        wait('failoverAfter', failoverAfterUs, config.failover === 'automatic' ? 9 : 1),
         wait('oldPrimaryServes', config.oldPrimaryServesUs),
-        wait('heartbeat', heartbeatUs, 2 * retries),
+        wait('heartbeat', heartbeatUs, 2),
         wait('applyDelay', config.applyDelayUs, 2),
       ];
     case 'quorum':
       return [
         // Each anti-entropy round picks one random server.
-        wait('antiEntropy', config.antiEntropyUs, 4 * context.servers * retries),
-        wait('retryHints', config.retryHintsUs, retries),
+        wait('antiEntropy', config.antiEntropyUs, 4 * context.servers),
+        wait('retryHints', config.retryHintsUs),
       ];
     case 'regions':
-      return [
-        wait(
-          'heartbeat',
-          heartbeatUs,
-          (config.spread === 'log' ? 2 : 4 * context.servers) * retries,
-        ),
-      ];
+      return [wait('heartbeat', heartbeatUs, config.spread === 'log' ? 2 : 4 * context.servers)];
     case 'chain':
       // Failed servers are removed one at a time, and each must rejoin.
       return [
         wait('failoverAfter', failoverAfterUs, context.servers),
-        wait('heartbeat', heartbeatUs, 4 * context.servers * retries),
+        wait('heartbeat', heartbeatUs, 4 * context.servers),
       ];
   }
 }

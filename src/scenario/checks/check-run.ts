@@ -5,6 +5,7 @@
 
 import type { History } from '../../history/index.ts';
 import { because, fact, renderViolation, factText } from '../../checker/index.ts';
+import type { InvariantViolation } from '../../protocols/index.ts';
 import { checkAgreement } from './checker-agreement.ts';
 import { checkCoverage } from './coverage.ts';
 import { checkHistoryLevels } from './history-checks.ts';
@@ -43,7 +44,7 @@ import { measureRun } from '../run/run-metrics.ts';
 import type { PropertyResult } from '../run/run-result.ts';
 import { formatDuration } from '../spec/units.ts';
 import type { LocatedViolation, World } from '../run/world.ts';
-import { displayName } from '../../util/index.ts';
+import { displayName, groupBy } from '../../util/index.ts';
 import { listMetricDefinitions } from '../metrics/metric-definitions.ts';
 import { findServiceChecks } from './service-checks.ts';
 import { hasUnexpectedViolation, markUnfinished } from './unfinished-checks.ts';
@@ -111,6 +112,35 @@ export function checkRun(
   for (const note of services?.listNotes(world, properties) ?? [])
     world.simulation.limits.note(note);
   return properties;
+}
+
+/**
+ * Returns the violated properties of a run that would end now, at an expired bound.
+ * @param overdue The work that has outlasted the bound.
+ */
+export function checkExpiredBound(
+  world: World,
+  liveness: LivenessPhase,
+  overdue: readonly InvariantViolation[],
+): PropertyResult[] {
+  const { exemptions, scenario } = world;
+  const unexcused = overdue.filter(
+    (violation) =>
+      !exemptions.tryExempt(violation.invariant, { violation }) &&
+      !exemptions.tryAllowDifference(violation),
+  );
+  const findings: Findings = [
+    ...[...groupBy(unexcused, ({ invariant }) => invariant)].map(([name, violations]) => {
+      const results = violations.map((one) => reportViolation(world, world.locate(one, true)));
+      return [name, combineViolations(results)] as const;
+    }),
+    [LIVENESS, checkLiveness(world, world.buildHistory(), liveness, false)],
+  ];
+  return nameBrokenAssumptions(world, findings).flatMap(([name, result]) =>
+    result?.verdict === 'violated'
+      ? createProperty(name, withServerStates(world, name, result), scenario.declared[name])
+      : [],
+  );
 }
 
 function checkInvariants(world: World): Findings {

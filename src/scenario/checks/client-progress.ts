@@ -30,6 +30,8 @@ export class ClientProgress {
   readonly #world: World;
   readonly #boundUs: number;
   readonly #healUs: number;
+  /** The start of the current bound. */
+  #startUs: number;
   readonly #then: () => void;
   readonly #clients: readonly ClientDriver[];
   readonly #atHeal: readonly Sample[];
@@ -42,7 +44,7 @@ export class ClientProgress {
   constructor(world: World, boundUs: number, then: () => void) {
     this.#world = world;
     this.#boundUs = boundUs;
-    this.#healUs = world.simulation.nowUs;
+    this.#healUs = this.#startUs = world.simulation.nowUs;
     this.#then = then;
     this.#clients = world.recorders.filter((client) => {
       const { operations, requests } = this.#sample(client);
@@ -69,15 +71,25 @@ export class ClientProgress {
       state === 'served' || (step > 0 && samples[index]!.requests?.hasFinished === true);
     const { simulation } = this.#world;
     if (step < POLLS && !this.#states.every(isDone)) {
-      const nextUs = this.#healUs + Math.floor(((step + 1) * this.#boundUs) / POLLS);
+      const startUs = this.#startUs;
+      const nextUs = startUs + Math.floor(((step + 1) * this.#boundUs) / POLLS);
       simulation.control(nextUs, 'clients not served', () => {
-        this.#poll(step + 1);
+        if (startUs === this.#startUs) this.#poll(step + 1);
       });
       return;
     }
     this.#decidedAfterUs = simulation.nowUs - this.#healUs;
+    if (this.#states.includes('stuck')) return;
     this.#world.stopWorkload();
-    if (!this.#states.includes('stuck')) this.#then();
+    this.#then();
+  }
+
+  /** Gives the stuck clients another bound. */
+  watchAgain(): void {
+    if (!this.#states.includes('stuck')) return;
+    this.#startUs = this.#world.simulation.nowUs;
+    this.#decidedAfterUs = null;
+    this.#poll(0);
   }
 
   /** Call this when the bound expires. */

@@ -1,5 +1,6 @@
 import { canonicalJson } from '../../history/index.ts';
 import type { FinalWriteContext, OperationRequest, Outcome } from '../../protocols/index.ts';
+import type { NodeId } from '../../sim/index.ts';
 import { estimateRoundTripUs } from '../compile/recovery-bound.ts';
 import type { ClientDriver } from '../run/client-driver.ts';
 import { listUsedKeys, type OperationSource } from '../run/workload.ts';
@@ -14,12 +15,16 @@ interface Deadline {
   sampleBacklog(): void;
 }
 
-/** Where loss or a rival can fail a write at random, this many attempts each get the whole bound. */
+/** Where a rival can fail a write at random, this many attempts each get the whole bound. */
 const MIN_ATTEMPTS = 20;
 /** The pause after a failed write grows by this much, so that its rollback can finish. */
 const BACKOFF_US = 10_000;
 /** With more keys than this, the final writes cover a random range of them. */
 const MAX_WRITTEN_KEYS = 8;
+/** So many clients may read at once after an overload. Two still have to wait for each other. */
+const MAX_RELIEVED_READERS = 2;
+/** A server is overloaded if it was busy when this share of the reads failed. */
+const MIN_BUSY_SHARE = 0.9;
 
 /** Performs the reads and writes that must succeed after the heal. */
 export class FinalOperations {
@@ -37,6 +42,13 @@ export class FinalOperations {
   readonly #deadline: Deadline;
   readonly #values = new Map<string, unknown>();
   #source: OperationSource | null = null;
+  #maxReads = Infinity;
+  #openReads = 0;
+  /** The reads that wait for their turn, oldest first. */
+  readonly #heldReads: (() => void)[] = [];
+  /** The failures in the current round of reads, and for each server those at which it was busy. */
+  #failedReads = 0;
+  #busyCounts: number[] = [];
 
   constructor(world: World, deadline: Deadline) {
     this.#world = world;
@@ -49,6 +61,8 @@ export class FinalOperations {
     if (readers.length === 0) return;
     const seen: unknown[] = [];
     this.doReadsAgree = true;
+    this.#failedReads = 0;
+    this.#busyCounts = this.#world.servers.map(() => 0);
     yield (resume) => {
       const readNext = (driver: ClientDriver, index: number): void => {
         if (index === keys.length) {
@@ -56,8 +70,20 @@ export class FinalOperations {
           if (this.waiting.size === 0) resume();
           return;
         }
+        if (this.#openReads >= this.#maxReads) {
+          this.#heldReads.push(() => {
+            readNext(driver, index);
+          });
+          return;
+        }
         const startUs = this.#world.simulation.nowUs;
+        this.#openReads += 1;
         this.#submitRead(driver, keys[index]!, ({ type, value = null, error }) => {
+          this.#openReads -= 1;
+          const held = this.#heldReads.shift();
+          // Another client must not be called during this one's event.
+          if (held !== undefined)
+            this.#world.simulation.control(this.#world.simulation.nowUs, 'final read', held);
           if (type === 'ok') {
             const text = canonicalJson(value);
             if ((seen[index] ??= text) !== text) this.doReadsAgree = false;
@@ -65,6 +91,7 @@ export class FinalOperations {
             return;
           }
           this.#deadline.sampleBacklog();
+          this.#sampleLoad();
           if (error !== undefined) this.lastErrors.set(driver.host.name, error);
           // This retry is the check's own, so it does not extend the system's chain of messages.
           this.#world.simulation.chainLength = 0;
@@ -79,6 +106,30 @@ export class FinalOperations {
       for (const driver of readers) this.waiting.add(driver);
       for (const driver of readers) readNext(driver, 0);
     };
+  }
+
+  /** Whether many clients are reading, and a server has been busy all along. */
+  get isOverloading(): boolean {
+    if (this.attempt !== null || this.#openReads <= MAX_RELIEVED_READERS) return false;
+    return this.#world.servers.some(
+      (node) => this.#isBusy(node) && this.#busyCounts[node]! >= MIN_BUSY_SHARE * this.#failedReads,
+    );
+  }
+
+  limitReaders(): void {
+    this.#maxReads = MAX_RELIEVED_READERS;
+  }
+
+  #sampleLoad(): void {
+    this.#failedReads += 1;
+    for (const node of this.#world.servers) if (this.#isBusy(node)) this.#busyCounts[node]! += 1;
+  }
+
+  #isBusy(node: NodeId): boolean {
+    const { disks, stations, simulation } = this.#world;
+    const { status, buffering } = simulation.hosts[node]!;
+    if (status !== 'up' || disks.isTroubled(node)) return false;
+    return buffering || disks.isSyncing(node) || (stations.get(node)?.waiting ?? 0) > 0;
   }
 
   #submitRead(driver: ClientDriver, key: string, then: (outcome: Outcome) => void): void {
@@ -118,8 +169,8 @@ export class FinalOperations {
 
   /** The writers start each attempt at the same instant, until one of them succeeds. */
   *#write(writers: readonly ClientDriver[], key: string, turn: number): Steps {
-    const { simulation, scenario, readers } = this.#world;
-    const mayFailByChance = scenario.mayLose === true || writers.length > 1;
+    const { simulation, readers } = this.#world;
+    const mayFailByChance = writers.length > 1;
     this.lastErrors.clear();
     for (let count = 1; ; count += 1) {
       const requests = writers.flatMap(

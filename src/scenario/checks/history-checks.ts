@@ -78,6 +78,7 @@ export function checkHistoryLevels(
       levels,
       declared: scenario.suiteLevel === undefined ? Object.keys(scenario.declared) : levels,
       quietAfter,
+      isDecisive: world.violations.length === 0,
       passed: scenario.subject.isBuiltIn ? passedHistories : undefined,
     });
   };

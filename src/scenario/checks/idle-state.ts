@@ -1,5 +1,10 @@
 import { fact } from '../../checker/index.ts';
-import { createViolation, type IdleState, type TableSize } from '../../protocols/index.ts';
+import {
+  createViolation,
+  type IdleState,
+  type InvariantViolation,
+  type TableSize,
+} from '../../protocols/index.ts';
 import type { NodeHost } from '../../sim/index.ts';
 import { STATE_BOUNDED } from '../model/property-names.ts';
 import type { World } from '../run/world.ts';
@@ -27,7 +32,8 @@ export class IdleStateCheck {
     this.#state = state;
   }
 
-  *run(boundUs: number): Steps {
+  /** @param mayBeBadLuck Returns true if the state gets the same time again to drain. */
+  *run(boundUs: number, mayBeBadLuck: (overdue: InvariantViolation) => boolean): Steps {
     const { simulation, scenario } = this.#world;
     const idleUs = this.#state.retentionUs(scenario.config) + boundUs;
     const endUs = simulation.nowUs + idleUs;
@@ -54,7 +60,9 @@ export class IdleStateCheck {
     }
     const { host, name, size, maxSize } = full[0]!;
     const message = fact`${host.name} still had ${size} ${name} after ${formatDuration(idleUs)} without requests. At most ${maxSize} may remain.`;
-    this.#world.reportViolation(createViolation(STATE_BOUNDED, [host.id], message), true);
+    const overdue = createViolation(STATE_BOUNDED, [host.id], message);
+    if (mayBeBadLuck(overdue)) yield* this.run(boundUs, mayBeBadLuck);
+    else this.#world.reportViolation(overdue, true);
   }
 
   #listFull(): NodeTable[] {

@@ -1,10 +1,12 @@
 import {
   check,
   checkAll,
+  DEFAULT_MEMORY_BUDGET,
   impliedBy,
   isConsistency,
   renderViolation,
   type Consistency,
+  type MemoryBudget,
   type Model,
   type ModelVerdict,
 } from '../../checker/index.ts';
@@ -29,11 +31,11 @@ const IMPLIED_LEVELS: ReadonlySet<Consistency> = new Set(
   impliedBy(LINEARIZABLE).filter((level) => level !== CONVERGENCE),
 );
 
-/**
- * The checker budget for one run. It is small because a campaign checks many; `splitbrain check`
- * has a larger one.
- */
-const RUN_BUDGET = { saturationWork: 5_000_000, searchStates: 5_000, pairingWork: 50_000 };
+/** The budget of the first attempt. It is small because a campaign checks many failing runs. */
+const QUICK_BUDGET = { saturationWork: 5_000_000, searchStates: 5_000, pairingWork: 50_000 };
+/** The default budget of `splitbrain check` suffices for this many operations. */
+const OPERATIONS_PER_BUDGET = 1_000;
+const MAX_BUDGETS = 20;
 
 export interface LevelsQuery {
   readonly model: string | Model;
@@ -46,6 +48,8 @@ export interface LevelsQuery {
    */
   readonly quietAfter: number | null;
   readonly passed?: PassedHistories | undefined;
+  /** Whether the outcome of the run depends on these levels, so that they are worth a long search. */
+  readonly isDecisive?: boolean;
 }
 
 /**
@@ -54,7 +58,7 @@ export interface LevelsQuery {
  */
 export function checkLevels(
   history: History,
-  { model, levels, declared = [], quietAfter, passed }: LevelsQuery,
+  { model, levels, declared = [], quietAfter, passed, isDecisive = false }: LevelsQuery,
 ): Map<Consistency, CheckResult> {
   const found = new Map<Consistency, CheckResult>();
   if (levels.includes(LINEARIZABLE)) {
@@ -75,17 +79,28 @@ export function checkLevels(
     found.set(CONVERGENCE, skipUnasked(NO_FINAL_READS));
   const remaining = levels.filter((level) => !found.has(level));
   if (remaining.length === 0) return found;
-  const { verdicts } = checkAll(history, {
-    model,
-    only: remaining,
-    memoryBudget: RUN_BUDGET,
-    ...(quietAfter === null ? {} : { quietFrom: quietAfter - 1 }),
-  });
-  for (const verdict of verdicts) {
+  const checkWithin = (memoryBudget: MemoryBudget): readonly ModelVerdict[] =>
+    checkAll(history, {
+      model,
+      only: remaining,
+      memoryBudget,
+      ...(quietAfter === null ? {} : { quietFrom: quietAfter - 1 }),
+    }).verdicts;
+  const quick = checkWithin(QUICK_BUDGET);
+  const has = (wanted: string): boolean =>
+    [...found.values(), ...quick].some(({ verdict }) => verdict === wanted);
+  const isOpen = isDecisive && has('inconclusive') && !has('violated');
+  for (const verdict of isOpen ? checkWithin(computeLongBudget(history)) : quick) {
     const level = verdict.consistency;
     found.set(level, toLevelResult(verdict, level !== CONVERGENCE && declared.includes(level)));
   }
   return found;
+}
+
+/** Each attempt to explain a history reads all of it, so a longer one needs more work. */
+function computeLongBudget({ length }: History): MemoryBudget {
+  const budgets = Math.min(MAX_BUDGETS, Math.ceil(length / OPERATIONS_PER_BUDGET));
+  return { ...DEFAULT_MEMORY_BUDGET, pairingWork: budgets * DEFAULT_MEMORY_BUDGET.pairingWork };
 }
 
 function toLevelResult(modelVerdict: ModelVerdict, isRequired: boolean): CheckResult {

@@ -10,6 +10,7 @@ import type { History } from '../../history/index.ts';
 import { LIVENESS } from '../model/property-names.ts';
 import type { Scenario } from '../model/scenario.ts';
 import { formatQuorumCore } from '../run/healing.ts';
+import type { Relief } from '../run/run-options.ts';
 import type { World } from '../run/world.ts';
 import { formatDuration } from '../spec/units.ts';
 import { cutShort, reportExempt, skip, type CheckResult } from './check-result.ts';
@@ -89,15 +90,21 @@ function reportServed(
   world: World,
   { servedAfterUs, boundUs, operations }: LivenessPhase,
 ): CheckResult {
-  const extended = servedAfterUs! > boundUs ? fact` without progress` : '';
+  const extended =
+    servedAfterUs! > boundUs && world.missedBound === null ? fact` without progress` : '';
   const served = fact`every client was served within ${formatDuration(servedAfterUs!)} of the heal${describeCore(world)} (bound ${formatDuration(boundUs)}${extended})`;
   const writes =
     operations.writtenKeys.size > 0 ? 'new writes succeeded' : 'writes were not checked';
   const parts = [
     ...(world.readers.length > 0 ? [factText(served)] : []),
     ...(world.scenario.checksProgress === true ? [writes] : []),
+    ...(world.missedBound === null ? [] : [describeBadLuck(world.missedBound.relief)]),
   ];
   return { verdict: 'holds', sentence: parts.join('; '), procedure: PROCEDURE };
+}
+
+function describeBadLuck({ limitsReaders }: Relief): string {
+  return `a bound was missed only because ${limitsReaders ? 'the final reads overloaded a server' : 'the network lost messages'}`;
 }
 
 function describeFailure(world: World, liveness: LivenessPhase, clients: string): Anomaly {

@@ -2,6 +2,12 @@ import type { Fault, TraceLevel } from '../../sim/index.ts';
 import type { PlannedRun } from '../model/planned-run.ts';
 import type { World } from './world.ts';
 
+/** The causes of bad luck that a liveness phase does without. @internal */
+export interface Relief {
+  readonly stopsLoss: boolean;
+  readonly limitsReaders: boolean;
+}
+
 /** The options of `runScenario()`. */
 export interface RunOptions {
   /**
@@ -43,11 +49,13 @@ export interface RunOptions {
    * Whether to repeat the run without faults if a service exits after a restart. Defaults to true.
    */
   readonly judgeRestarts?: boolean;
-  /** Leaves the scenario's `checks` to the caller. @internal */
+  /** Set in the run that confirms a missed bound. It applies from the heal onward. @internal */
+  readonly relief?: Relief;
+  /** Leaves the scenario's `checks`, and the confirmation of a missed bound, to the caller. @internal */
   readonly defersChecks?: boolean;
   /**
-   * Makes the run up to 10% faster, with the same events and verdicts. The hash then omits
-   * payloads, and the history suits only the run's own checkers. Defaults to false.
+   * Saves the work that no verdict needs. The events, hash and verdicts are the same, but the metrics
+   * include the final writes, and the history suits only the run's own checkers. Defaults to false.
    */
   readonly verdictsOnly?: boolean;
   /**

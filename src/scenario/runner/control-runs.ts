@@ -60,14 +60,12 @@ function listBugs({ scenario }: RunResult): string[] {
 
 /**
  * Returns false if a control run is unnecessary or unreliable: a violation already shows that the
- * bug was triggered, a truncated run may end before the trigger, and a `verdictsOnly` hash omits
- * payloads.
+ * bug was triggered, and a truncated run may end before the trigger.
  */
 function needsControlRun({ scenario, properties }: RunResult, options: RunOptions): boolean {
   return (
     scenario.bug !== null &&
     options.judgeBug !== false &&
-    options.verdictsOnly !== true &&
     options.untilEvent === undefined &&
     properties.every(({ verdict }) => verdict !== 'violated' && verdict !== 'inconclusive')
   );

@@ -12,6 +12,7 @@ import type { World } from '../run/world.ts';
 import { toRunSubject } from '../model/subject.ts';
 import type { RunOptions } from '../run/run-options.ts';
 import { findServiceChecks } from '../checks/service-checks.ts';
+import { confirmMissedBound } from '../checks/bound-confirmation.ts';
 import { checkPlantedBugs } from './control-runs.ts';
 import type { FollowUpRun, FollowUps, NextStep } from '../run/follow-up.ts';
 
@@ -88,7 +89,9 @@ function* checkFinishedRun(
 
 function* followUp(finished: RunResult, options: RunOptions): FollowUps {
   const services = findServiceChecks(finished.scenario);
-  const result = services === undefined ? finished : yield* services.followUp(finished, options);
+  let result = finished;
+  if (options.defersChecks !== true) result = yield* confirmMissedBound(result, options);
+  if (services !== undefined) result = yield* services.followUp(result, options);
   return yield* checkPlantedBugs(result, options, finished.hash);
 }
 

@@ -82,7 +82,6 @@ export const CI_VERIFICATION: Partial<RunPlan> = { verifyPercent: 100, builtInVe
 /** The data that a campaign takes from one run. */
 export interface RunReport extends Readonly<HandlerTally> {
   readonly seed: string;
-  /** The trace hash. Unless `verified` is set, it may not cover message contents. */
   readonly hash: string;
   readonly outcome: RunOutcome;
   readonly failures: readonly Failure[];
@@ -121,12 +120,6 @@ function isSmallRun(subject: Subject, seed: string): boolean {
   return selectsSmallRun(seed, subject.document.seed) && hasSmallRuns(subject);
 }
 
-/**
- * Number of runs that are fully hashed after a failure. If failures are this frequent, hashing
- * every run is cheaper than repeating the failing ones.
- */
-const HASHED_AFTER_FAILURE = 16;
-
 /** Runs the seeds of one scenario, and repeats some of them to check determinism. */
 export class SeedRunner {
   readonly #subject: Subject;
@@ -136,11 +129,6 @@ export class SeedRunner {
   #scenario: Scenario | null = null;
   #search: SystematicSearch | null = null;
   #hasBaseline = false;
-  /**
-   * The first run is hashed too. Otherwise V8 would deoptimize when it first reaches the hashing
-   * code.
-   */
-  #hashedRunsLeft = 1;
 
   constructor(subject: Subject, plan: RunPlan) {
     this.#subject = subject;
@@ -268,22 +256,11 @@ export class SeedRunner {
     };
     const isSampled = this.#isSampled(scenario, seed);
     const isVerified = (run: RunResult): boolean => isSampled || hasViolation(run);
-    const run = (isHashed: boolean): Generator<unknown, RunResult> =>
-      this.#runs.run(
-        scenario,
-        { seed, invariants: this.#plan.invariants, verdictsOnly: !isHashed, prepare },
-        isVerified,
-      );
-    const isHashed = isSampled || this.#plan.figures === true || this.#shouldHashNext(scenario);
-    let result = yield* run(isHashed);
+    const { invariants, figures = false } = this.#plan;
+    const verdictsOnly = !figures && scenario.subject.isBuiltIn;
+    const options = { seed, invariants, verdictsOnly, prepare };
+    const result = yield* this.#runs.run(scenario, options, isVerified);
     const hasFailed = hasViolation(result);
-    if (hasFailed) this.#hashedRunsLeft = HASHED_AFTER_FAILURE;
-    if (hasFailed && !isHashed) {
-      const hashed = yield* run(true);
-      // If the failure does not recur, keep the first result. It is then reported as
-      // non-determinism.
-      if (hashed.events === result.events && hasViolation(hashed)) result = hashed;
-    }
     if (coverage.states !== undefined)
       this.#lineages?.recordCoverage(seed, result, coverage.states);
     if (scenario.subject.selfDriven && isUnanswered(result)) marks.add(UNANSWERED);
@@ -304,15 +281,15 @@ export class SeedRunner {
         ? yield* findDivergence(
             scenario,
             result,
-            this.#plan.invariants,
-            (options) => this.#runs.repeat?.(scenario, options) ?? runInSteps(scenario, options),
+            invariants,
+            (again) => this.#runs.repeat?.(scenario, again) ?? runInSteps(scenario, again),
           )
         : null,
       verified,
       failsAtStartup: hasFailed && (yield* isStartupFailure(result)),
       marks,
       ...(countHandlers !== undefined && { errorHandlers: countHandlers() }),
-      ...(this.#plan.figures === true ? { figures: result.figures } : {}),
+      ...(figures && { figures: result.figures }),
       ...(hasExperiments && { experiments: scenario.subject.planner!.listExperiments(scenario) }),
       result,
     };
@@ -324,18 +301,6 @@ export class SeedRunner {
     // Numbered seeds are sampled evenly from 1, because a hash can miss all of a short range.
     if (/^[1-9]\d{0,11}$/.test(seed)) return ((Number(seed) - 1) * percent) % 100 < percent;
     return shouldVerify(seed, percent);
-  }
-
-  /**
-   * Decides whether the next run needs a full hash. Usually it does not, because a failing run can
-   * be repeated. However, planted bugs are checked by their hashes, and user code may be
-   * non-deterministic.
-   */
-  #shouldHashNext({ subject, bug }: Scenario): boolean {
-    if (bug !== null || !subject.isBuiltIn) return true;
-    if (this.#hashedRunsLeft === 0) return false;
-    this.#hashedRunsLeft -= 1;
-    return true;
   }
 
   /**

@@ -52,6 +52,7 @@ export class Trial {
       seed: this.name,
       schedule: [...this.base.scenario.faults, ...this.#listAddedFaults()],
       verdictsOnly: true,
+      judgeBug: false,
     };
     if (!this.needsSteps || this.#steps !== null) return options;
     return {

@@ -132,7 +132,7 @@ function createSimulation(
   { nodes, builders, epochMs, programs = [] }: Lifecycle,
   onBuilt: OnBuilt,
 ): { readonly simulation: Simulation; readonly disks: DiskArray } {
-  const simulation = new Simulation({ seed: SEED, epochMs, hashContents: false });
+  const simulation = new Simulation({ seed: SEED, epochMs });
   for (const name of nodes)
     simulation.addNode(name, (env) => {
       runtime.loaded.declarePrograms(env, programs);

@@ -32,6 +32,8 @@ import { toError, omitUndefined } from '../../util/index.ts';
 import { BASELINE_SEED, observeBaseline, setBaseline, type Baseline } from '../auto/baseline.ts';
 import { getPlan } from '../planned-runs/plan.ts';
 import { toSimulatedRun } from '../define/simulate.ts';
+import { confirmMissedBound } from '../../scenario/checks/bound-confirmation.ts';
+import type { FollowUps } from '../../scenario/run/follow-up.ts';
 import { followUpServices } from '../define/service-checks.ts';
 
 /** The result of running a test body with one seed. */
@@ -46,7 +48,7 @@ export interface Attempt {
 }
 
 /** Returns the options of the run, once the body has planned it. */
-type ChooseOptions = (scenario: Scenario) => Pick<RunOptions, 'prepare' | 'schedule'>;
+type ChooseOptions = (scenario: Scenario) => Pick<RunOptions, 'prepare' | 'schedule' | 'relief'>;
 
 type RunBody = (options: RunOptions) => Promise<Attempt>;
 
@@ -68,7 +70,8 @@ export async function runAttempt(
   const runWith: RunBody = (options) =>
     runBody(test, options.seed, (scenario) => {
       if (known !== null) setBaseline(scenario, known.baseline, baselineSeed!);
-      return omitUndefined({ schedule: options.schedule, prepare: options.prepare });
+      const { schedule, prepare, relief } = options;
+      return omitUndefined({ schedule, prepare, relief });
     });
   const ran = await runWith({ seed, ...(prepare !== undefined && { prepare }) });
   const { world, error, result } = ran;
@@ -159,13 +162,20 @@ async function checkFinishedRun(
   run: RunResult,
   runAgain: RunBody,
 ): Promise<PropertyResult[]> {
-  const checks = followUpServices(run, { seed: run.seed }, test);
-  let step = await onNextMacrotask(() => checks.next());
-  while (step.done !== true) {
-    const { result } = await runAgain(step.value.options);
-    step = await onNextMacrotask(() => checks.next(result?.world ?? null));
-  }
-  return step.value.properties.filter((property) =>
+  const complete = async (checks: FollowUps): Promise<readonly PropertyResult[]> => {
+    let step = await onNextMacrotask(() => checks.next());
+    while (step.done !== true) {
+      const { result } = await runAgain(step.value.options);
+      step = await onNextMacrotask(() => checks.next(result?.world ?? null));
+    }
+    return step.value.properties;
+  };
+  const options = { seed: run.seed };
+  const confirmed = await complete(confirmMissedBound(run, options));
+  const missed = confirmed.filter((property) => !run.properties.includes(property));
+  if (missed.length > 0) return missed;
+  const properties = await complete(followUpServices(run, options, test));
+  return properties.filter((property) =>
     property.name === SERVICE_RECOVERS
       ? property.verdict === 'violated' && !run.properties.includes(property)
       : isCheckName(property.name),

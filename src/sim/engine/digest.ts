@@ -26,27 +26,15 @@ export class Digester {
   readonly #names: string[] = new Array<string>(RECENT).fill('');
   readonly #nameHash: Int32Array = new Int32Array(RECENT).fill(EMPTY_STRING_HASH);
 
-  readonly #isOn: boolean;
-
-  /** With `isOn` false, all hashing is skipped and every digest is the same. */
-  constructor(isOn = true) {
-    this.#isOn = isOn;
-  }
-
   /** Returns the digest of a plain value. The order of object fields matters. */
   of(value: unknown): number {
-    return this.#isOn ? this.#of(value) : 0;
-  }
-
-  #of(value: unknown): number {
     if (typeof value === 'number') return digestNumber(value);
-    if (typeof value === 'string') return this.#ofString(value);
+    if (typeof value === 'string') return this.ofString(value);
     if (typeof value !== 'object') return digestScalar(value, this);
     if (value === null) return 0x4e554c4c;
     if (Array.isArray(value)) {
       let hash = 0x5b ^ value.length;
-      for (let index = 0; index < value.length; index += 1)
-        hash = mix(hash, this.#of(value[index]));
+      for (let index = 0; index < value.length; index += 1) hash = mix(hash, this.of(value[index]));
       return hash;
     }
     let hash = 0x7b;
@@ -59,8 +47,8 @@ export class Digester {
         typeof field === 'number'
           ? digestNumber(field)
           : typeof field === 'string'
-            ? this.#ofString(field)
-            : this.#of(field);
+            ? this.ofString(field)
+            : this.of(field);
       let slot = this.#next[before]!;
       if (this.#names[slot] !== key) slot = this.#learn(key, before);
       before = slot;
@@ -68,7 +56,7 @@ export class Digester {
     }
     // A Map or Set has no enumerable fields, so hash its elements instead.
     return hash === 0x7b && (value instanceof Map || value instanceof Set)
-      ? this.#of([...(value as Set<unknown>)])
+      ? this.of([...(value as Set<unknown>)])
       : hash;
   }
 
@@ -89,10 +77,6 @@ export class Digester {
   }
 
   ofString(text: string): number {
-    return this.#isOn ? this.#ofString(text) : 0;
-  }
-
-  #ofString(text: string): number {
     if (text.length === 0) return EMPTY_STRING_HASH;
     const slot = getCacheSlot(text);
     if (this.#recent[slot] === text) return this.#recentHash[slot]!;
@@ -121,9 +105,6 @@ const MAX_UNCACHED_LENGTH = 16;
 const EMPTY_STRING_HASH = 0x811c9dc5 | 0;
 /** Maximum number of strings in one cache generation. */
 const GENERATION_SIZE = 4096;
-
-/** A digester for runs whose hash is not used. Digesting every message takes up to 10% of a run. */
-export const NO_DIGESTS: Digester = new Digester(false);
 
 function getCacheSlot(text: string): number {
   const { length } = text;

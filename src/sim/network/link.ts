@@ -126,7 +126,9 @@ export interface SentMessage {
 export class Link {
   readonly profile: LinkProfile;
   readonly latency: LatencySampler;
-  readonly lossPpm: number;
+  lossPpm: number;
+  /** Whether bursts and a full send queue still drop messages. */
+  hasBackgroundLoss = true;
   readonly duplicatePpm: number;
   readonly reorderPpm: number;
   /**
@@ -222,10 +224,16 @@ export class Link {
     return taken;
   }
 
+  /** A link that loses every message is not random, and stays dead. */
+  stopBackgroundLoss(): void {
+    this.hasBackgroundLoss = false;
+    if (this.lossPpm < 1_000_000) this.lossPpm = 0;
+  }
+
   /** Advances the burst state by one message, and returns whether that message is dropped. */
   losesToBurst(): boolean {
     const { burst } = this.profile;
-    if (burst === undefined) return false;
+    if (burst === undefined || !this.hasBackgroundLoss) return false;
     const changes = this.lossStream.chance(this.inBurst ? burst.exitPpm : burst.enterPpm);
     if (changes) this.inBurst = !this.inBurst;
     return this.inBurst && this.lossStream.chance(burst.lossPpm);

@@ -24,13 +24,13 @@ function watch(clients: readonly string[], { hasRequests = true, hasEventualChec
     );
     return { served, refused, failed, isWaiting: waits > 0, hasFinished: ends > 0 };
   };
-  const stops: number[] = [];
+  let stops = 0;
   let continues = 0;
   const serviceChecks = { countAttempts: ({ events }) => (hasRequests ? count(events, '') : null) };
   const world = {
     simulation,
     scenario: { subject: { serviceChecks, hasEventualChecks: () => hasEventualChecks } },
-    stopWorkload: () => stops.push(simulation.nowUs - HEAL_US),
+    stopWorkload: () => (stops += 1),
     recorders: clients.map((events, index) => ({
       host: { name: `c${index + 1}`, events },
       get attempts() {
@@ -39,16 +39,18 @@ function watch(clients: readonly string[], { hasRequests = true, hasEventualChec
     })),
   };
   const progress = new ClientProgress(world, BOUND_US, () => (continues += 1));
-  expect(progress.isDecided).toBe(stops.length > 0);
+  let decidedUs = progress.isDecided ? 0 : undefined;
   for (const [us, then] of queue) {
     simulation.nowUs = us;
     // The end of the phase was scheduled before the last poll.
     if (us === HEAL_US + BOUND_US) progress.expire();
     then();
+    if (progress.isDecided) decidedUs ??= us - HEAL_US;
   }
   const { verdict, nodes } = progress.check() ?? {};
-  expect([progress.isDecided, continues]).toEqual([true, verdict === 'violated' ? 0 : 1]);
-  return { verdict, nodes, stops };
+  // Stuck clients keep working, because they may get another bound.
+  expect([stops, continues]).toEqual(verdict === 'violated' ? [0, 0] : [1, 1]);
+  return { verdict, nodes, decidedUs };
 }
 
 it.each([
@@ -72,7 +74,7 @@ it.each([
   ['op-refused@100 fails@900', 'violated', 1000],
   ['op-refused@100 ok@900', 'vacuous', 1000],
 ])('a client with the events %s: %s, after %i µs', (client, verdict, us) => {
-  expect(watch([client])).toMatchObject({ verdict, stops: [us] });
+  expect(watch([client])).toMatchObject({ verdict, decidedUs: us });
 });
 
 it.each([
@@ -82,7 +84,7 @@ it.each([
   [['ok@100', 'refused@100'], 'vacuous', 1000],
   [['fails@900', 'ok@100', 'waits@0'], 'violated', 1000, ['c1', 'c3']],
 ])('the clients %j: %s', (clients, verdict, us, nodes = undefined) => {
-  expect(watch(clients)).toEqual({ verdict, nodes, stops: [us] });
+  expect(watch(clients)).toEqual({ verdict, nodes, decidedUs: us });
 });
 
 it.each([
@@ -90,7 +92,7 @@ it.each([
   [['op-waits@0'], 'violated', 1000],
   [[''], 'vacuous', 0],
 ])('only a node that has recorded an operation is a client: %j', (clients, verdict, us) => {
-  expect(watch(clients, { hasRequests: false })).toMatchObject({ verdict, stops: [us] });
+  expect(watch(clients, { hasRequests: false })).toMatchObject({ verdict, decidedUs: us });
 });
 
 it.each([

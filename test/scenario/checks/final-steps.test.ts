@@ -70,7 +70,7 @@ describe('the final writes', () => {
   it.each([
     [{}, 2, 'holds'],
     [{}, 10, 'violated'],
-    [{ drop: '0.0001%' }, 19, 'holds'],
+    [{ drop: '0.0001%' }, 2, 'holds'],
     [{ drop: '0.0001%' }, 21, 'violated'],
   ])('with the network %j, of which %i fail: %s', (network, failures, verdict) => {
     let left = failures;
@@ -129,7 +129,7 @@ it.each([
   ['stale', {}, 'holds'],
   ['throws', {}, 'vacuous'],
   ['throws', { judgeBug: false }, undefined],
-  ['throws', { verdictsOnly: true }, undefined],
+  ['throws', { verdictsOnly: true }, 'vacuous'],
   ['throws', { untilEvent: 1_000_000 }, undefined],
   ['mute', {}, undefined],
 ])('the planted bug %s, with %j, acts: %s', (bug, options, verdict) => {

@@ -17,7 +17,7 @@ function run(listTables: (id: number, ms: number) => object[], timers = 0, subje
     { simulation, scenario: { subject }, reportViolation },
     { retentionUs: () => 60_000, listTables: ({ id }) => listTables(id, simulation.nowUs / 1000) },
   );
-  for (const wait of check.run(40_000)) wait(() => undefined);
+  for (const wait of check.run(40_000, () => false)) wait(() => undefined);
   expect(check.result?.verdict).toBe(nodes.length === 0 ? 'holds' : undefined);
   return [nodes, simulation.nowUs / 1000];
 }

@@ -43,8 +43,6 @@ import { markTexts } from './mark-texts.ts';
 
 /** Concurrent attempts may split the votes. The clients then retry after different delays. */
 const ATTEMPTS = 3;
-/** With a bare majority, any lost message fails an attempt, so even one read may need many. */
-const EXTRA_LOSSY_ATTEMPTS = 30;
 
 /**
  * With the default Redis persistence, these faults make a server lose its locks and grant them
@@ -217,10 +215,7 @@ function explainNeedForSpares({
 function recovery(config: RedlockConfig, context: RecoveryContext): readonly Wait[] {
   const { redis, failover, fair, contact, nodes } = config;
   const locks = countLeaseExpirations(context, 2, config.nodeTimeoutUs);
-  // A quorum token takes two more rounds, and a lost message in any of them fails the attempt.
-  const rounds = context.mayLose && config.fence === 'quorum-max-writeback' ? 3 : 1;
-  const attempts =
-    rounds * (ATTEMPTS * countFinalReads(context) + (context.mayLose ? EXTRA_LOSSY_ATTEMPTS : 0));
+  const attempts = ATTEMPTS * countFinalReads(context);
   return [
     wait('ttl', config.ttlUs, locks),
     // Each final read and each current holder keeps the lock for this long, and the last client

@@ -193,12 +193,7 @@ export type { Operation, OperationResult, Stat } from './server/txn.ts';
  */
 function recovery(config: ZookeeperConfig, context: RecoveryContext): readonly Wait[] {
   const { sessionTimeoutUs, tickUs } = config;
-  // A semaphore takes a mutex and then a lease, and a lost message can stall either. With
-  // `cleanParent`, it also creates and deletes their parents.
-  const semaphoreQueues = config.cleanParent ? 3 : 2;
-  const queues = config.lock === 'semaphore' && context.mayLose ? semaphoreQueues : 1;
-  const sessions =
-    queues * countLeaseExpirations(context, WRITE_HOPS, sessionTimeoutUs / context.servers);
+  const sessions = countLeaseExpirations(context, WRITE_HOPS, sessionTimeoutUs / context.servers);
   return [
     electionWait(config.raft),
     wait('sessionTimeout', sessionTimeoutUs, 2 + sessions),

@@ -3,12 +3,12 @@
 // The notifier calls service B (receiver.ts) on a backoff schedule and raises an alert if it gives
 // up. B applies each version once and can reconcile with A.
 
-import { countAttempts, wait } from '../../kit/waits.ts';
+import { wait } from '../../kit/waits.ts';
 import { excuseWith } from '../../kit/exemption.ts';
 import { validateTwoLedgerValue } from '../../transactions/common/bank-workload.ts';
 import { generateBankValue } from '../../transactions/common/bank.ts';
 import { defineProtocol } from '../../kit/define-protocol.ts';
-import type { ProtocolDefinition, RecoveryContext, Wait } from '../../kit/protocol.ts';
+import type { ProtocolDefinition, Wait } from '../../kit/protocol.ts';
 import { bugs } from './bugs.ts';
 import { campaign } from './campaign.ts';
 import { NotificationClient } from './client.ts';
@@ -75,7 +75,7 @@ export const notification: ProtocolDefinition<NotificationConfig, NotificationMo
   });
 
 /** A notification may need its whole schedule before B acknowledges it or an alert is raised. */
-function recovery(config: NotificationConfig, context: RecoveryContext): readonly Wait[] {
+function recovery(config: NotificationConfig): readonly Wait[] {
   const { scheduleUs, jitter, clockDrift } = config;
   const calls = scheduleUs.length;
   const pausesUs = scheduleUs.reduce((sum, pauseUs) => sum + pauseUs, 0);
@@ -85,8 +85,8 @@ function recovery(config: NotificationConfig, context: RecoveryContext): readonl
     wait('callTimeout', config.callTimeoutUs, calls + 1),
     wait('pollEvery', config.pollEveryUs, calls + 1),
     wait('claimLease', shared ? config.claimLeaseUs : 0, 2),
-    wait('republish', config.republishUs, 1 + countAttempts(context)),
-    wait('reconcileEvery', config.reconcileEveryUs, 1 + countAttempts(context)),
-    wait('attemptTimeout', config.attemptTimeoutUs, countAttempts(context)),
+    wait('republish', config.republishUs, 2),
+    wait('reconcileEvery', config.reconcileEveryUs, 2),
+    wait('attemptTimeout', config.attemptTimeoutUs),
   ];
 }

@@ -4,7 +4,7 @@
 // with retries and dead letters, and service B deduplicates with an inbox (consumer.ts). The
 // checkers in `monitor/` follow the logs of all nodes.
 
-import { countAttempts, wait } from '../../kit/waits.ts';
+import { wait } from '../../kit/waits.ts';
 import { excuseWith } from '../../kit/exemption.ts';
 import {
   createFinalPayment,
@@ -13,7 +13,7 @@ import {
 import type { RandomStream } from '../../../sim/index.ts';
 import { generateBankValue } from '../../transactions/common/bank.ts';
 import { defineProtocol } from '../../kit/define-protocol.ts';
-import type { DelayBound, ProtocolDefinition, RecoveryContext, Wait } from '../../kit/protocol.ts';
+import type { DelayBound, ProtocolDefinition, Wait } from '../../kit/protocol.ts';
 import { bugs } from './bugs.ts';
 import { campaign } from './campaign.ts';
 import { MessagingClient } from './client.ts';
@@ -107,25 +107,24 @@ function listDelayBounds({ messageLifetimeUs }: MessagingConfig): readonly Delay
  * Recovery waits for the check-back of unresolved half messages, for rebalancing, and for a
  * rejected message to pass through the whole retry table.
  */
-function recovery(config: MessagingConfig, context: RecoveryContext): readonly Wait[] {
+function recovery(config: MessagingConfig): readonly Wait[] {
   const { mode, retryTableUs, replicas } = config;
-  const attempts = countAttempts(context);
   const pausesUs = retryTableUs.reduce((sum, pauseUs) => sum + pauseUs, 0);
   const half = mode === 'half';
   return [
     wait('localTx', config.localTxUs[1], 2),
-    wait('sendTimeout', config.sendTimeoutUs, (config.sendRetries + 1) * attempts),
+    wait('sendTimeout', config.sendTimeoutUs, config.sendRetries + 1),
     wait('immunity', half ? config.immunityUs : 0),
-    wait('checkInterval', half ? config.checkIntervalUs : 0, 1 + attempts),
+    wait('checkInterval', half ? config.checkIntervalUs : 0, 2),
     wait('claimLease', half ? 0 : config.claimLeaseUs),
-    wait('relayEvery', config.relayEveryUs, 1 + attempts),
+    wait('relayEvery', config.relayEveryUs, 2),
     wait('opBatch', config.opBatchUs, 2),
     wait('flushEvery', config.flush === 'async' ? config.flushEveryUs : 0, 2),
     wait('replicaTimeout', replicas > 0 ? config.replicaTimeoutUs : 0, 2),
     wait('alignTimeout', replicas > 0 ? config.alignTimeoutUs : 0, 2),
     wait('memberTimeout', config.memberTimeoutUs),
-    wait('pullTimeout', config.pullTimeoutUs, attempts * 2),
+    wait('pullTimeout', config.pullTimeoutUs, 2),
     wait('retryTable', pausesUs),
-    wait('attemptTimeout', config.attemptTimeoutUs, attempts),
+    wait('attemptTimeout', config.attemptTimeoutUs),
   ];
 }

@@ -2,19 +2,13 @@
 // transactions on failure. coordinator.ts orchestrates the steps and service.ts executes them
 // idempotently. at-coordinator.ts adds Seata's AT mode, which uses undo images and global locks.
 
-import { countAttempts, wait } from '../../kit/waits.ts';
+import { wait } from '../../kit/waits.ts';
 import { excuseWith } from '../../kit/exemption.ts';
 import { bankChecks, checkBankHistory } from '../common/bank-checks.ts';
 import { BankClient } from '../common/bank-client.ts';
 import { bankWorkload } from '../common/bank-workload.ts';
 import { defineProtocol } from '../../kit/define-protocol.ts';
-import type {
-  EndedRun,
-  InvariantViolation,
-  ProtocolDefinition,
-  RecoveryContext,
-  Wait,
-} from '../../kit/protocol.ts';
+import type { EndedRun, InvariantViolation, ProtocolDefinition, Wait } from '../../kit/protocol.ts';
 import { bugs, findObstacle } from './bugs.ts';
 import { campaign } from './campaign.ts';
 import { configTable, resolveConfig, type SagaConfig } from './config.ts';
@@ -59,12 +53,12 @@ function checkHistory({ history }: EndedRun): InvariantViolation[] {
   return checkBankHistory(history, ({ complete }) => complete);
 }
 
-/** Each step is retried in turn until it gets a response, first forward and then backward. */
-function recovery(config: SagaConfig, context: RecoveryContext): readonly Wait[] {
+/** A step may wait for one retry forward, and one backward. */
+function recovery(config: SagaConfig): readonly Wait[] {
   const { globalLocks, lockRetryUs, lockRetries } = config;
   return [
-    wait('retryMax', config.retryMaxUs, 2 + STEPS * (countAttempts(context) - 1)),
+    wait('retryMax', config.retryMaxUs, 2),
     wait('lockRetry', lockRetryUs, globalLocks ? STEPS * lockRetries : 0),
-    wait('attemptTimeout', config.attemptTimeoutUs, countAttempts(context)),
+    wait('attemptTimeout', config.attemptTimeoutUs),
   ];
 }

@@ -3,7 +3,7 @@
 // reservations. service.ts runs each call as one local transaction on reservation-store.ts, whose
 // fence table handles duplicates, empty rollbacks and late Try calls.
 
-import { countAttempts, wait } from '../../kit/waits.ts';
+import { wait } from '../../kit/waits.ts';
 import { bankChecks, checkBankHistory } from '../common/bank-checks.ts';
 import { BankClient } from '../common/bank-client.ts';
 import { bankWorkload } from '../common/bank-workload.ts';
@@ -14,7 +14,6 @@ import type {
   EndedRun,
   InvariantViolation,
   ProtocolDefinition,
-  RecoveryContext,
   Wait,
 } from '../../kit/protocol.ts';
 import { bugs } from './bugs.ts';
@@ -109,12 +108,12 @@ function checkHistory({ history, settledAfter = Infinity }: EndedRun): Invariant
  * Interrupted transactions are cancelled, and the second phase is retried until every service has
  * responded.
  */
-function recovery(config: TccConfig, context: RecoveryContext): readonly Wait[] {
+function recovery(config: TccConfig): readonly Wait[] {
   const failures = statementFailures(config.statementErrorPercent);
   return [
     wait('tryTimeout', config.tryTimeoutUs),
-    wait('retryMax', config.retryMaxUs, countAttempts(context) + failures),
-    wait('attemptTimeout', config.attemptTimeoutUs, countAttempts(context) + failures),
+    wait('retryMax', config.retryMaxUs, 1 + failures),
+    wait('attemptTimeout', config.attemptTimeoutUs, 1 + failures),
   ];
 }
 

@@ -1,0 +1,143 @@
+import { describe, expect, it } from 'vitest';
+
+import { defineProtocol } from '../../../src/protocols/index.ts';
+import { runScenario } from '../../../src/scenario/index.ts';
+import { compileDocument, readSubject } from '../../../src/search/documents/document.ts';
+import { drawSuiteRun, readSuite } from '../../support/suite-runs.ts';
+import { createViolation, listVerdicts } from './scripted-store.ts';
+
+const HEAL_US = 100_000;
+const BOUND_US = 200_000;
+
+function run(definition, keys = {}, options = {}) {
+  const scenario = {
+    name: 'test',
+    protocol: 'test',
+    topology: { servers: 2, clients: 0 },
+    duration: '100ms',
+    liveness: '200ms',
+    faults: [],
+    ...keys,
+  };
+  const protocols = { test: defineProtocol({ name: 'test', ...definition }) };
+  const subject = readSubject(JSON.stringify(scenario), 'test.yaml', protocols);
+  return runScenario(compileDocument(subject), { seed: '1', ...options });
+}
+
+/** The first server must tell the second, and tries that at these times after the heal. */
+function tell(timesUs: readonly number[], loss: string, options = {}) {
+  const definition = {
+    checks: { invariants: [{ name: 'told', statement: 'told', source: 'test' }] },
+    workload: { operations: ['ping'] },
+    monitor: { create: () => ({ isTold: false }) },
+    liveness: { listPending: ({ isTold }) => (isTold ? [] : [createViolation('told')]) },
+    nodes: {
+      createServer: ({ env, monitor }) => ({
+        onStart() {
+          if (env.id === 0) for (const us of timesUs) env.setTimer(`at ${us}`, HEAL_US + us);
+        },
+        onTimer: () => env.send(1, { type: 'news' }),
+        onMessage: () => (monitor.isTold = true),
+      }),
+      createClient: () => ({}),
+    },
+  };
+  return run(definition, { network: { latency: '1ms', loss } }, options);
+}
+
+describe('with background loss', () => {
+  const RETRIES = [1_000, 150_000, 300_000];
+
+  it('passes a system whose retry comes after the bound', () => {
+    const result = tell(RETRIES, '99.9%');
+    expect(listVerdicts(result).told).toBe('holds');
+    expect(result.messages.lost).toBe(2);
+  });
+
+  it('fails a system that does not retry, although it passes without loss', () => {
+    expect(listVerdicts(tell([1_000], '99.9%')).told).toBe('violated');
+    expect(listVerdicts(tell([1_000], '0%')).told).toBe('holds');
+  });
+
+  it('fails a system that is too slow without loss too, at the time of the miss', () => {
+    const { properties, world } = tell([300_000], '1%');
+    const told = properties.find(({ name }) => name === 'told')!;
+    expect(world.monitor).toEqual({ isTold: true });
+    expect(told.verdict).toBe('violated');
+    expect(told.reasons!.map(({ kind }) => kind)).toContain('confirmed');
+    const upToMiss = tell([300_000], '1%', { untilEvent: told.event });
+    expect(upToMiss.virtualUs).toBe(HEAL_US + BOUND_US);
+  });
+
+  it('keeps a dead link dead', () => {
+    const result = tell(RETRIES, '100%');
+    expect([listVerdicts(result).told, result.virtualUs]).toEqual(['violated', HEAL_US + BOUND_US]);
+  });
+});
+
+/** Sixteen clients read once the faults end, and give up on an attempt after 30 ms. */
+function read(createServer, keys = {}) {
+  const definition = {
+    checks: { model: 'kv' },
+    workload: { operations: ['read'] },
+    nodes: {
+      createServer,
+      createClient: ({ env, complete }) => ({
+        perform(_request, token) {
+          this.token = token;
+          env.send(0, { type: 'read', token });
+          env.setTimer('timeout', 30_000);
+        },
+        onMessage(_from, { token }) {
+          if (token !== this.token) return;
+          env.cancelTimer('timeout');
+          complete(token, { type: 'ok', value: null });
+        },
+        onTimer() {
+          complete(this.token, { type: 'fail', error: 'timeout' });
+        },
+      }),
+    },
+  };
+  const topology = { servers: 1, clients: 16 };
+  const script = [{ at: '1ms', client: 'c1', do: 'read' }];
+  const result = run(definition, { topology, network: { latency: '1ms' }, script, ...keys });
+  return listVerdicts(result).liveness;
+}
+
+describe('with many final reads', () => {
+  const respond = ({ env }) => ({
+    onMessage: (client, { token }) => env.send(client, { type: 'value', token }),
+  });
+  const takes = (service: string) => ({ capacity: { slots: 1, queue: 1000, service } });
+
+  it('passes a server that they overload', () => {
+    expect(read(respond, takes('8ms'))).toBe('holds');
+  });
+
+  it('fails a busy server that cannot serve two readers either', () => {
+    expect(read(respond, takes('40ms'))).toBe('violated');
+  });
+
+  it('fails an idle lock that wakes no waiter, although it could serve them one by one', () => {
+    const forgetsWaiters = ({ env }) => ({
+      freeUs: 0,
+      onMessage(client, { token }) {
+        if (env.monotonicUs() < this.freeUs) return;
+        this.freeUs = env.monotonicUs() + 1_000;
+        env.send(client, { type: 'value', token });
+      },
+    });
+    expect(read(forgetsWaiters)).toBe('violated');
+  });
+});
+
+it.each([
+  ['2pc', 579],
+  ['leaderless', 41593],
+])('passes the suite %s at seed %d, which misses a bound by bad luck', (name, seed) => {
+  const drawn = drawSuiteRun(readSuite(name), seed);
+  const { properties, world } = runScenario(compileDocument(drawn), { seed: drawn.seed });
+  expect(world.missedBound).not.toBeNull();
+  expect(properties.filter(({ verdict }) => verdict === 'violated')).toEqual([]);
+});
