@@ -181,6 +181,31 @@ export default defineConfig(
     },
   },
   {
+    files: ['src/{util,search,report,cli,api,services/testing}/**/*.ts'],
+    // The writer itself, a lock that needs hard links, and a folder that must be private.
+    ignores: [
+      'src/util/output/**',
+      'src/search/campaign/state-lock.ts',
+      'src/report/output-folder.ts',
+    ],
+    rules: {
+      'no-restricted-imports': [
+        'error',
+        {
+          patterns: [
+            {
+              regex: '^(node:)?fs(/promises)?$',
+              importNamePattern:
+                '^(default$|promises$|writeFile|append|createWrite|copy|cp|mk|truncate)',
+              message:
+                'Use writeOutput or OutputLog from util, which protect the files of the user.',
+            },
+          ],
+        },
+      ],
+    },
+  },
+  {
     // These files need the host: the guard patches its globals, and microtasks run between events.
     files: [
       'src/sim/guard/*.ts',

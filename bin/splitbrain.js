@@ -2,7 +2,7 @@
 import module from 'node:module';
 
 // Node.js 22.8 and later cache compiled code in the system's temporary directory.
-module.enableCompileCache?.();
+if (!process.argv.includes('--no-files')) module.enableCompileCache?.();
 
 // Exit with code 70 if the build is missing, because the default code 1 means a failed check.
 const { main } = await import('../dist/cli/main.js').catch((error) => {

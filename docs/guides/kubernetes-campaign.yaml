@@ -56,7 +56,7 @@ spec:
           args:
             - >-
               npx --no -- splitbrain fuzz default-faults --seeds 1..80000 --shard env --swarm --workers 2
-              --no-state --no-files --json > /tmp/shard.json 2> /tmp/problems;
+              --no-files --json > /tmp/shard.json 2> /tmp/problems;
               code=$?;
               if [ $code -gt 3 ] || [ ! -s /tmp/shard.json ]; then cat /tmp/problems; exit $code; fi;
               cat /tmp/shard.json

@@ -6,6 +6,7 @@
 import { Argument, Command, CommanderError, Option } from 'commander';
 
 import { CONSISTENCIES, MODEL_TABLE } from '../checker/index.ts';
+import { checkDeclaredFiles } from './inputs/declared-files.ts';
 import { listDefaultScenarios } from './inputs/default-scenarios.ts';
 import { mayNeedCode } from './inputs/module-argument.ts';
 import type { Shell } from './completion.ts';
@@ -38,7 +39,7 @@ import { addReplay } from './registration/replay.ts';
 import { addReport, addUi } from './registration/report.ts';
 import { addInspectionCommands } from './registration/inspection.ts';
 import { packageVersion } from '../report/index.ts';
-import { formatTable } from '../util/index.ts';
+import { forgetInputs, formatTable, setNoFiles } from '../util/index.ts';
 import { needsCode, PROJECT_SCENARIOS } from './runs/service-files.ts';
 
 interface ProgressFlags {
@@ -63,6 +64,8 @@ export async function runProgram(args: readonly string[], isDryRun = false): Pro
     return exitForError(error);
   } finally {
     endProgress();
+    forgetInputs();
+    setNoFiles(false);
   }
 }
 
@@ -95,6 +98,7 @@ export function createProgram(setExit: SetExit, isDryRun = false): Command {
       checkFlagCombinations(command);
       if (isDryRun) throw new CommanderError(EXIT.ok, 'dry-run', '');
       await expandArguments(command);
+      checkDeclaredFiles(command);
       setChosenProtocol(null);
       suiteReplacements.clear();
       suiteLevels.clear();
@@ -177,7 +181,7 @@ function addRun(program: Command, setExit: SetExit): void {
       '--stop-at-violation',
       'check the history during the run and stop at the first violation',
     )
-    .option('--no-files', 'do not write files under .splitbrain/')
+    .option('--no-files', 'write no files: no run folder and no cache')
     .option('--no-color', 'disable colours')
     .option('--ascii', 'print only ASCII characters')
     .addHelpText(

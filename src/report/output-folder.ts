@@ -6,7 +6,7 @@ import { accessSync, constants, existsSync, lstatSync, mkdirSync } from 'node:fs
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 
-import { realPath } from '../util/index.ts';
+import { isNoFiles, realPath } from '../util/index.ts';
 
 export const OUTPUT_FOLDER = '.splitbrain';
 
@@ -16,7 +16,7 @@ export function outputPath(...names: readonly string[]): string {
 }
 
 export function findSubstituteFolder(): string | undefined {
-  if (isWritable(existsSync(OUTPUT_FOLDER) ? OUTPUT_FOLDER : '.')) return undefined;
+  if (isNoFiles() || isWritable(existsSync(OUTPUT_FOLDER) ? OUTPUT_FOLDER : '.')) return undefined;
   const key = createHash('sha256').update(`${process.getuid?.()} ${process.cwd()}`);
   const name = `splitbrain-${key.digest('hex').slice(0, 12)}`;
   // A container with a read-only root file system can still write to /dev/shm.

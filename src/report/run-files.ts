@@ -2,7 +2,6 @@ import { createHash } from 'node:crypto';
 import { renameSync, statSync } from 'node:fs';
 import { isAbsolute, join } from 'node:path';
 
-import { makeFolder, writeAtomically } from '../search/index.ts';
 import { writeJsonl } from '../history/index.ts';
 import { getUsedHostVariables } from '../sim/index.ts';
 import {
@@ -12,7 +11,7 @@ import {
   listRecordingNodes,
   type RunResult,
 } from '../scenario/index.ts';
-import { isInside, maskData, maskSecrets, realPath } from '../util/index.ts';
+import { isInside, maskData, maskSecrets, OWN_FILE, realPath, writeOutput } from '../util/index.ts';
 import { packageVersion } from './package-version.ts';
 import { toSafeFileName, POINTERS } from './safe-file-name.ts';
 import { findOrigin, formatScenarioArgument, projectPath, type Origin } from './reproduce.ts';
@@ -82,7 +81,7 @@ export function toSavedRun(result: RunResult): SavedRun {
 /**
  * Saves a run and returns its directory. Each file is written atomically.
  * @param modules The user modules that define the protocol.
- * @throws The error from `node:fs` if a file cannot be written.
+ * @throws OutputError or an error from `node:fs` if a file cannot be written.
  */
 export function writeRunFiles(
   data: SavedRun,
@@ -115,14 +114,17 @@ export function writeRunFiles(
     run: maskData(data.run),
   };
   freePointers();
-  makeFolder(folder);
-  writeAtomically(join(folder, 'schedule.json'), `${JSON.stringify(schedule, null, 2)}\n`);
-  writeAtomically(join(folder, 'history.jsonl'), maskSecrets(data.historyText));
-  writeAtomically(join(folder, 'run.json'), `${JSON.stringify(record, null, 2)}\n`);
-  writeAtomically(outputPath('runs', 'last'), `${folder}\n`);
-  if (record.outcome !== 'passed')
-    writeAtomically(outputPath('runs', 'last-failed'), `${folder}\n`);
+  writeRunFile(join(folder, 'schedule.json'), `${JSON.stringify(schedule, null, 2)}\n`);
+  writeRunFile(join(folder, 'history.jsonl'), maskSecrets(data.historyText));
+  writeRunFile(join(folder, 'run.json'), `${JSON.stringify(record, null, 2)}\n`);
+  writeRunFile(outputPath('runs', 'last'), `${folder}\n`);
+  if (record.outcome !== 'passed') writeRunFile(outputPath('runs', 'last-failed'), `${folder}\n`);
   return folder;
+}
+
+/** The data is masked before it becomes JSON. */
+function writeRunFile(path: string, text: string): void {
+  writeOutput(path, OWN_FILE, text, { mask: false });
 }
 
 export function getRunFolder({ scenarioName, seed, hash }: SavedRun): string {

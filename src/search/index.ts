@@ -1,8 +1,7 @@
 // Campaigns, shrinking, exhaustive search and mutation testing.
 
-export { removeTemporary, temporaryPath, writeAtomically } from './campaign/atomic-write.ts';
 export { listCodeFiles, summarizeFingerprints } from './campaign/campaign-inputs.ts';
-export { readTally } from './campaign/campaign-state.ts';
+export { CAMPAIGN_STATE, readTally } from './campaign/campaign-state.ts';
 export {
   findKeptRun,
   runCampaign,
@@ -33,7 +32,7 @@ export { listHandlers, type HandlerRuns, type HandlerTally } from './campaign/ha
 export { isAccepted, isKnown, selectKnown, type KnownFailure } from './campaign/known-failure.ts';
 export { listUnseenFailures, type UnseenFailure } from './campaign/unseen-failures.ts';
 export type { LimitTally } from './campaign/limit-tally.ts';
-export { isFolder, makeFolder } from './campaign/make-folder.ts';
+export { MUTANTS_STATE } from './mutants/search-checkpoint.ts';
 export {
   findShrunkEntry,
   mergeShards,
@@ -153,6 +152,7 @@ export {
 export type { WorkerReply } from './pool/pool-worker.ts';
 export {
   forwardPhases,
+  receiveModules,
   replyToParent,
   startWorker,
   type PhaseMessage,

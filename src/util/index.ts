@@ -1,4 +1,4 @@
-// Text decoding, escaping, masking of secrets, tables and package paths.
+// Text decoding, escaping, masking of secrets, tables, package paths and the writer of files.
 
 export {
   ALL_ALIASES,
@@ -39,6 +39,32 @@ export { loadBuiltIn } from './load-built-in.ts';
 export { addToGroup, getOrCreate, groupBy } from './maps.ts';
 export { findNearest, suggest } from './nearest.ts';
 export { mapValues, omit, omitUndefined, withFields } from './objects.ts';
+export {
+  addInputs,
+  checkOutput,
+  checkOutputFolder,
+  checkOutputs,
+  forgetInputs,
+  isInput,
+} from './output/check-output.ts';
+export { adviseOnWriteError, describeFileError, isSystemError } from './output/file-error.ts';
+export { isFolder, makeFolder } from './output/make-folder.ts';
+export {
+  addMemoryFiles,
+  isNoFiles,
+  listMemoryFiles,
+  readMemoryFile,
+  setNoFiles,
+} from './output/no-files.ts';
+export {
+  EDITED_FILE,
+  NEW_FILE,
+  OutputError,
+  OWN_FILE,
+  type OutputKind,
+} from './output/output-kind.ts';
+export { isStream } from './output/output-target.ts';
+export { OutputLog, writeCacheFile, writeOutput } from './output/write-output.ts';
 export {
   isInternalFile,
   isInternalFrame,

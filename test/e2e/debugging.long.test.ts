@@ -117,9 +117,9 @@ describe('splitbrain export', () => {
     [['passes.yaml'], 64, "required option '-f, --format <format>' not specified"],
     [['passes.yaml', '-f', 'pdf'], 64, "argument 'pdf' is invalid. Allowed choices are shiviz, "],
     [
-      ['passes.yaml', '-f', 'csv', '-o', 'no/such/folder/x.csv'],
+      ['passes.yaml', '-f', 'csv', '-o', 'passes.yaml/x.csv'],
       64,
-      'cannot write no/such/folder/x.csv: ',
+      'cannot write passes.yaml/x.csv: ',
     ],
   ])('%j exits with %i', async (args, exit, message) => {
     const { code, stderr } = await shop.cli(['export', ...args]);

@@ -102,7 +102,7 @@ describe('splitbrain report', () => {
   it('suggests a fix for an unwritable output path', async () => {
     workshop.write('taken', '');
     const { code, stderr } = await workshop.cli(['report', 'vote-once', '-o', 'taken/report.html']);
-    expect(code).toBe(70);
+    expect(code).toBe(64);
     expect(stderr).toEqual(matchMessage('-o'));
   });
 });

@@ -7,6 +7,7 @@ import { AmbientGuard, NodeOutput, onNextMacrotask } from '../../sim/index.ts';
 import {
   BLOCKING_STEP,
   forwardPhases,
+  receiveModules,
   replyToParent,
   TaskPerformer,
   type RunPlan,
@@ -16,10 +17,9 @@ import {
 } from '../../search/index.ts';
 import { loadUserModule } from '../inputs/module-loader.ts';
 
-const { subjects, plan, modules } = workerData as {
+const { subjects, plan } = workerData as {
   subjects: readonly Omit<Subject, 'protocols'>[];
   plan: RunPlan;
-  modules: readonly string[];
 };
 const reply: (message: WorkerReply) => void = replyToParent;
 
@@ -28,7 +28,7 @@ async function start(): Promise<void> {
   NodeOutput.isEchoed = false;
   forwardPhases();
   // The main thread has already accepted these files.
-  for (const file of modules) await loadUserModule(file, () => undefined);
+  for (const file of receiveModules()) await loadUserModule(file, () => undefined);
   const performer = new TaskPerformer({
     subjects: subjects.map((subject) => ({ ...subject, protocols: PROTOCOLS })),
     plan,

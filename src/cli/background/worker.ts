@@ -1,11 +1,11 @@
 // The worker of `Background`. It runs one job at a time.
 
-import { parentPort, workerData } from 'node:worker_threads';
+import { parentPort } from 'node:worker_threads';
 
 import { NodeOutput } from '../../sim/index.ts';
 import { serializeError, type JobMessage, type JobReply } from './background.ts';
 import { JOBS } from './jobs.ts';
-import { forwardPhases, replyToParent } from '../../search/index.ts';
+import { forwardPhases, receiveModules, replyToParent } from '../../search/index.ts';
 import { loadUserModule } from '../inputs/module-loader.ts';
 
 // Makes stack traces show TypeScript lines in modules that are loaded from here on.
@@ -16,8 +16,7 @@ const reply: (message: JobReply) => void = replyToParent;
 async function start(): Promise<void> {
   NodeOutput.isEchoed = false;
   // The main thread has already accepted these files.
-  for (const file of (workerData as { readonly modules: readonly string[] }).modules)
-    await loadUserModule(file, () => undefined);
+  for (const file of receiveModules()) await loadUserModule(file, () => undefined);
   parentPort!.on('message', runJob);
 }
 

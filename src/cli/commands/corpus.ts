@@ -27,7 +27,8 @@ import { listProtocolOverrides } from '../inputs/protocol-option.ts';
 import { readEach } from '../inputs/read-each.ts';
 import { catchSignals } from '../io/signals.ts';
 import { openFailure } from './shrink.ts';
-import { displayName } from '../../util/index.ts';
+import { checkOutput, displayName, NEW_FILE } from '../../util/index.ts';
+import { CORPUS_FILE } from '../io/output-kinds.ts';
 
 export interface CorpusOptions {
   readonly dir: string;
@@ -71,6 +72,13 @@ function addEntry(
   const replaces = options.name !== undefined;
   const expectFile = join(options.dir, `${name}.expect.json`);
   const before = replaces && existsSync(expectFile) ? readExpectation({ expectFile }) : null;
+  // A scenario without an expectation is not an entry.
+  if (replaces)
+    checkOutput(join(options.dir, `${name}.yaml`), {
+      ...CORPUS_FILE,
+      ...(before === null && { start: NEW_FILE.start }),
+      flag: '--name or --dir',
+    });
   const isGenerated = options.swarm === true || options.strategy !== 'random';
   const keepsText =
     listProtocolOverrides(arg).length === 0 &&

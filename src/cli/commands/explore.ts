@@ -23,7 +23,7 @@ import {
   replayStory,
   toFailedRun,
 } from '../../report/index.ts';
-import { displayName, slugify } from '../../util/index.ts';
+import { addInputs, checkOutput, displayName, OWN_FILE, slugify } from '../../util/index.ts';
 import { onNextMacrotask } from '../../sim/index.ts';
 import { CommandError, exitFor } from '../io/exit-codes.ts';
 import { withChanges } from '../inputs/changed-scenarios.ts';
@@ -39,6 +39,7 @@ import { writeScenarioFile } from '../runs/scenario-files.ts';
 import { catchSignals } from '../io/signals.ts';
 import { runScenario } from '../../scenario/index.ts';
 import { prepareOutputPath } from '../io/output-path.ts';
+import { COUNTEREXAMPLE } from '../io/output-kinds.ts';
 
 export interface ExploreCommandOptions {
   readonly bounds: string;
@@ -129,6 +130,9 @@ function createWorld(name: string, options: ExploreCommandOptions): SmallWorld {
   const entries = selectScenarios([name]);
   if (entries.length > 1)
     throw new CommandError(`"${name}" matches ${entries.length} scenarios; name one of them`);
+  // A name or a folder may select the file that is also the output.
+  addInputs([entries[0]!.file]);
+  if (options.out !== undefined) checkOutput(options.out, COUNTEREXAMPLE);
   const { file } = withChanges(entries)[0]!;
   const loaded = loadScenario(file);
   if (loaded.subject.isOpaque === true)
@@ -220,6 +224,7 @@ function writeCounterexample(
     file,
     document,
     createViolationNotes(violation, describeBounds(exploration.bounds)),
+    file === out ? COUNTEREXAMPLE : OWN_FILE,
   );
   return file;
 }

@@ -11,12 +11,13 @@ import {
 } from '../../report/index.ts';
 import { runScenario } from '../../scenario/index.ts';
 import { EXIT } from '../io/exit-codes.ts';
-import { writeChunks } from '../io/file-output.ts';
 import { openRun, type OpenedRun } from '../runs/open-run.ts';
 import { BufferedOutput, isStdoutClosed, printStderr } from '../io/output.ts';
 import { describeReproduction } from '../runs/reproduction.ts';
 import { omitFaults } from '../runs/schedule-without.ts';
 import { matchesRecording, recordVerified } from '../runs/verified-run.ts';
+import { writeOutput } from '../../util/index.ts';
+import { getExportKind } from '../inputs/declared-files.ts';
 
 export interface ExportCommandOptions {
   readonly format: string;
@@ -43,7 +44,7 @@ export function exportRun(arg: string, options: ExportCommandOptions): number {
   try {
     if (isPrinted(options)) printChunks(chunks);
     else {
-      const sizeBytes = writeChunks(options.out!, chunks);
+      const sizeBytes = writeOutput(options.out!, getExportKind(options.format), chunks);
       printStderr(`${options.out!}: ${options.format}, ${sizeBytes} bytes`);
     }
   } catch (error) {

@@ -22,10 +22,12 @@ import { EXAMPLE_FOLDER } from '../inputs/default-scenarios.ts';
 import { print, printLines } from '../io/output.ts';
 import { PROJECT_SCENARIOS } from '../runs/service-files.ts';
 import {
-  quoteShellArgument,
+  checkOutputFolder,
   compareText,
   formatTable,
+  NEW_FILE,
   packagePath,
+  quoteShellArgument,
   visible,
 } from '../../util/index.ts';
 import { CONTRACTS, type ContractName } from '../../services/index.ts';
@@ -56,6 +58,7 @@ const RUN_TEST: Readonly<Record<Runner, string>> = {
  */
 export async function initService(entry: string, options: InitOptions): Promise<number> {
   readText(entry);
+  checkOutputFolder(PROJECT_SCENARIOS, NEW_FILE);
   const { modules } = readProject(findUp('package.json', dirname(entry)) ?? dirname(entry));
   const packageFolder = join(findUp(INSTALLED) ?? '.', INSTALLED);
   const project = { entry, folder: PROJECT_SCENARIOS, packageFolder, modules };

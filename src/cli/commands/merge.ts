@@ -11,7 +11,8 @@ import { readText } from '../inputs/find-scenarios.ts';
 import { print, printLines, getStdoutStyle } from '../io/output.ts';
 import { readEach } from '../inputs/read-each.ts';
 import { restoreShrunk } from '../runs/restore-shrunk.ts';
-import { writeOutputFile } from '../runs/scenario-files.ts';
+import { writeOutput } from '../../util/index.ts';
+import { JUNIT_REPORT } from '../io/output-kinds.ts';
 
 export interface MergeOptions {
   readonly requireCoverage?: boolean;
@@ -73,6 +74,6 @@ export function merge(files: readonly string[], options: MergeOptions): number {
       ),
     );
   if (options.junit !== undefined)
-    writeOutputFile(options.junit, formatJunitXml(result, requireCoverage));
+    writeOutput(options.junit, JUNIT_REPORT, formatJunitXml(result, requireCoverage));
   return exitForCampaign(evaluation);
 }

@@ -1,8 +1,10 @@
 import { existsSync, readdirSync, statSync } from 'node:fs';
-import { join, resolve } from 'node:path';
+import { basename, dirname, join, resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
 
 import {
+  isWritable,
+  outputPath,
   packageVersion,
   PageMissingError,
   renderReport,
@@ -20,6 +22,8 @@ import { rejectResultFile, detectResultKind } from '../inputs/result-file.ts';
 import { resolveRunFolder } from '../runs/run-folder.ts';
 import { openInBrowser, writePage } from '../report/page-files.ts';
 import { parseFields } from '../inputs/field-option.ts';
+import { HTML_REPORT } from '../io/output-kinds.ts';
+import { checkOutput } from '../../util/index.ts';
 
 /**
  * Implements `splitbrain report`, which writes one HTML file for a run, two runs, a campaign or a
@@ -29,7 +33,7 @@ export async function report(args: readonly string[], options: ReportOptions): P
   const parts = await buildReport(args, options);
   const file = options.out ?? parts.file;
   const html = renderParts(parts);
-  writePage(file, html, 'report', '-o');
+  writePage(file, HTML_REPORT, html);
   print(`Report  ${file}  (${formatSize(html.length)})`);
   print(`        ${pathToFileURL(resolve(file)).href}`);
   if (options.open === true) openInBrowser(resolve(file));
@@ -58,16 +62,30 @@ async function buildReport(args: readonly string[], options: ReportOptions): Pro
     if (kind === 'campaign') {
       rejectRunFlags(options, 'a campaign');
       rejectFields(options);
-      return buildCampaignReport(first);
+      const file = options.out ?? checkPath(getCampaignReportPath(first));
+      return { ...buildCampaignReport(first), file };
     }
     rejectResultFile(first, 'report');
     if (kind === null && !/\.ya?ml$/i.test(first)) {
       rejectRunFlags(options, 'a history');
-      return buildHistoryReport(first, options.field && parseFields(options.field));
+      const file = options.out ?? checkPath(`${first}.html`);
+      const fields = options.field && parseFields(options.field);
+      return { ...(await buildHistoryReport(first, fields)), file };
     }
   }
   rejectFields(options);
   return buildRunReport(first, options);
+}
+
+function getCampaignReportPath(file: string): string {
+  const base = isWritable(dirname(file)) ? file : outputPath('reports', basename(file));
+  return `${base.replace(/\.json$/, '')}.html`;
+}
+
+/** The default path is next to the input, where the user has other files. */
+function checkPath(file: string): string {
+  checkOutput(file, HTML_REPORT);
+  return file;
 }
 
 function rejectRunFlags(

@@ -34,7 +34,7 @@ import { withChanges } from '../inputs/changed-scenarios.ts';
 import { selectScenarios, readSource } from '../inputs/find-scenarios.ts';
 import { openRun } from '../runs/open-run.ts';
 import { print, printLines, getStdoutStyle, printStderr } from '../io/output.ts';
-import { displayName, omit, slugify } from '../../util/index.ts';
+import { addInputs, checkOutput, displayName, omit, OWN_FILE, slugify } from '../../util/index.ts';
 import { ProgressPrinter } from '../io/progress.ts';
 import { readRunFolder, resolveRunFolder } from '../runs/run-folder.ts';
 import { writeScenarioFile } from '../runs/scenario-files.ts';
@@ -44,6 +44,7 @@ import { selectRun } from '../runs/select-run.ts';
 import { rememberShrunkRun } from '../runs/shrunk-runs.ts';
 import { catchSignals } from '../io/signals.ts';
 import { prepareOutputPath } from '../io/output-path.ts';
+import { SHRUNK_SCENARIO } from '../io/output-kinds.ts';
 
 export interface ShrinkCommandOptions {
   readonly seed?: string;
@@ -67,6 +68,7 @@ export interface ShrinkCommandOptions {
  */
 export async function shrinkCommand(arg: string, options: ShrinkCommandOptions): Promise<number> {
   const { selector, origin, ...opened } = await onNextMacrotask(() => openFailure(arg, options));
+  if (options.out !== undefined) checkOutput(options.out, SHRUNK_SCENARIO);
   const signals = catchSignals();
   const progress = new ProgressPrinter('auto', options.json === true);
   const background = new Background(signals.signal);
@@ -133,7 +135,12 @@ function listNextSteps(
 export function writeShrunk(shrunk: ShrunkRun, origin: RunOrigin, out?: string): string {
   const name = createShrunkName(shrunk);
   const file = out ?? prepareOutputPath('shrunk', `${name}.yaml`);
-  writeScenarioFile(file, createShrunkDocument(shrunk, name, origin), createShrinkNotes(shrunk));
+  writeScenarioFile(
+    file,
+    createShrunkDocument(shrunk, name, origin),
+    createShrinkNotes(shrunk),
+    out === undefined ? OWN_FILE : SHRUNK_SCENARIO,
+  );
   rememberShrunkRun(shrunk, file);
   return file;
 }
@@ -188,6 +195,8 @@ export function openFailure(
   const entries = selectScenarios([arg]);
   if (entries.length > 1)
     throw new CommandError(`"${arg}" matches ${entries.length} scenarios; name one of them`);
+  // A name or a folder may select the file that is also the output.
+  addInputs([entries[0]!.file]);
   const { file } = withChanges(entries, options.set, options.swarm)[0]!;
   const subject = readSubject(readSource(file), file);
   const seed = options.seed ?? subject.document.seed ?? '1';

@@ -25,6 +25,7 @@ import { readRunFolder, resolveRunFolder } from '../runs/run-folder.ts';
 import { needsCode } from '../runs/service-files.ts';
 import { preferShrunkRun } from '../runs/shrunk-runs.ts';
 import { renderParts } from './report.ts';
+import { EXPORTED_PAGE } from '../io/output-kinds.ts';
 
 export interface UiOptions {
   readonly seed?: string;
@@ -74,7 +75,7 @@ async function showRecording(arg: string, options: UiOptions): Promise<number> {
 async function publish(label: string, render: () => string, options: UiOptions): Promise<void> {
   if (options.export !== undefined) {
     const file = join(options.export, 'index.html');
-    writePage(file, render(), label.toLowerCase(), '--export');
+    writePage(file, EXPORTED_PAGE, render());
     print(`${label}  ${file}  (open it in a browser, or copy it to any static host)`);
     return;
   }

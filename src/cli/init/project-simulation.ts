@@ -22,6 +22,7 @@ import { learnClient, type SimulatedProject } from './learn-client.ts';
 import { readProject } from './project.ts';
 import { SimulationText, type Inputs } from './simulation-text.ts';
 import { createFile, updateFile } from './write-files.ts';
+import { checkOutputFolder, NEW_FILE } from '../../util/index.ts';
 
 export interface WrittenSimulation {
   /** Relative to the project. */
@@ -56,6 +57,7 @@ export async function writeSimulation(
   const file = existing ?? `splitbrain.sim.${modules && packages !== null ? 'js' : 'mjs'}`;
   const description =
     sources?.api ?? (inputs.openapi === undefined ? null : readOpenApi(inputs.openapi));
+  checkOutputFolder(folder, NEW_FILE);
   const { discovery, part } = await learnClient(project, {
     file: { name: file },
     description,

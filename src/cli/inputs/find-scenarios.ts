@@ -21,9 +21,14 @@ import {
   type Scenario,
   type ScenarioSource,
 } from '../../scenario/index.ts';
-import { formatProblem, readTextFile, ScenarioError, TextError } from '../../util/index.ts';
+import {
+  describeFileError,
+  formatProblem,
+  readTextFile,
+  ScenarioError,
+  TextError,
+} from '../../util/index.ts';
 import { CommandError, EXIT } from '../io/exit-codes.ts';
-import { describeFileError } from '../io/file-error.ts';
 import { printStderr } from '../io/output.ts';
 import {
   listModuleScenarios,

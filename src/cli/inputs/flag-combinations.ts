@@ -73,6 +73,8 @@ export function checkFlagCombinations(command: Command): void {
       throw new CommandError(`${other} has no effect together with ${flag}: remove one of them`);
   }
   if (command.name() === 'fuzz') checkAcceptFlag(passed);
+  if (passed.includes('--no-files') && passed.includes('--resume') && !passed.includes('--state'))
+    throw new CommandError('--resume needs a state file: add --state, or remove --no-files');
   if (command.name() !== 'export') return;
   const { format } = command.opts<{ readonly format: string }>();
   for (const [flag, formats] of Object.entries(EXPORT_FLAGS))

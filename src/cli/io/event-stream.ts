@@ -1,5 +1,3 @@
-import { appendFileSync } from 'node:fs';
-
 import {
   getIdentity,
   listBuckets,
@@ -10,30 +8,25 @@ import {
   type CampaignEvaluation,
   type Subject,
 } from '../../search/index.ts';
-import { writeOutputFile } from '../runs/scenario-files.ts';
-import { maskSecrets } from '../../util/index.ts';
-import { adviseOnWriteError } from './file-error.ts';
+import { OutputLog } from '../../util/index.ts';
+import { EVENT_LOG } from './output-kinds.ts';
 
 /**
  * Writes the `--jsonl` events, one object per line: campaign.start, progress, failure.found (once
  * per bucket) and campaign.end.
  */
 export class EventStream {
-  readonly #file: string;
+  readonly #log: OutputLog;
+  /** Held back until the campaign runs, so that a refused command keeps the earlier file. */
+  #start: string | null;
   readonly #reportedBuckets = new Set<string>();
   /** The write error that ended the stream. The campaign continues and reports it at the end. */
   error: string | null = null;
 
-  constructor(file: string) {
-    this.#file = file;
-    writeOutputFile(file, '');
-  }
-
-  start(subjects: readonly Subject[]): void {
-    this.#write({
-      event: 'campaign.start',
-      scenarios: subjects.map(({ document }) => document.name),
-    });
+  constructor(file: string, subjects: readonly Subject[]) {
+    this.#log = new OutputLog(file, EVENT_LOG);
+    const scenarios = subjects.map(({ document }) => document.name);
+    this.#start = `${JSON.stringify({ event: 'campaign.start', scenarios })}\n`;
   }
 
   progress({ tally, done, elapsedMs }: CampaignProgress): void {
@@ -47,6 +40,12 @@ export class EventStream {
     for (const bucket of listBuckets(tally)) this.reportFailure(bucket);
     const { runs } = tally;
     this.#write({ event: 'campaign.end', ended, verdict, runs, ...counts, notRun, elapsedMs });
+    this.close();
+  }
+
+  close(): void {
+    this.#append('');
+    this.#log.close();
   }
 
   reportFailure(bucket: Bucket): void {
@@ -58,11 +57,17 @@ export class EventStream {
   }
 
   #write(event: Record<string, unknown>): void {
+    this.#append(`${JSON.stringify(event)}\n`);
+  }
+
+  #append(text: string): void {
     if (this.error !== null) return;
     try {
-      appendFileSync(this.#file, `${maskSecrets(JSON.stringify(event))}\n`);
+      if (this.#start !== null) this.#log.replace(this.#start);
+      this.#start = null;
+      this.#log.append(text);
     } catch (error) {
-      this.error = `cannot write ${this.#file}: ${(error as Error).message}. ${adviseOnWriteError(error)}. The campaign's results are not affected.`;
+      this.error = `${(error as Error).message} The campaign's results are not affected.`;
     }
   }
 }

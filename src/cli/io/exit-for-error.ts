@@ -1,8 +1,12 @@
 import { CommanderError } from 'commander';
 
-import { isInternalFrame } from '../../util/index.ts';
+import {
+  describeFileError,
+  isInternalFrame,
+  isSystemError,
+  OutputError,
+} from '../../util/index.ts';
 import { CommandError, EXIT } from './exit-codes.ts';
-import { describeFileError, isSystemError } from './file-error.ts';
 import { printStderr } from './output.ts';
 
 /** The messages of these errors already give the location and the fix. */
@@ -29,6 +33,10 @@ export function exitForError(error: unknown): number {
   if (error instanceof CommandError) {
     printStderr(`error: ${error.message}`);
     return error.exitCode;
+  }
+  if (error instanceof OutputError) {
+    printStderr(`error: ${error.message}`);
+    return error.isRefusal ? EXIT.usage : EXIT.internal;
   }
   if (!(error instanceof Error)) {
     printStderr(`internal error (a bug in splitbrain): ${String(error)} was thrown`);

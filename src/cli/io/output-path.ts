@@ -1,9 +1,15 @@
+import { join, parse } from 'node:path';
+
 import { findSubstituteFolder, outputPath } from '../../report/index.ts';
+import { isInput } from '../../util/index.ts';
 import { printStderr } from './output.ts';
 
 let announced: string | undefined;
 
-/** Like {@link outputPath}, for a file that is about to be written. It warns once of a substitute. */
+/**
+ * Like {@link outputPath}, for a file that is about to be written. It warns once of a substitute,
+ * and numbers the name if it is that of an input.
+ */
 export function prepareOutputPath(...names: readonly string[]): string {
   const substitute = findSubstituteFolder();
   if (substitute !== undefined && substitute !== announced)
@@ -11,5 +17,10 @@ export function prepareOutputPath(...names: readonly string[]): string {
       `warning: cannot write to .splitbrain in this folder, so files go to ${substitute}`,
     );
   announced = substitute;
-  return outputPath(...names);
+  const path = outputPath(...names);
+  const { dir, name, ext } = parse(path);
+  let free = path;
+  for (let number = 2; ext !== '' && isInput(free); number += 1)
+    free = join(dir, `${name}-${number}${ext}`);
+  return free;
 }

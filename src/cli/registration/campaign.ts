@@ -120,7 +120,7 @@ function addFuzz(program: Command, setExit: SetExit): void {
       'number of runs for shrinking each failure (default: 4000, or 3 million events and checker states in all; 1000 or half a million with an adapter; 50 for services)',
       parsePositiveNumber,
     )
-    .option('--no-files', 'do not save a failing run as last-failed')
+    .option('--no-files', 'write only the files that other options name')
     .option('--junit <file>', 'write JUnit XML with one test case per scenario and property')
     .option('--jsonl <file>', 'stream events to this file, one JSON object per line')
     .addOption(

@@ -1,5 +1,3 @@
-import { basename, dirname } from 'node:path';
-
 import {
   DEFAULT_PLAN,
   generateDocument,
@@ -16,8 +14,6 @@ import {
 } from '../../search/index.ts';
 import {
   packageVersion,
-  isWritable,
-  outputPath,
   addCause,
   describeSkipped,
   formatCommand,
@@ -88,7 +84,7 @@ interface FuzzFile {
 }
 
 /** Builds the report of a campaign, with the smallest known run of each failure. */
-export function buildCampaignReport(file: string): ReportParts {
+export function buildCampaignReport(file: string): Omit<ReportParts, 'file'> {
   const fuzz = readFuzz(file);
   const missing = fuzz.subjects.filter(
     ({ document }) => PROTOCOLS[document.protocol] === undefined,
@@ -158,7 +154,6 @@ export function buildCampaignReport(file: string): ReportParts {
         divergences: tally.divergences,
       },
     },
-    file: `${(isWritable(dirname(file)) ? file : outputPath('reports', basename(file))).replace(/\.json$/, '')}.html`,
     nondeterministic: fuzz.divergences > 0,
     warnings: [],
   };

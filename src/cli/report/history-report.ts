@@ -20,7 +20,7 @@ import type { ReportParts } from './run-report.ts';
 export async function buildHistoryReport(
   file: string,
   fields?: FieldMapping,
-): Promise<ReportParts> {
+): Promise<Omit<ReportParts, 'file'>> {
   const { history } = readValues((await readHistory(file, { fields })).history);
   if (history.length === 0)
     throw new CommandError(`${file}: the history has no operations, so there is nothing to report`);
@@ -29,7 +29,6 @@ export async function buildHistoryReport(
       title: `${basename(file)} - splitbrain`,
       runs: [collectHistory(history, basename(file), checkHistory(history), sharedPath(file))],
     },
-    file: `${file}.html`,
     nondeterministic: false,
     warnings: [],
   };

@@ -1,24 +1,15 @@
 import { spawn } from 'node:child_process';
-import { dirname, resolve } from 'node:path';
 
-import { makeFolder, writeAtomically } from '../../search/index.ts';
-import { CommandError, EXIT } from '../io/exit-codes.ts';
-import { describeFileError } from '../io/file-error.ts';
 import { printStderr } from '../io/output.ts';
 import { catchSignals } from '../io/signals.ts';
+import { writeOutput, type OutputKind } from '../../util/index.ts';
 
-/** @param flag The option with which the user can choose another path. */
-export function writePage(file: string, html: string, noun: string, flag: string): void {
+export function writePage(file: string, kind: OutputKind, html: string): void {
   // A signal must not end the process while the temporary file exists.
   const signals = catchSignals();
   try {
-    makeFolder(dirname(resolve(file)));
-    writeAtomically(file, html);
-  } catch (error) {
-    throw new CommandError(
-      `cannot write the ${noun} to ${file}: ${describeFileError(file, error)}. Choose another path with ${flag}.`,
-      EXIT.internal,
-    );
+    // The page's data is masked already, and a mask could break its code.
+    writeOutput(file, kind, html, { mask: false });
   } finally {
     signals.release();
   }

@@ -7,6 +7,7 @@ import { CommandError } from '../io/exit-codes.ts';
 import { copyGeneratedServices } from './generated-services.ts';
 import { writeScenarioText } from './scenario-files.ts';
 import { listServiceFiles } from './service-files.ts';
+import { CORPUS_FILE } from '../io/output-kinds.ts';
 
 /**
  * Writes the scenario file of a corpus entry. If `text` is given, it is written in place of the
@@ -23,11 +24,12 @@ export function writeCorpusScenario(
     );
   const code = getProtocolFile(document.protocol);
   const copy = code === null ? null : copyGeneratedServices(code, dirname(file));
-  if (copy !== null) writeScenarioText(copy.file, copy.text);
+  if (copy !== null) writeScenarioText(copy.file, copy.text, CORPUS_FILE);
   const stored = withProtocolFile(document, file, copy?.file ?? code);
   writeScenarioText(
     file,
     text === null ? writeScenario(stored) : toEntryText(text, stored.protocolFile),
+    CORPUS_FILE,
   );
 }
 

@@ -5,11 +5,11 @@ import { formatIdentity, type SettingChange } from '../../search/index.ts';
 import type { VerifiedEntry } from '../background/jobs.ts';
 import { RUN_TO_END } from '../inputs/changed-scenarios.ts';
 import type { CorpusFile } from '../inputs/corpus-files.ts';
-import { CommandError } from '../io/exit-codes.ts';
 import { printStderr } from '../io/output.ts';
 import type { EntrySource } from './entry-source.ts';
 import { writeScenarioFile } from './scenario-files.ts';
 import { prepareOutputPath } from '../io/output-path.ts';
+import { OutputError } from '../../util/index.ts';
 
 export interface EntryReport extends Omit<VerifiedEntry, 'failing'> {
   readonly name: string;
@@ -68,7 +68,7 @@ function prepareReplay(
     );
   } catch (error) {
     // The verdict stands in a read-only checkout.
-    if (!(error instanceof CommandError)) throw error;
+    if (!(error instanceof OutputError)) throw error;
     printStderr(`warning: ${error.message}`);
     return undefined;
   }

@@ -10,7 +10,7 @@ import {
   type Expectation,
   type Snapshot,
 } from '../../search/index.ts';
-import { readTextFile, ScenarioError } from '../../util/index.ts';
+import { OutputError, readTextFile, ScenarioError } from '../../util/index.ts';
 import {
   definesServices,
   PROGRAM_KEYS,
@@ -57,6 +57,7 @@ export async function openEntrySource(
   } catch (error) {
     if (!(
       error instanceof CommandError ||
+      error instanceof OutputError ||
       error instanceof ScenarioError ||
       error instanceof ModuleError
     ))

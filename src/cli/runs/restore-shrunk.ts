@@ -1,10 +1,10 @@
 import { win32 } from 'node:path';
 
 import type { ShrunkEntry } from '../../search/index.ts';
-import { CommandError } from '../io/exit-codes.ts';
 import { printStderr } from '../io/output.ts';
 import { writeScenarioText } from './scenario-files.ts';
 import { prepareOutputPath } from '../io/output-path.ts';
+import { OutputError } from '../../util/index.ts';
 
 /**
  * Writes a scenario that another machine shrank, and returns its path. Returns null if the shard is
@@ -18,7 +18,7 @@ export function restoreShrunk({ file, text }: ShrunkEntry): string | null {
     writeScenarioText(path, text);
     return path;
   } catch (error) {
-    if (!(error instanceof CommandError)) throw error;
+    if (!(error instanceof OutputError)) throw error;
     printStderr(`warning: ${error.message}`);
     return null;
   }

@@ -15,14 +15,13 @@ import {
   type RunRecord,
 } from '../../report/index.ts';
 import type { RunSubject } from '../../scenario/index.ts';
-import { readTextFile } from '../../util/index.ts';
+import { adviseOnWriteError, OutputError, readTextFile } from '../../util/index.ts';
 import { MODULE_ARGUMENT } from '../inputs/module-argument.ts';
 import { CommandError, EXIT } from '../io/exit-codes.ts';
 import { readText } from '../inputs/find-scenarios.ts';
 import { listScenarioModules } from '../inputs/user-code.ts';
 import { detectResultKind } from '../inputs/result-file.ts';
 import { prepareOutputPath } from '../io/output-path.ts';
-import { adviseOnWriteError } from '../io/file-error.ts';
 
 /**
  * Writes the files of a run and returns their folder.
@@ -33,9 +32,10 @@ export function writeRunFolder(data: SavedRun, subject: RunSubject, scenarioText
   try {
     return writeRunFiles(data, scenarioText, listScenarioModules({ subject }));
   } catch (error) {
+    const cause = error instanceof OutputError ? error.cause : error;
     throw new CommandError(
-      `cannot write the run's files to ${getRunFolder(data)}: ${(error as Error).message}. ` +
-        `${adviseOnWriteError(error, 'working directory')}, or pass --no-files.`,
+      `cannot write the run's files to ${getRunFolder(data)}: ${(cause as Error).message}. ` +
+        `${adviseOnWriteError(cause, 'working directory')}, or pass --no-files.`,
       EXIT.internal,
     );
   }

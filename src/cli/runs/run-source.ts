@@ -12,7 +12,7 @@ import {
   type Snapshot,
   type Subject,
 } from '../../search/index.ts';
-import { listAncestors, ScenarioError } from '../../util/index.ts';
+import { listAncestors, OutputError, ScenarioError } from '../../util/index.ts';
 import { readExpectation } from '../inputs/corpus-files.ts';
 import { isBundled, readSource } from '../inputs/find-scenarios.ts';
 import { MODULE_ARGUMENT } from '../inputs/module-argument.ts';
@@ -88,7 +88,12 @@ function tryReadSettings(source: RunSource): Snapshot | undefined {
     return readSettings(source);
   } catch (error) {
     // `corpus verify` reports it.
-    if (error instanceof CommandError || error instanceof ScenarioError) return undefined;
+    if (
+      error instanceof CommandError ||
+      error instanceof OutputError ||
+      error instanceof ScenarioError
+    )
+      return undefined;
     throw error;
   }
 }

@@ -18,11 +18,11 @@ import {
   type Subject,
 } from '../../search/index.ts';
 import type { Fault } from '../../sim/index.ts';
-import { omit, realPath, slugify } from '../../util/index.ts';
+import { omit, realPath, slugify, writeOutput } from '../../util/index.ts';
 import { readExpectation } from '../inputs/corpus-files.ts';
 import { writeCorpusScenario } from './corpus-scenario.ts';
 import { describeSource } from './run-source.ts';
-import { writeOutputFile } from './scenario-files.ts';
+import { CORPUS_FILE } from '../io/output-kinds.ts';
 
 /** The failing run that `shrink` or `corpus add` starts from. */
 export interface OpenedFailure {
@@ -96,7 +96,7 @@ export function saveEntry(failure: OpenedFailure, options: EntryOptions): SavedE
 }
 
 export function writeExpectation(file: string, expectation: Expectation): void {
-  writeOutputFile(file, `${JSON.stringify(expectation, null, 2)}\n`);
+  writeOutput(file, CORPUS_FILE, `${JSON.stringify(expectation, null, 2)}\n`);
 }
 
 /** Two bugs can have the same violations, so only the same run replaces an entry. */
@@ -104,7 +104,10 @@ function findFreeName({ dir, name }: EntryOptions, added: Expectation): string {
   for (let number = 1; ; number += 1) {
     const candidate = number === 1 ? name : `${name}-${number}`;
     const expectFile = join(dir, `${candidate}.expect.json`);
-    if (!existsSync(expectFile)) return candidate;
+    if (!existsSync(expectFile)) {
+      if (existsSync(join(dir, `${candidate}.yaml`))) continue;
+      return candidate;
+    }
     const { hash, violations = added.violations } = readExpectation({ expectFile });
     if (hash === added.hash && isDeepStrictEqual(violations, added.violations)) return candidate;
   }

@@ -1,4 +1,4 @@
-import { existsSync, statSync } from 'node:fs';
+import { statSync } from 'node:fs';
 import { join } from 'node:path';
 
 import { listYamlFiles } from '../../search/index.ts';
@@ -31,12 +31,10 @@ export function needsCode(path: string): boolean {
 function filterScenarioFiles(path: string, matches: (text: string) => boolean): string[] {
   const stats = statSync(path, { throwIfNoEntry: false });
   const files = stats?.isDirectory() === true ? listYamlFiles(path) : [path];
-  return files.filter(
-    (file) => /\.ya?ml$/i.test(file) && existsSync(file) && matches(readOrEmpty(file)),
-  );
+  return files.filter((file) => /\.ya?ml$/i.test(file) && matches(readOrEmpty(file)));
 }
 
-/** A file that is not text is reported later, by the command that selects it. */
+/** A file that is missing or is not text is reported later, by the command that selects it. */
 function readOrEmpty(file: string): string {
   try {
     return readTextFile(file);

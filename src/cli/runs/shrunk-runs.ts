@@ -1,10 +1,10 @@
 // Links a failing run of a protocol to its shrunk scenario, by the hash of its trace.
 
-import { existsSync, mkdirSync, writeFileSync } from 'node:fs';
+import { existsSync } from 'node:fs';
 
 import { runScenario, type RunResult } from '../../scenario/index.ts';
 import { getRunSubject, type ShrunkRun } from '../../search/index.ts';
-import { readTextFile } from '../../util/index.ts';
+import { OWN_FILE, readTextFile, writeOutput } from '../../util/index.ts';
 import { printStderr } from '../io/output.ts';
 import { openRun, type OpenedRun } from './open-run.ts';
 import { outputPath } from '../../report/index.ts';
@@ -20,8 +20,8 @@ export function rememberShrunkRun({ subject, originalHash, hash }: ShrunkRun, fi
   if (originalHash === undefined || originalHash === hash || getRunSubject(subject).isSlow === true)
     return;
   try {
-    mkdirSync(outputPath(LINKS_FOLDER), { recursive: true });
-    writeFileSync(outputPath(LINKS_FOLDER, `${originalHash}.json`), JSON.stringify({ file, hash }));
+    const link = outputPath(LINKS_FOLDER, `${originalHash}.json`);
+    writeOutput(link, OWN_FILE, JSON.stringify({ file, hash }), { mask: false });
   } catch {
     // With `-o`, the working directory may be read-only. The scenario itself has been written.
   }

@@ -1,8 +1,7 @@
-import { appendFileSync, renameSync, statSync, writeFileSync } from 'node:fs';
-import { dirname } from 'node:path';
+import { statSync } from 'node:fs';
 
 import type { HostInput } from '../../sim/index.ts';
-import { maskSecrets, readTextFile } from '../../util/index.ts';
+import { OutputLog, readTextFile, type OutputKind } from '../../util/index.ts';
 import {
   findChangedInputs,
   formatInputList,
@@ -14,7 +13,6 @@ import {
 import { RangeSet, type Range } from './ranges.ts';
 import { CampaignError } from './seeds.ts';
 import { emptyTally, mergeTally, type Tally } from './tally.ts';
-import { makeFolder } from './make-folder.ts';
 
 /** Identifies a campaign, so that it never resumes from another campaign's state file. */
 export interface CampaignHeader {
@@ -43,6 +41,12 @@ interface Line {
   readonly inputs?: InputFingerprints;
 }
 
+export const CAMPAIGN_STATE: OutputKind = {
+  name: 'the state file of a campaign',
+  start: /^\{"format":"splitbrain-campaign\//,
+  flag: '--state',
+};
+
 /** Minimum time between appends. A crash loses at most this much, plus the runs in progress. */
 const FLUSH_MS = 40;
 /** The file is compacted after it has grown by this much. */
@@ -57,7 +61,7 @@ export class CampaignState {
   readonly tally: Tally = emptyTally();
   readonly inputs: InputFingerprints = {};
   hasUnknownInputs = false;
-  readonly #path: string | null;
+  readonly #log: OutputLog | null;
   readonly #header: CampaignHeader;
   #pending = makePendingLine();
   #flushAtMs = 0;
@@ -75,7 +79,7 @@ export class CampaignState {
     resume: boolean,
     formerDigests: readonly string[] = [],
   ) {
-    this.#path = path;
+    this.#log = path === null ? null : new OutputLog(path, CAMPAIGN_STATE);
     this.#header = header;
     if (path === null) return;
     if (resume) this.#read(path, formerDigests);
@@ -83,17 +87,19 @@ export class CampaignState {
 
   /**
    * Creates or compacts the file.
-   * @throws a node:fs error if it cannot be written.
+   * @throws OutputError if it cannot be written.
    */
   open(): void {
-    if (this.#path === null) return;
-    makeFolder(dirname(this.#path));
-    this.#compact(this.#path);
+    if (this.#log !== null) this.#compact(this.#log);
+  }
+
+  close(): void {
+    this.#log?.close();
   }
 
   /**
    * Records that the seeds at positions [from, to) are finished.
-   * @throws a node:fs error if the file cannot be written.
+   * @throws OutputError if the file cannot be written.
    */
   add(from: number, to: number, tally: Tally, inputs: readonly HostInput[] = []): void {
     const { inputBase } = this.#header;
@@ -101,7 +107,7 @@ export class CampaignState {
     mergeFingerprints(this.inputs, fingerprints);
     this.done.add(from, to);
     mergeTally(this.tally, tally);
-    if (this.#path === null) return;
+    if (this.#log === null) return;
     this.#pending.ranges.add(from, to);
     mergeTally(this.#pending.tally, tally);
     mergeFingerprints(this.#pending.inputs, fingerprints);
@@ -110,16 +116,16 @@ export class CampaignState {
 
   flush(): void {
     const { ranges, tally, inputs } = this.#pending;
-    if (this.#path === null || ranges.size === 0) return;
+    if (this.#log === null || ranges.size === 0) return;
     const text = `${JSON.stringify({ ranges: ranges.ranges, tally, inputs } satisfies Line)}\n`;
     this.#pending = makePendingLine();
-    appendFileSync(this.#path, maskSecrets(text));
+    this.#log.append(text);
     this.#flushAtMs = performance.now() + FLUSH_MS;
     this.#grownBytes += text.length;
-    if (this.#grownBytes >= COMPACT_BYTES) this.#compact(this.#path);
+    if (this.#grownBytes >= COMPACT_BYTES) this.#compact(this.#log);
   }
 
-  #compact(path: string): void {
+  #compact(log: OutputLog): void {
     const lines: unknown[] = [
       this.hasUnknownInputs ? { ...this.#header, hasUnknownInputs: true } : this.#header,
     ];
@@ -129,15 +135,8 @@ export class CampaignState {
         tally: this.tally,
         inputs: this.inputs,
       } satisfies Line);
-    const text = maskSecrets(lines.map((line) => `${JSON.stringify(line)}\n`).join(''));
     this.#grownBytes = 0;
-    // A device file cannot be replaced by a rename.
-    if (path.startsWith('/dev/')) {
-      writeFileSync(path, text);
-      return;
-    }
-    writeFileSync(`${path}.part`, text);
-    renameSync(`${path}.part`, path);
+    log.replace(lines.map((line) => `${JSON.stringify(line)}\n`).join(''));
   }
 
   #read(path: string, formerDigests: readonly string[]): void {

@@ -7,7 +7,7 @@ import { createHash } from 'node:crypto';
 import { once } from 'node:events';
 
 import type { BlockingRunner } from '../../scenario/index.ts';
-import { groupBy } from '../../util/index.ts';
+import { checkOutput, groupBy, isStream, toError } from '../../util/index.ts';
 import { compileDocument, type Subject, hasSmallRuns } from '../documents/document.ts';
 import type { Omission } from '../documents/omission.ts';
 import { countRemainingInLineage } from '../strategies/lineage.ts';
@@ -32,7 +32,7 @@ import { listOmittedSeeds, omitStalledRun } from './omissions.ts';
 import { limitToPlans, requirePlans, resolveStrategy } from './planned-runs.ts';
 import { estimateRemainingMs, type Milestone } from './remaining-time.ts';
 import { DEFAULT_PLAN, type RunPlan } from './seed-runner.ts';
-import { CampaignState, type CampaignHeader } from './campaign-state.ts';
+import { CAMPAIGN_STATE, CampaignState, type CampaignHeader } from './campaign-state.ts';
 import {
   CampaignError,
   isLimitedToPlan,
@@ -160,8 +160,8 @@ const STALL_REPORT_MS = 500;
 /**
  * Runs every scenario with every seed. The result does not depend on the number of workers, or on
  * being interrupted and resumed.
- * @throws ScenarioError if a scenario is invalid, or CampaignError if the state file belongs to
- * another campaign.
+ * @throws ScenarioError if a scenario is invalid, CampaignError if the state file belongs to
+ * another campaign, or an error named OutputError if its path is taken or cannot be written.
  */
 export async function runCampaign(options: CampaignOptions): Promise<CampaignResult> {
   const { subjects } = options;
@@ -173,9 +173,9 @@ export async function runCampaign(options: CampaignOptions): Promise<CampaignRes
   const strategy = resolveStrategy(options.plan ?? {}, subjects, options.seeds);
   const plan: RunPlan = { ...DEFAULT_PLAN, ...options.plan, strategy };
   const stateFile = options.stateFile ?? null;
+  if (stateFile !== null) checkOutput(stateFile, CAMPAIGN_STATE);
   // A device such as /dev/null can have many writers, so it is not locked.
-  const lock =
-    stateFile === null || stateFile.startsWith('/dev/') ? null : StateLock.take(stateFile);
+  const lock = stateFile === null || isStream(stateFile) ? null : StateLock.take(stateFile);
   const limit = new TimeLimit(options.timeMs ?? null);
   let pool: Pool | undefined;
   try {
@@ -252,7 +252,9 @@ async function runOnPool(
       ? !endsWithPlan(options)
       : (options.plan?.strategy ?? 'auto') === 'auto' && seeds.isNumbered === true;
   dispatcher.onFailure = (bucket) => options.onFailure?.(bucket, plan);
-  await dispatcher.run();
+  await dispatcher.run().finally(() => {
+    stateStore.close();
+  });
   return {
     header,
     subjects: options.subjects,
@@ -689,7 +691,7 @@ class Dispatcher {
     try {
       action();
     } catch (error) {
-      this.stateError = (error as Error).message;
+      this.stateError = toError(toError(error).cause ?? error).message;
       this.ended = 'state-file';
       this.#stop();
     }

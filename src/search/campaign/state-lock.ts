@@ -10,8 +10,8 @@ import {
 import { hostname } from 'node:os';
 import { dirname, resolve } from 'node:path';
 
+import { checkOutput, makeFolder, type OutputKind } from '../../util/index.ts';
 import { CampaignError } from './seeds.ts';
-import { makeFolder } from './make-folder.ts';
 
 /** The process that holds a lock. */
 interface Owner {
@@ -20,6 +20,12 @@ interface Owner {
   /** The start time of the process, which detects a reused process ID. */
   readonly started: string | null;
 }
+
+const LOCK_FILE: OutputKind = {
+  name: 'the lock of a state file',
+  start: /^\{"pid":/,
+  flag: '--state',
+};
 
 const REFRESH_MS = 10_000;
 /**
@@ -52,6 +58,8 @@ export class StateLock {
    */
   static take(stateFile: string): StateLock | null {
     const path = `${stateFile}.lock`;
+    // With `--state yarn`, `yarn.lock` would count as a stale lock.
+    checkOutput(path, LOCK_FILE);
     const owner: Owner = {
       pid: process.pid,
       host: hostname(),

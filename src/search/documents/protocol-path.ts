@@ -3,7 +3,14 @@ import { dirname, join, relative, resolve, sep } from 'node:path';
 
 import { getProtocolFile, hasServices } from '../../scenario/index.ts';
 import type { ScenarioDocument } from './document.ts';
-import { isInside, listAncestors, omit, readTextFile, realPath } from '../../util/index.ts';
+import {
+  isInside,
+  listAncestors,
+  omit,
+  readMemoryFile,
+  readTextFile,
+  realPath,
+} from '../../util/index.ts';
 
 /**
  * Sets `protocolFile` for a document that will be stored as `scenarioFile`, so that commands find
@@ -49,6 +56,7 @@ export function findProtocolFile(stored: string, scenarioFile: string): string |
  * services file.
  */
 function definesProtocol(file: string): boolean {
-  if (statSync(file, { throwIfNoEntry: false })?.isFile() !== true) return false;
+  const isFile = statSync(file, { throwIfNoEntry: false })?.isFile() === true;
+  if (!isFile && readMemoryFile(file) === undefined) return false;
   return !/\.ya?ml$/i.test(file) || hasServices(readTextFile(file));
 }

@@ -1,7 +1,7 @@
 import { existsSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
 
-import { isFolder } from '../campaign/make-folder.ts';
+import { isFolder } from '../../util/index.ts';
 
 /** The directory of the user's scenario files. */
 export const PROJECT_SCENARIOS = 'scenarios';

@@ -1,11 +1,9 @@
 import { createHash } from 'node:crypto';
-import { appendFileSync, existsSync } from 'node:fs';
-import { dirname } from 'node:path';
+import { existsSync } from 'node:fs';
 
-import { maskSecrets, readTextFile } from '../../util/index.ts';
+import { isStream, OutputLog, readTextFile, type OutputKind } from '../../util/index.ts';
 import type { Subject } from '../documents/document.ts';
 import type { BugSearchResult, BugSearchTask } from './bug-search.ts';
-import { makeFolder } from '../campaign/make-folder.ts';
 
 interface Line {
   /** A hash of the scenarios that were searched. */
@@ -13,23 +11,29 @@ interface Line {
   readonly part: BugSearchResult;
 }
 
+export const MUTANTS_STATE: OutputKind = {
+  name: 'a state file of `mutants`',
+  start: /^\{"digest":"[\da-f]{16}","part":/,
+  flag: '--state',
+};
+
 /**
  * Stores finished searches, one per line, so that a long comparison can be resumed. A result is
  * reused only for the same scenarios and the same task, including its budget. A partial last line
  * is skipped.
  */
 export class SearchCheckpoint {
-  readonly #path: string | null;
+  readonly #log: OutputLog | null;
   readonly #digest: string;
   readonly #parts = new Map<string, BugSearchResult>();
   #isTorn = false;
 
   /** If `path` is null, nothing is stored. */
   constructor(path: string | null, subjects: readonly Subject[]) {
-    this.#path = path;
+    this.#log = path === null ? null : new OutputLog(path, MUTANTS_STATE);
     const documents = JSON.stringify(subjects.map(({ document }) => document));
     this.#digest = createHash('sha256').update(documents).digest('hex').slice(0, 16);
-    if (path !== null && existsSync(path)) this.#read(readTextFile(path));
+    if (path !== null && existsSync(path) && !isStream(path)) this.#read(readTextFile(path));
   }
 
   find(task: BugSearchTask): BugSearchResult | undefined {
@@ -38,16 +42,16 @@ export class SearchCheckpoint {
 
   /**
    * Appends a finished search.
-   * @throws a node:fs error if the file cannot be written.
+   * @throws OutputError if the file cannot be written.
    */
   add(part: BugSearchResult): void {
-    if (this.#path === null) return;
-    makeFolder(dirname(this.#path));
+    if (this.#log === null) return;
     // A killed process may have left a partial line.
     const begin = this.#isTorn ? '\n' : '';
     this.#isTorn = false;
     const line: Line = { digest: this.#digest, part };
-    appendFileSync(this.#path, `${begin}${maskSecrets(JSON.stringify(line))}\n`);
+    this.#log.append(`${begin}${JSON.stringify(line)}\n`);
+    this.#log.close();
   }
 
   #read(text: string): void {

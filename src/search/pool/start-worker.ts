@@ -1,9 +1,11 @@
-import { parentPort, Worker } from 'node:worker_threads';
+import { parentPort, Worker, workerData } from 'node:worker_threads';
 
 import { IsolatedWorker, type WorkerLike } from './isolated-worker.ts';
 import { listUserModules } from './loaded-modules.ts';
 import {
+  addMemoryFiles,
   addVariables,
+  listMemoryFiles,
   reportPhase,
   setPhaseListener,
   takeNewVariables,
@@ -20,24 +22,34 @@ export interface PhaseMessage {
 type WorkerMessage = Partial<PhaseMessage> & { readonly variables?: readonly EnvEntry[] };
 
 /**
- * Starts a worker and passes it the user's modules as `workerData.modules`. The user's code can
+ * Starts a worker and passes it the user's modules (see {@link receiveModules}). The user's code can
  * allocate anything, so it runs in a child process. The bundled protocols use a plain thread, which
  * starts faster.
  */
 export function startWorker(url: URL, data: object = {}): WorkerLike {
-  const workerData = { ...data, modules: listUserModules() };
+  const shared = { ...data, modules: listUserModules(), memoryFiles: listMemoryFiles() };
   // The worker inherits the environment, and must not start with that of a test file.
   const current = switchVariables({});
   const worker: WorkerLike =
-    workerData.modules.length === 0
-      ? new Worker(url, { workerData })
-      : new IsolatedWorker(url, workerData);
+    shared.modules.length === 0
+      ? new Worker(url, { workerData: shared })
+      : new IsolatedWorker(url, shared);
   switchVariables(current);
   worker.on('message', ({ variables = [], phase }: WorkerMessage) => {
     addVariables(variables);
     if (phase !== undefined) reportPhase(phase);
   });
   return worker;
+}
+
+/** Returns the modules that this worker must load, and makes those in memory readable. */
+export function receiveModules(): readonly string[] {
+  const { modules, memoryFiles } = workerData as {
+    readonly modules: readonly string[];
+    readonly memoryFiles: readonly [string, string][];
+  };
+  addMemoryFiles(memoryFiles);
+  return modules;
 }
 
 /** Sends a worker's reply, with the variables that the parent needs in order to mask it. */

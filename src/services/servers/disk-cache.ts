@@ -2,28 +2,17 @@
 // is only ever a shortcut: if it is missing, damaged or cannot be written, the caller does the work.
 
 import { createHash } from 'node:crypto';
-import {
-  accessSync,
-  constants,
-  mkdirSync,
-  readdirSync,
-  readFileSync,
-  renameSync,
-  rmSync,
-  statSync,
-  writeFileSync,
-} from 'node:fs';
+import { accessSync, constants, readdirSync, readFileSync, rmSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import process from 'node:process';
 import { DefaultDeserializer, serialize } from 'node:v8';
-import { threadId } from 'node:worker_threads';
 import { gunzipSync, gzipSync } from 'node:zlib';
 
-import { copyBytes, listAncestors } from '../../util/index.ts';
+import { copyBytes, listAncestors, writeCacheFile } from '../../util/index.ts';
 
 const MAX_TOTAL_BYTES = 200_000_000;
 /** Entries and unfinished writes. The TypeScript compiler has other files in the same directory. */
-const OWN_FILE = /-[\da-f]{32}\.gz(?:\.\d+\.\d+)?$/;
+const OWN_FILE = /-[\da-f]{32}\.gz$|^\.splitbrain-\w+\.part$/;
 
 /** One file of the cache. Its value is anything that `structuredClone` accepts. */
 export class CacheEntry<Value> {
@@ -50,19 +39,11 @@ export class CacheEntry<Value> {
   }
 
   write(value: Value): void {
-    // Other commands and workers may read or write the same entry meanwhile.
-    const unfinished = `${this.#file}.${process.pid}.${threadId}`;
+    if (!writeCacheFile(this.#file, () => gzipSync(serialize(value), { level: 1 }))) return;
     try {
-      mkdirSync(this.#folder, { recursive: true });
-      try {
-        writeFileSync(unfinished, gzipSync(serialize(value), { level: 1 }), { mode: 0o600 });
-        renameSync(unfinished, this.#file);
-      } finally {
-        rmSync(unfinished, { force: true });
-      }
       evictEntries(this.#folder);
     } catch {
-      // The directory is read-only, or the disk is full.
+      // The entries belong to another user.
     }
   }
 }

@@ -2,6 +2,7 @@ import { Buffer } from 'node:buffer';
 import { readFileSync } from 'node:fs';
 import { gunzipSync } from 'node:zlib';
 
+import { readMemoryFile } from '../output/no-files.ts';
 import { EncodingError, TextStream } from './text-stream.ts';
 
 /**
@@ -27,7 +28,8 @@ export function decodeText(bytes: Uint8Array): string {
  * @throws TextError like {@link decodeText}, or an error from `node:fs`.
  */
 export function readTextFile(path: string | URL): string {
-  return decodeText(readFileSync(path));
+  const inMemory = typeof path === 'string' ? readMemoryFile(path) : undefined;
+  return inMemory ?? decodeText(readFileSync(path));
 }
 
 export function isGzip(bytes: Uint8Array): boolean {

@@ -88,7 +88,7 @@ describe('a cache entry', () => {
   test('evicts the oldest entries and interrupted writes, but no other files', () => {
     mkdirSync(folder, { recursive: true });
     const hash = 'a'.repeat(32);
-    const names = ['compiled.json', `a-${hash}.gz.7.0`, `b-${hash}.gz`, `c-${hash}.gz`];
+    const names = ['compiled.json', '.splitbrain-1a.part', `b-${hash}.gz`, `c-${hash}.gz`];
     for (const [age, name] of names.entries()) {
       writeFileSync(join(folder, name), '');
       truncateSync(join(folder, name), 150_000_000);

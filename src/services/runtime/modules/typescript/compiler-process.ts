@@ -12,7 +12,7 @@ import { json } from 'node:stream/consumers';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { Worker } from 'node:worker_threads';
 
-import { compareText, workerUrl } from '../../../../util/index.ts';
+import { compareText, isNoFiles, workerUrl } from '../../../../util/index.ts';
 import { groupJobs } from './compile-cache.ts';
 import type { CompileRequest, CompilerThreadData } from './compile-job.ts';
 import { DISK } from './source-files.ts';
@@ -26,6 +26,7 @@ const MAX_LOCK_WAIT_MS = 120_000;
 
 /** Waits until no other process is compiling the project. Returns a function that unlocks it. */
 async function lock(cachePath: string): Promise<() => void> {
+  if (isNoFiles()) return () => undefined;
   const path = `${cachePath}.lock`;
   const unlock = (): void => {
     rmSync(path, { force: true });

@@ -1,6 +1,6 @@
 // The thread in which the compiler process compiles. It posts a `Compilation` for each cache path.
 
-import { renameSync, statSync, writeFileSync } from 'node:fs';
+import { statSync } from 'node:fs';
 import { parentPort, workerData } from 'node:worker_threads';
 
 import {
@@ -16,6 +16,7 @@ import type { CompileJob, CompilerThreadData, Emitted, Project } from './compile
 import { emitWithEsbuild, emitWithSwc } from './emit-isolated.ts';
 import { emitWithApi, emitWithCommand } from './emit-typescript.ts';
 import { readSources } from './project-sources.ts';
+import { writeCacheFile } from '../../../../util/index.ts';
 
 const { request, temporaryFolder } = workerData as CompilerThreadData;
 const startMs = Date.now();
@@ -46,10 +47,9 @@ function compile(
     // The fingerprint of a file that was saved in the meantime would not match the output.
     const savedMs = inputs.map((input) => statSync(input).mtimeMs);
     if (savedMs.some((timeMs) => timeMs > startMs && timeMs <= Date.now())) return compilation;
-    writeFileSync(`${cachePath}.${process.pid}`, JSON.stringify(compilation));
-    renameSync(`${cachePath}.${process.pid}`, cachePath);
+    writeCacheFile(cachePath, () => Buffer.from(JSON.stringify(compilation)));
   } catch {
-    // A read-only project is compiled again next time.
+    // An input was removed in the meantime.
   }
   return compilation;
 }

@@ -1,7 +1,7 @@
-import { isFolder } from '../../search/index.ts';
+import { isFolder } from './make-folder.ts';
 
 /** An error from node:fs. */
-export type SystemError = NodeJS.ErrnoException & { readonly path?: string };
+type SystemError = NodeJS.ErrnoException & { readonly path?: string };
 
 export function isSystemError(error: unknown): error is SystemError {
   return error instanceof Error && 'syscall' in error && 'code' in error;
@@ -13,6 +13,7 @@ const MESSAGES: Readonly<Record<string, string>> = {
   EROFS: 'the file system is read-only',
   ENOTDIR: 'part of the path is a file, not a folder',
   ENAMETOOLONG: 'the name is too long for this file system',
+  ENOSPC: 'the disk is full (ENOSPC)',
   ELOOP: 'too many levels of symbolic links',
 };
 

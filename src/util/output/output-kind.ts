@@ -1,0 +1,30 @@
+/** What a file is for. An output replaces only an empty file, or an earlier one of its kind. */
+export interface OutputKind {
+  /** Completes "it is not ...", as in `a JUnit report of splitbrain`. */
+  readonly name: string;
+  /** Matches the start of such a file, including those of earlier releases. */
+  readonly start: RegExp;
+  /** The option that chooses another path. */
+  readonly flag?: string;
+}
+
+/** The files that nobody asked for, in `.splitbrain`. Their names are ours, whatever they contain. */
+export const OWN_FILE: OutputKind = { name: 'a file of splitbrain', start: /^/ };
+
+/** A file whose new text the caller has derived from its current text. */
+export const EDITED_FILE: OutputKind = { name: 'a file', start: /^/ };
+
+/** A file that must not exist yet. */
+export const NEW_FILE: OutputKind = { name: 'empty', start: /^$/ };
+
+/** The message names the path, the cause and the fix. */
+export class OutputError extends Error {
+  /** True if the path was rejected, and false if a write failed. */
+  readonly isRefusal: boolean;
+
+  constructor(path: string, problem: string, isRefusal: boolean, cause?: unknown) {
+    super(`cannot write ${path}: ${problem}.`, { cause });
+    this.name = 'OutputError';
+    this.isRefusal = isRefusal;
+  }
+}
