@@ -1,7 +1,7 @@
 // Records what dist/ was built from, so that a build with the same inputs can be skipped. The record
 // also has a hash of dist/, so an edited, incomplete or replaced dist/ is built again.
 import { createHash } from 'node:crypto';
-import { mkdirSync, readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
+import { mkdirSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 
 /** Everything that the build reads. npm lists the installed versions in the last file. */
@@ -59,5 +59,7 @@ export function recordBuild(root, inputs, hasTypes) {
     hasTypes,
   };
   mkdirSync(dirname(join(root, STAMP)), { recursive: true });
+  // A copy of node_modules may share this file through a hard link.
+  rmSync(join(root, STAMP), { force: true });
   writeFileSync(join(root, STAMP), JSON.stringify(stamp));
 }
