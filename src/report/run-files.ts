@@ -11,7 +11,15 @@ import {
   listRecordingNodes,
   type RunResult,
 } from '../scenario/index.ts';
-import { isInside, maskData, maskSecrets, OWN_FILE, realPath, writeOutput } from '../util/index.ts';
+import {
+  isInside,
+  maskData,
+  maskSecrets,
+  maskYaml,
+  OWN_FILE,
+  realPath,
+  writeOutput,
+} from '../util/index.ts';
 import { packageVersion } from './package-version.ts';
 import { toSafeFileName, POINTERS } from './safe-file-name.ts';
 import { findOrigin, formatScenarioArgument, projectPath, type Origin } from './reproduce.ts';
@@ -91,7 +99,7 @@ export function writeRunFiles(
   const { scenarioFile, seed, hash, outcome, clients, checkpoints } = data;
   const folder = getRunFolder(data);
   const schedule = maskData(data.schedule);
-  const maskedText = maskSecrets(scenarioText);
+  const maskedText = maskYaml(scenarioText);
   const origin = findOrigin(scenarioFile);
   const record: RunRecord = {
     splitbrain: packageVersion(),
@@ -108,7 +116,7 @@ export function writeRunFiles(
     scheduleDigest: hashJson(schedule),
     outcome,
     modules: modules.map(toStoredPath),
-    hostEnv: maskData(getUsedHostVariables()),
+    hostEnv: getUsedHostVariables(),
     clients,
     checkpoints,
     run: maskData(data.run),

@@ -235,6 +235,11 @@ export {
   type RunOrigin,
   type RunSource,
 } from './spec/origin-schema.ts';
+export {
+  describeSecretChange,
+  fingerprintSecrets,
+  listMissingSecrets,
+} from './run/secret-changes.ts';
 export { registerVariables, switchVariables, type HostVariables } from './run/host-variables.ts';
 export {
   RESPONSES_METRIC,

@@ -2,7 +2,12 @@
 
 export { withTopology } from './lifecycle/clusters.ts';
 export { type ComposeServiceOptions } from './define/expand-compose.ts';
-export { compileServicesFile, relocateServices } from './define/service-file.ts';
+export {
+  compileServicesFile,
+  copyServices,
+  hideOverride,
+  relocateServices,
+} from './define/service-file.ts';
 export { PackageCache } from './lifecycle/package-cache.ts';
 export {
   simulate,

@@ -78,16 +78,22 @@ export {
 } from './package-paths.ts';
 export { reportPhase, runPhase, setPhaseListener } from './phases.ts';
 export { Replacements } from './replacements.ts';
-export { findSecrets, isOrdinaryText } from './secrets/find-secrets.ts';
+export { findSecrets, isOrdinaryText, SECRET_REFERENCE } from './secrets/find-secrets.ts';
 export {
   addPublicNames,
   addVariables,
+  isMasked,
+  listKnownVariables,
   MASK,
   maskData,
   maskSecrets,
   takeNewVariables,
   type EnvEntry,
 } from './secrets/mask-secrets.ts';
+export { fingerprintSecret, hasSecret } from './secrets/fingerprint.ts';
+export { listArguments, listValues, toVariableName } from './secrets/list-variables.ts';
+export { maskYaml } from './secrets/mask-yaml.ts';
+export { listShellSecrets } from './secrets/shell-secrets.ts';
 export { addFileSecrets, addFolderSecrets } from './secrets/secret-files.ts';
 export { hashFnv, hashKey, hashWithSeed, mixFnv, rehash, sortByHash } from './seeded-hash.ts';
 export { compareText } from './text/compare.ts';

@@ -25,7 +25,14 @@ import {
   serializeShrinkResult,
   type RunSelector,
 } from '../../report/index.ts';
-import { getBaseSeed, isExperiment, type RunOrigin } from '../../scenario/index.ts';
+import {
+  fingerprintSecrets,
+  getBaseSeed,
+  isExperiment,
+  PROTOCOLS,
+  toRunSubject,
+  type RunOrigin,
+} from '../../scenario/index.ts';
 import { onNextMacrotask } from '../../sim/index.ts';
 import { Background } from '../background/background.ts';
 import { explainInBackground, shrinkInBackground } from '../background/shrink-in-background.ts';
@@ -150,10 +157,15 @@ function createShrunkDocument(
   name: string,
   origin: RunOrigin,
 ): ScenarioDocument {
+  const secrets = fingerprintSecrets(toRunSubject(PROTOCOLS[document.protocol]!));
   return {
     ...omit(document, 'claim', 'source', 'baseline', 'tags'),
     name,
-    origin: { ...origin, original: origin.original ?? original },
+    origin: {
+      ...origin,
+      original: origin.original ?? original,
+      ...(Object.keys(secrets).length > 0 && { secrets }),
+    },
     title: `${experiment === undefined ? 'Shrunk from' : 'Experiment for'} a violation of ${displayName(failure.property)}`,
   };
 }

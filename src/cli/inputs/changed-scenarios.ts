@@ -1,5 +1,5 @@
 import { createHash } from 'node:crypto';
-import { dirname } from 'node:path';
+import { isDeepStrictEqual } from 'node:util';
 import { parse } from 'yaml';
 
 import { isSuite, type ScenarioDocument } from '../../search/index.ts';
@@ -16,7 +16,7 @@ import {
   toRunSubject,
   MAX_CLIENTS,
 } from '../../scenario/index.ts';
-import { isMapping, readTextFile } from '../../util/index.ts';
+import { isMapping, maskSecrets, readTextFile } from '../../util/index.ts';
 import { recordOrigin } from '../../report/index.ts';
 import { CommandError } from '../io/exit-codes.ts';
 import { isBundled, loadScenario, readSource, type ScenarioEntry } from './find-scenarios.ts';
@@ -98,8 +98,9 @@ export function definesServices(file: string): boolean {
 }
 
 /** Writes a copy of a scenario with the overrides applied, and returns the copy's path. */
-export function writeChanged(file: string, written: readonly string[], swarm = false): string {
+export function writeChanged(file: string, set: readonly string[], swarm = false): string {
   const hasServicesKey = definesServices(file);
+  const written = hasServicesKey ? set.map(hideSecrets) : set;
   const document = (
     hasServicesKey
       ? parse(readTextFile(file))
@@ -140,9 +141,20 @@ export function writeChanged(file: string, written: readonly string[], swarm = f
   const runnable = hasServicesKey
     ? withServices(document, changes, file)
     : { ...document, ...pins };
-  writeScenarioFile(changed, runnable, { head: [`${file} with ${written.join(', ')}`] });
+  writeScenarioFile(changed, runnable, {
+    head: [maskSecrets(`${file} with ${written.join(', ')}`)],
+  });
   recordOrigin(changed, { file, overrides: written });
   return changed;
+}
+
+/** Overrides are stored and printed, and must still work when they are read again. */
+function hideSecrets(override: string): string {
+  const { path, value } = parseChange(override);
+  if (!SERVICE_KEYS.includes(path[0]!)) return override;
+  const hidden = getServicesFiles().hideOverride(path, value);
+  if (isDeepStrictEqual(hidden, value)) return override;
+  return `${override.split('=', 1)[0]!}=${typeof hidden === 'string' ? hidden : JSON.stringify(hidden)}`;
 }
 
 /** Prepares the suite of a level for a user's store. */
@@ -203,11 +215,7 @@ function withServices(
   file: string,
 ): Partial<ScenarioDocument> {
   if (changes.some(({ path }) => PROGRAM_KEYS.includes(path[0]!)))
-    return getServicesFiles().relocateServices(
-      document,
-      dirname(file),
-      prepareOutputPath('resolved'),
-    );
+    return getServicesFiles().copyServices(document, file, prepareOutputPath('resolved'));
   return getServicesFiles().compileServicesFile(document, file).scenario;
 }
 

@@ -1,10 +1,17 @@
 // The loader of user modules brings the code for services, so it is imported for the first module.
 
 import type { UserModule } from '../../search/index.ts';
-import type { compileServicesFile, relocateServices } from '../../services/index.ts';
+import type {
+  compileServicesFile,
+  copyServices,
+  hideOverride,
+  relocateServices,
+} from '../../services/index.ts';
 
 interface ServicesFiles {
   readonly compileServicesFile: typeof compileServicesFile;
+  readonly copyServices: typeof copyServices;
+  readonly hideOverride: typeof hideOverride;
   readonly relocateServices: typeof relocateServices;
 }
 

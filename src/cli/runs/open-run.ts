@@ -25,6 +25,7 @@ import { hashJson, packageVersion, recordOrigin } from '../../report/index.ts';
 import { readRunFolder, resolveRecordedPath, resolveRunFolder } from './run-folder.ts';
 import { printStderr } from '../io/output.ts';
 import { writeGenerated } from './write-generated.ts';
+import { readRecordedSecrets, warnIfSecretsDiffer } from './recorded-secrets.ts';
 
 /** A resolved `<run>` argument: a scenario, a seed, and the recording if there is one. */
 export interface OpenedRun {
@@ -117,12 +118,10 @@ export function openRun(
   const scenario = loadScenario(file);
   if (isGenerated || isSuite(scenario) || selectsSmallRun(seed, scenario.defaultSeed))
     return openGenerated(file, seed, plan);
-  return {
-    ...UNRECORDED,
-    scenario,
-    seed: seed ?? scenario.defaultSeed,
-    scenarioText: readText(file),
-  };
+  const scenarioText = readText(file);
+  const environment = readRecordedSecrets(entries[0]!.file);
+  warnIfSecretsDiffer(arg, environment, scenario);
+  return { ...UNRECORDED, scenario, seed: seed ?? scenario.defaultSeed, scenarioText, environment };
 }
 
 function openFolder(folder: string, seed: string | undefined): OpenedRun {
@@ -149,6 +148,7 @@ function openFolder(folder: string, seed: string | undefined): OpenedRun {
     printStderr(`note: ${file} has changed since the run; using the recorded scenario`);
   const read = compileScenario(scenarioText, file, PROTOCOLS);
   const scenario = { ...read, file: relocateScenarioFile(file, read.subject.name) };
+  warnIfSecretsDiffer(folder, record.environment, scenario);
   if (origin !== undefined)
     recordOrigin(scenario.file, { ...origin, file: resolveRecordedPath(folder, origin.file!) });
   return {

@@ -8,7 +8,7 @@ import {
 } from '../../search/index.ts';
 import { hasServices, markSelfContained } from '../../scenario/index.ts';
 import { toSafeFileName } from '../../report/index.ts';
-import { OWN_FILE, writeOutput, type OutputKind } from '../../util/index.ts';
+import { maskYaml, OWN_FILE, writeOutput, type OutputKind } from '../../util/index.ts';
 import { prepareOutputPath } from '../io/output-path.ts';
 
 /** Writes a generated scenario and returns the file's path. */
@@ -30,7 +30,7 @@ export function writeScenarioFile(
   markSelfContained(resolve(file));
 }
 
-/** A copy of the user's services keeps its values, because a mask would change their runs. */
+/** A copy of the user's services has references to its secrets, because a mask would change their runs. */
 export function writeScenarioText(file: string, text: string, kind: OutputKind = OWN_FILE): void {
-  writeOutput(file, kind, text, { mask: !hasServices(text) });
+  writeOutput(file, kind, hasServices(text) ? text : maskYaml(text), { mask: false });
 }

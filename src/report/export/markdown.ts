@@ -1,4 +1,9 @@
-import { escapeForTerminal, escapeMarkdown, formatMarkdownCode } from '../../util/index.ts';
+import {
+  escapeForTerminal,
+  escapeMarkdown,
+  formatMarkdownCode,
+  maskYaml,
+} from '../../util/index.ts';
 import { formatReplayCommand } from '../replay-command.ts';
 import { sharedReproduceCommand } from '../reproduce.ts';
 import { formatRunForFile } from '../text/run-text.ts';
@@ -57,7 +62,7 @@ function projectNote({ file, isGenerated }: ProjectCode): string {
 
 function* yamlFile(introduction: string, file: string, text: string): Generator<string> {
   yield `${introduction} ${formatMarkdownCode(file)}:\n\n`;
-  yield* writeCodeBlock('yaml', `${text.trimEnd()}\n`);
+  yield* writeCodeBlock('yaml', `${maskYaml(text).trimEnd()}\n`);
   yield '\n';
 }
 

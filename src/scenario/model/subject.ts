@@ -25,6 +25,7 @@ import type { SuiteChoices } from './scenario.ts';
 import type { ExitRules, ExitRulesOptions, Supervision, SupervisorOptions } from './supervision.ts';
 import { isBuiltIn } from './registry.ts';
 import { readRolesFromView, RoleTracker, type NodeRoles } from './roles.ts';
+import { type EnvEntry } from '../../util/index.ts';
 
 /** The subjects that a scenario may name under `protocol`. */
 export type Protocols = Readonly<Record<string, ProtocolDefinition>>;
@@ -103,6 +104,8 @@ export interface RunSubject<Monitor = unknown> extends Omit<
   readonly setupNodes: readonly string[];
   /** True if a service, a server or a client function can read the date. */
   readonly hasCalendar: boolean;
+  /** The settings of the user's programs and servers. A run records the fingerprints of their secrets. */
+  readonly variables?: readonly EnvEntry[] | undefined;
   readonly httpMocks: readonly string[];
   /** The replicated servers. */
   readonly clusters: readonly ClusterLayout[];

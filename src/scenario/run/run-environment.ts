@@ -1,8 +1,12 @@
 import { getProtocolFile } from '../model/registry.ts';
 import type { RunResult } from './run-result.ts';
 import { isFromSimulation } from '../model/subject.ts';
+import { describeSecretChange, fingerprintSecrets } from './secret-changes.ts';
 
-/** `node`, `platform`, `arch`, and the version of each database engine under its name. */
+/**
+ * `node`, `platform`, `arch`, the version of each database engine under its name, and the
+ * fingerprint of each secret under `$NAME`.
+ */
 export type RunEnvironment = Readonly<Record<string, string>>;
 
 const LABELS: RunEnvironment = { node: 'Node.js', arch: 'processor' };
@@ -18,12 +22,14 @@ export function getRunEnvironment({
   const isBuiltIn = !isFromSimulation(subject) && getProtocolFile(subject.name) === null;
   if (isBuiltIn) return undefined;
   const { version: node, platform, arch } = process;
-  return { node, platform, arch, ...world.simulation.limits.engineVersions };
+  const { engineVersions } = world.simulation.limits;
+  return { node, platform, arch, ...engineVersions, ...fingerprintSecrets(subject) };
 }
 
 /** Returns, for example, `Node.js v22.1.0, processor x64`. */
 export function formatEnvironment(environment: RunEnvironment): string {
   return Object.entries(environment)
+    .filter(([key]) => !key.startsWith('$'))
     .map(([key, value]) => `${LABELS[key] ?? key} ${value}`)
     .join(', ');
 }
@@ -38,6 +44,8 @@ export function describeEnvironmentChange(
       Object.fromEntries(Object.entries(one).filter(([key, value]) => other[key] !== value)),
     );
   const [before, now] = [subtract(recorded, current), subtract(current, recorded)];
-  if (before === '' || now === '') return null;
-  return `It was recorded with ${before}, but this host has ${now}, which can change a run.`;
+  const secrets = describeSecretChange(recorded, current);
+  if (before === '' || now === '') return secrets;
+  const host = `It was recorded with ${before}, but this host has ${now}, which can change a run.`;
+  return secrets === null ? host : `${secrets} ${host}`;
 }

@@ -16,6 +16,10 @@ export const runSourceSchema = z.strictObject({
 export const originSchema = z.strictObject({
   source: runSourceSchema.describe('the scenario in which the failure was found'),
   original: storedDocumentSchema.describe('the scenario of the run before shrinking').optional(),
+  secrets: z
+    .record(z.string(), z.string())
+    .describe('the fingerprints of the secrets that the run had')
+    .optional(),
 });
 
 /** The scenario that the user wrote or named, and the options that derived a run from it. */

@@ -5,6 +5,7 @@ import { listUserModules } from './loaded-modules.ts';
 import {
   addMemoryFiles,
   addVariables,
+  listKnownVariables,
   listMemoryFiles,
   reportPhase,
   setPhaseListener,
@@ -27,7 +28,12 @@ type WorkerMessage = Partial<PhaseMessage> & { readonly variables?: readonly Env
  * starts faster.
  */
 export function startWorker(url: URL, data: object = {}): WorkerLike {
-  const shared = { ...data, modules: listUserModules(), memoryFiles: listMemoryFiles() };
+  const shared = {
+    ...data,
+    modules: listUserModules(),
+    memoryFiles: listMemoryFiles(),
+    variables: listKnownVariables(),
+  };
   // The worker inherits the environment, and must not start with that of a test file.
   const current = switchVariables({});
   const worker: WorkerLike =
@@ -44,10 +50,13 @@ export function startWorker(url: URL, data: object = {}): WorkerLike {
 
 /** Returns the modules that this worker must load, and makes those in memory readable. */
 export function receiveModules(): readonly string[] {
-  const { modules, memoryFiles } = workerData as {
+  const { modules, memoryFiles, variables } = workerData as {
     readonly modules: readonly string[];
     readonly memoryFiles: readonly [string, string][];
+    readonly variables: readonly EnvEntry[];
   };
+  // A copy of a services file may refer to a secret that only `--set` has given.
+  addVariables(variables);
   addMemoryFiles(memoryFiles);
   return modules;
 }

@@ -44,6 +44,7 @@ import type { CampaignSubject } from '../../search/campaign/campaign-subject.ts'
 import { ADAPTER_SEARCH, ADAPTER_ADVICE, STICKY_SESSIONS } from '../adapters/search-and-advice.ts';
 import { AdapterRuns } from '../adapters/adapter-runs.ts';
 import { findChoices } from '../adapters/choices.ts';
+import { listProgramVariables } from './service-variables.ts';
 
 interface Definition
   extends WorkloadOptions, Pick<ServiceOptions, 'services' | 'hosts' | 'clients'> {
@@ -194,6 +195,7 @@ function createSubject(parts: Parts): RunSubject & CampaignSubject {
     serviceNodes: settings.programNodes,
     setupNodes: plan?.setupNodes ?? [],
     hasCalendar: true,
+    variables: [...listProgramVariables(settings), ...(services.variables ?? [])],
     httpMocks,
     clusters,
     ...(plan !== undefined && {

@@ -24,6 +24,7 @@ import { resolveDefaultProfile, splitFaults } from '../../scenario/spec/split-fa
 import type { RunSubject } from '../../scenario/model/subject.ts';
 import { copyDefined } from '../../scenario/spec/scenario-source.ts';
 import { addOptionProblems } from '../spec/program-options.ts';
+import { addWrittenSecrets } from './service-variables.ts';
 
 /** A function whose options include a `SimulationSpec`. */
 export interface EntryPoint {
@@ -65,6 +66,7 @@ export function parseSpec(entry: EntryPoint, options: unknown): ParsedSpec {
     throw new TypeError(
       `${entry.name}: expected an object of options, got ${describeValue(options)}`,
     );
+  addWrittenSecrets(options);
   const problems = new Problems(entry.name, { value: options });
   const written: Record<string, unknown> = {};
   for (const [key, value] of Object.entries(options))

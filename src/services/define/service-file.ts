@@ -1,9 +1,12 @@
 import { existsSync } from 'node:fs';
 import { basename, dirname, relative, resolve } from 'node:path';
+import { isDeepStrictEqual } from 'node:util';
 
 import {
+  addVariables,
   CHECK_ALIASES,
   isMapping,
+  listValues,
   mapValues,
   omitOldNames,
   omitUndefined,
@@ -36,6 +39,8 @@ import { readLifecycleOptions } from '../lifecycle/origin.ts';
 import type { NodeBuilder } from '../../scenario/model/node-source.ts';
 import { openSource, type ScenarioSource } from '../../scenario/spec/scenario-source.ts';
 import { chooseProtocolName } from '../../scenario/model/changed-copy.ts';
+import { insertReferences, resolveReferences } from './secret-references.ts';
+import { addWrittenSecrets } from './service-variables.ts';
 
 const CLIENT_ADVICE = 'send the requests from the file in `clients.entry`';
 
@@ -56,6 +61,10 @@ const UNSUPPORTED_KEY_ADVICE: Readonly<Record<string, string>> = {
  */
 export function compileServicesFile(source: ScenarioSource, file: string): SimulationModule {
   const { draft, problems } = openSource(source, file);
+  const resolved = resolveReferences(draft.value, file, problems);
+  draft.value = resolved.document;
+  addWrittenSecrets(draft.value);
+  problems.throwIfAny();
   rejectComposeFile(draft.value, problems);
   respellFaults(draft, problems);
   const parsed = serviceSchema.safeParse(draft.value, PARSE_OPTIONS);
@@ -124,7 +133,8 @@ export function compileServicesFile(source: ScenarioSource, file: string): Simul
     expectedStatuses,
     expectedFailures,
   };
-  const definition = { name, ...written, ...omitUndefined({ title, ...checks }) };
+  const notes = [...resolved.notes, ...(written.notes ?? [])];
+  const definition = { name, ...written, notes, ...omitUndefined({ title, ...checks }) };
   const made = createSimulation(definition, spec, problems);
   const protocol = { ...made.protocol, name: chooseProtocolName(name, basename(file)) };
   return { protocol, scenario: { ...made.scenario, protocol: protocol.name } };
@@ -141,6 +151,26 @@ function rejectComposeFile(document: unknown, problems: Problems): void {
     'run `npx splitbrain init`, or name this file in the `compose` option of a simulation',
   );
   problems.throwIfAny();
+}
+
+/** Returns a services file for the folder `to`, with references in place of its secrets. */
+export function copyServices(
+  document: Readonly<Record<string, unknown>>,
+  file: string,
+  to: string,
+): Record<string, unknown> {
+  const hidden = insertReferences(document) as typeof document;
+  const hasSecrets = !isDeepStrictEqual(hidden, document);
+  const source = hasSecrets && { secretsFrom: document['secretsFrom'] ?? basename(file) };
+  return relocateServices({ ...hidden, ...source }, dirname(file), to);
+}
+
+/** Returns the value of a `--set` with references in place of its secrets. */
+export function hideOverride(path: readonly string[], value: unknown): unknown {
+  const key = path.at(-1)!;
+  addWrittenSecrets(path.reduceRight((inner, name) => ({ [name]: inner }), value));
+  addVariables(listValues({ [key]: value }));
+  return insertReferences(value, key);
 }
 
 /** Rewrites the relative paths of a services file for a move from the folder `from` to `to`. */
@@ -171,10 +201,13 @@ export function relocateServices(
                 )
               : options,
           );
-  const { compose, services, clients } = document;
+  const { compose, services, clients, secretsFrom } = document;
   return {
     ...document,
-    ...omitUndefined({ compose: mapComposePaths(compose, relocatePath) }),
+    ...omitUndefined({
+      compose: mapComposePaths(compose, relocatePath),
+      secretsFrom: relocate(secretsFrom),
+    }),
     ...(isMapping(services) ? { services: mapValues(services, relocateServer) } : {}),
     ...(clients === undefined ? {} : { clients: relocateEntry(clients) }),
   };

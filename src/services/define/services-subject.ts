@@ -74,6 +74,7 @@ export function createServicesSubject(definition: ServicesDefinition): CheckedSu
     replicaGroups: definition.replicaGroups ?? [],
     setupNodes,
     hasCalendar: definition.hasCalendar ?? false,
+    variables: definition.variables,
     httpMocks: definition.httpMocks ?? [],
     clusters,
     requiredNodes: [...listRequiredNodes(nodes), ...setupNodes],

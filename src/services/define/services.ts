@@ -27,7 +27,12 @@ import type { MonitoredNodes } from '../checks/service-monitor.ts';
 import { createCheckSource, type CheckSource } from '../invariants/parse-checks.ts';
 import { registerDefinition } from '../lifecycle/job-cache.ts';
 import { createLifecyclePlan, createProbeNodes, type LifecyclePlan } from '../lifecycle/plan.ts';
-import { isHttpMock, isServer, registerServer } from '../lifecycle/server-states.ts';
+import {
+  isHttpMock,
+  isServer,
+  listServerVariables,
+  registerServer,
+} from '../lifecycle/server-states.ts';
 import { getSetupData, isSetupRequested } from '../lifecycle/setup-data.ts';
 import {
   findSetupExport,
@@ -36,10 +41,11 @@ import {
   type SetupHook,
 } from '../lifecycle/setup-hook.ts';
 import { OnDemand, runtime, rejectRuntime } from '../lifecycle/service-runtime.ts';
-import { mapValues } from '../../util/index.ts';
+import { addVariables, mapValues, type EnvEntry } from '../../util/index.ts';
 import type { ServiceClient, ServiceOptions } from '../spec/service-options.ts';
 import { stores } from '../experiments/stores/stored-data.ts';
 import { listResponders } from './responders.ts';
+import { listMountVariables, listProgramVariables } from './service-variables.ts';
 
 /** Services and clients converted to plain nodes, with the clients last. */
 export interface ServiceNodes {
@@ -60,6 +66,8 @@ export interface ServiceNodes {
   readonly httpMocks?: readonly string[] | undefined;
   /** See `RunSubject.replicaGroups`. */
   readonly replicaGroups?: readonly (readonly string[])[];
+  /** See `RunSubject.variables`. */
+  readonly variables?: readonly EnvEntry[] | undefined;
   /** The replicated servers. */
   readonly clusters?: readonly ClusterLayout[];
 }
@@ -131,9 +139,12 @@ export function createServiceNodes(
   if (needsRuntime) loadRuntime();
   const setup = createSetup(options, client !== undefined && !needsNode, notes);
   const programs: ProgramSource[] = clientFile === null ? [] : [{ entry: clientFile }];
+  const variables = Object.values({ ...services, ...nodes }).flatMap((source) =>
+    listServerVariables(isCounted(source) ? source[0] : source),
+  );
   const serviceNodes = mapValues(withSentinels(services), (source, name) => {
     if (typeof source === 'function' || isCounted(source)) return joinCluster(source, setup);
-    const node = createServiceBuilder(name, source, setup, programs);
+    const node = createServiceBuilder(name, source, setup, programs, variables);
     return source.replicas === undefined ? node : ([node, source.replicas] as const);
   });
   const clientNodes =
@@ -152,7 +163,7 @@ export function createServiceNodes(
   const probeNodes = createProbeNodes(
     options,
     plan,
-    (name, check) => createServiceBuilder(name, check, setup, programs),
+    (name, check) => createServiceBuilder(name, check, setup, programs, variables),
     (env) => runtime.loaded.getMachines(env),
   );
   return {
@@ -162,6 +173,7 @@ export function createServiceNodes(
     clients: clientNames,
     ownNodes: listOwnNodes(nodes),
     programs,
+    variables,
     checkSource,
     hasCalendar: needsRuntime,
     httpMocks: setup.mocks.filter((name) => isHttpMock(services[name]!)),
@@ -329,17 +341,21 @@ export function resolveEntry(entry: string | URL): string {
   return entry instanceof URL ? fileURLToPath(entry) : resolve(entry);
 }
 
-/** Also adds the service's processes to `programs`. */
+/** Also adds the service's processes to `programs`, and its settings to `variables`. */
 function createServiceBuilder(
   name: string,
   service: Service,
   setup: ServiceSetup,
   programs: ProgramSource[],
+  variables: EnvEntry[],
 ): NodeBuilder {
   const command = resolveServiceCommand(name, service);
   programs.push(...command.processes);
   const notes = describeOmissions(name, command);
   const mounts = compileVolumes(`services.${name}.volumes`, service.volumes);
+  const own = [...command.processes.flatMap(listProgramVariables), ...listMountVariables(mounts)];
+  addVariables(own);
+  variables.push(...own);
   const builder: NodeBuilder = (node) => {
     const machines = registerNode(node, 'service', setup);
     machines.files.volumes.mountAll(machines.files.machineOf(node.id).system, mounts);

@@ -6,6 +6,7 @@ import {
 } from '../servers/index.ts';
 import type { DiskArray, DiskCopy, NodeHost, NodeProgram } from '../../sim/index.ts';
 import { registerDefinition } from './job-cache.ts';
+import { addVariables, listValues, toVariableName, type EnvEntry } from '../../util/index.ts';
 
 /** The data of one node, in a form that another process can use. */
 export type StoredState = { readonly calls: readonly RecordedCall[] } | { readonly disk: DiskCopy };
@@ -21,6 +22,7 @@ export interface NodeState {
 
 const serverKinds = new WeakMap<object, string>();
 const upstreams = new WeakMap<object, string>();
+const serverVariables = new WeakMap<object, readonly EnvEntry[]>();
 const restorable = new WeakSet<object>();
 
 /** Records whether a server can start from a saved state, and returns its builder. */
@@ -31,9 +33,19 @@ export function registerServer<Builder extends object>(
 ): Builder {
   if (SERVERS[server]!.isRestorable?.(options as never) === true) restorable.add(builder);
   serverKinds.set(builder, server);
+  const variables = listValues(options)
+    .filter(([key]) => SERVERS[server]!.options[key]?.[0] === 'text')
+    .map(([key, value]) => [toVariableName(`${server}_${key}`), value] as const);
+  addVariables(variables);
+  serverVariables.set(builder, variables);
   const { to = '' } = options as { to?: string };
   if (server === 'gateway' && URL.canParse(to)) upstreams.set(builder, new URL(to).hostname);
   return registerDefinition(builder, { settings: [server, options] });
+}
+
+/** Returns the options of a server that may hold secrets, such as `REDIS_PASSWORD`. */
+export function listServerVariables(builder: object): readonly EnvEntry[] {
+  return serverVariables.get(builder) ?? [];
 }
 
 /** Returns the host to which a gateway forwards requests. */

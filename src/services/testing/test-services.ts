@@ -48,6 +48,7 @@ export function createTestServices(
       clusters,
       replicaGroups,
       hasCalendar,
+      variables: options.variables,
       ownNodes,
       httpMocks,
     }),

@@ -1,4 +1,4 @@
-import { Replacements } from '../../util/index.ts';
+import { maskSecrets, Replacements } from '../../util/index.ts';
 import { PRINT } from './event-kind.ts';
 import type { Simulation } from './simulation.ts';
 import { Trace } from './trace.ts';
@@ -68,7 +68,7 @@ export class NodeOutput {
       if (!NodeOutput.isEchoed) continue;
       this.#isEchoing = true;
       try {
-        echo(`[${simulation.nameOf(node)} ${(elapsedUs / 1e6).toFixed(6)}s] ${line}`);
+        echo(`[${simulation.nameOf(node)} ${(elapsedUs / 1e6).toFixed(6)}s] ${maskSecrets(line)}`);
       } finally {
         this.#isEchoing = false;
       }

@@ -1,9 +1,9 @@
 // A Compose file can read variables of the shell that started splitbrain. A saved run stores the
-// ones that were read, so that it replays in any shell.
+// ones that were read, except for secrets, so that it replays in any shell that has those.
 import { resolve } from 'node:path';
 
 import { recordInput, selectVariables } from './host-inputs.ts';
-import { MASK } from '../../util/index.ts';
+import { addVariables, isMasked, mapValues, MASK } from '../../util/index.ts';
 
 type HostVariables = Readonly<Record<string, string>>;
 
@@ -19,13 +19,14 @@ export function readHostVariables(patterns: readonly string[]): HostVariables {
   const source = recorded === undefined ? process.env : (JSON.parse(recorded) as HostVariables);
   for (const pattern of patterns) recordInput('variables', resolve(`$${pattern}`));
   const found = Object.fromEntries(patterns.flatMap((pattern) => selectVariables(source, pattern)));
+  addVariables(Object.entries(found));
   used = { ...used, ...found };
   return found;
 }
 
-/** Returns the variables that have been read, or undefined if no Compose file has been loaded. */
+/** Returns the variables that have been read, with masks for secrets, or undefined if no Compose file has been loaded. */
 export function getUsedHostVariables(): HostVariables | undefined {
-  return used;
+  return used && mapValues(used, (value, name) => (isMasked([name, value]) ? MASK : value));
 }
 
 /** Makes Compose files that are read from now on see only these host variables. */

@@ -1,7 +1,7 @@
 import { createHash } from 'node:crypto';
 import { readdirSync, readFileSync, statSync } from 'node:fs';
 
-import { compareText } from '../../util/index.ts';
+import { compareText, findSecrets, fingerprintSecret } from '../../util/index.ts';
 import { AmbientGuard } from './guard.ts';
 
 /**
@@ -67,8 +67,13 @@ export function takeFingerprint(kind: InputKind, path: string): string {
         return hash(readFileSync(path));
       case 'type':
         return statSync(path).isDirectory() ? 'directory' : 'file';
-      case 'variables':
-        return hash(JSON.stringify(selectVariables(process.env, path.replace(/^.*\$/s, ''))));
+      case 'variables': {
+        // A plain hash would reveal a weak secret.
+        const variables = selectVariables(process.env, path.replace(/^.*\$/s, '')).map((one) =>
+          findSecrets(...one).length > 0 ? [one[0], fingerprintSecret(one)] : one,
+        );
+        return hash(JSON.stringify(variables));
+      }
       case 'listing':
         return hash(
           readdirSync(path)

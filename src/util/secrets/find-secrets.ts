@@ -2,21 +2,26 @@
 // docs/reference/environment.md.
 
 const SECRET_NAME =
-  /secret|passw|passphrase|token|credential|(?:api|access|private|master|auth)key|(?:^|_)(?:pg|db)?(?:pass|pwd?|keys?|auth|authorization|bearer|jwt|private|salt|pepper|hmac|sig|signature|cookie|license|pin)(?:_|$)/;
+  /secret|passw|passphrase|token|credential|(?:api|access|private|master|auth)key|(?:^|_)(?:pg|db)?(?:pass|requirepass|masterauth|pwd?|keys?|auth|authorization|bearer|jwt|private|salt|pepper|hmac|sig|signature|cookie|license|pin)(?:_|$)/;
 /** Names of settings that describe a secret or only sound like one: `TOKEN_TTL`, `CACHE_KEY`. */
 const SETTING_NAME =
-  /_(?:path|file|dir|name|header|prefix|host|port|domain|user|username|email|env|type|mode|method|mechanism|provider|strategy|alg|algorithm|issuer|audience|scopes?|ttl|in|expiry|expiration|length|version|region|table|queue|topic)$|(?:^|_)(?:routing|partition|sort|primary|cache|lock|queue|stream)_key$/;
+  /_(?:path|file|dir|name|header|prefix|host|port|domain|user|username|email|env|type|mode|method|mechanism|provider|strategy|alg|algorithm|issuer|audience|scopes?|ttl|in|expiry|expiration|length|version|region|table|queue|topic)$|(?:^|_)(?:routing|partition|sort|primary|cache|lock|leader|queue|stream|idempotency)_key$/;
 const ADDRESS =
   /\b([a-z][a-z\d+.-]{0,30}):\/\/(?:([^\s/@:]*)(?::([^\s/]*))?@)?[^\s/?#]*([^\s?#]*)/gi;
 /** A parameter of a query string or a connection string, or a property in JSON. */
 const PARAMETER = /(?<![\w-])([\w-]+)(?:=([^\s&;#]+)|"\s*:\s*"((?:\\.|[^"\\])*)")/g;
-const FILE_PATH = /^\.{0,2}\/[a-z\d_./-]+$/;
+/** A secret in base64 may start with a slash too, but rarely with the name of a directory. */
+const FILE_PATH = /^(?:\/[a-z\d_./-]+$|\.{1,2}\/|\/[A-Z]?[a-z]{2,12}\/|[A-Z]:\\)/;
+const SWITCH = /^(?:true|false|yes|no|on|off|none)$/i;
+/** What a copy of a services file has in place of a secret. */
+export const SECRET_REFERENCE: RegExp = /^<secret:(\w+):([\da-f]+)>$/;
 const UUID = /[\da-f]{8}(?:-[\da-f]{4}){3}-[\da-f]{12}/i;
 const WORD_OR_NUMBER =
   /^(?:[A-Za-z][a-z]{0,11}|[A-Z]{1,12}|[\d.]{1,11}|\d+[a-z]{1,2}|[^A-Za-z\d]+)$/;
 
 /** Returns the value if it is a secret, and the secrets inside it. */
 export function findSecrets(name: string, value: string): string[] {
+  if (SECRET_REFERENCE.test(value)) return [];
   const addresses = [...value.matchAll(ADDRESS)];
   const inParameters = [...value.matchAll(PARAMETER)].flatMap(([, key, plain, json]) =>
     listEncodings(plain ?? json!).flatMap((text) => findInText(key!, text)),
@@ -31,7 +36,7 @@ export function findSecrets(name: string, value: string): string[] {
 
 function findInText(name: string, value: string): string[] {
   const words = name.replaceAll(/(?<=[a-z])(?=[A-Z])|[.-]/g, '_').toLowerCase();
-  if (SETTING_NAME.test(words) || FILE_PATH.test(value)) return [];
+  if (SETTING_NAME.test(words) || FILE_PATH.test(value) || SWITCH.test(value)) return [];
   // A program may use one item of a list, one line of a key, or the part after `Bearer`.
   const parts = value.split(/\\n|[\s,;:@"]+/);
   return SECRET_NAME.test(words)

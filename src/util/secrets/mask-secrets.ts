@@ -1,6 +1,6 @@
-// Overview: Keeps the secrets of environment files out of all output. The readers of those files
-// call `addVariables`, `find-secrets.ts` picks the secrets, and the functions that print or write
-// call `maskSecrets`. A run itself always sees the real values.
+// Overview: Keeps secrets out of all output. Whatever reads a setting passes it to `addVariables`,
+// `find-secrets.ts` picks the secrets, and the functions that print or write call `maskSecrets`.
+// A run itself always sees the real values, and a stored run has their fingerprints.
 
 import { findSecrets, isOrdinaryText, isPublicName } from './find-secrets.ts';
 import { listEncodedForms, SecretMatcher } from './secret-matcher.ts';
@@ -12,10 +12,13 @@ export type EnvEntry = readonly [name: string, value: string];
 /** Matching takes time in proportion to a secret's length. A private key is shorter than this. */
 const MAX_SECRET_LENGTH = 16_384;
 const MIN_LABELLED_LENGTH = 3;
-/** The text before a password in a URL, a form or JSON. An unquoted JSON value is never masked. */
-const LABEL = String.raw`:\/\/[^\s/:@]{0,64}:(?=[^\s/@]*@)|(?:pass(?:word|wd)?|pwd|secret|token)(?:=|\\{0,8}["']?: ?\\{0,8}["'])`;
+/** The text before a password in a URL or a command line. */
+const PREFIX = String.raw`:\/\/[^\s/:@]{0,64}:(?=[^\s/@]*@)|--[a-z-]{0,20}(?:pass(?:word)?|secret|token) `;
+const LABELS = ['pass(?:word|wd)?', 'pwd', 'secret', 'token', 'api[_-]?key'];
+/** What follows a label in a form or JSON. An unquoted JSON value is never masked. */
+const SEPARATOR = String.raw`=|\\{0,8}["']?: ?\\{0,8}["']`;
 
-// This state is per thread, like the module cache. Workers pass their entries to the parent.
+// This state is per thread, like the module cache. Workers and their parent exchange entries.
 const entries = new Map<string, EnvEntry>();
 const secrets = new Set<string>();
 const publicNames = new Set<string>();
@@ -36,6 +39,10 @@ export function addVariables(variables: Iterable<EnvEntry>): void {
   }
 }
 
+export function listKnownVariables(): EnvEntry[] {
+  return [...entries.values()];
+}
+
 /** Returns the variables that were added since the last call. */
 export function takeNewVariables(): EnvEntry[] {
   const added = takenCount === entries.size ? [] : [...entries.values()].slice(takenCount);
@@ -52,6 +59,11 @@ export function addPublicNames(names: Iterable<string>): void {
 
 export function maskSecrets(text: string): string {
   return secrets.size === 0 ? text : (mask ??= createMask())(text);
+}
+
+/** Whether any part of a variable's value is masked, at least next to its name. */
+export function isMasked([name, value]: EnvEntry): boolean {
+  return !maskSecrets(`${name}=${value}`).endsWith(`=${value}`);
 }
 
 /** Masks the strings in arrays and plain objects. Any other object is returned as it is. */
@@ -89,7 +101,14 @@ function createMask(): (text: string) => string {
   const words = [...ordinary]
     .filter((secret) => secret.length >= MIN_LABELLED_LENGTH)
     .map((secret) => secret.replaceAll(/[\\^$.*+?()[\]{}|]/g, '\\$&'));
-  const labelled = new RegExp(`(${LABEL})(?:${words.join('|')})(?![\\w-])`, 'gi');
+  // A name of one word, such as `KEY`, could be any field.
+  const ownLabels = [...entries.values()].flatMap(([name, value]) =>
+    ordinary.has(value) && findSecrets(name, value).length > 0 && /^\w+_\w+$/.test(name)
+      ? name
+      : [],
+  );
+  const label = `${PREFIX}|(?:${[...LABELS, ...ownLabels].join('|')})(?:${SEPARATOR})`;
+  const labelled = new RegExp(`(${label})(?:${words.join('|')})(?![\\w-])`, 'gi');
   return (text) => {
     let masked = '';
     let at = 0;

@@ -52,10 +52,19 @@ describe('what is a secret', () => {
     ['ROUTING_KEY', 'order.created'],
     ['PRIVATE_KEY', './keys/private.pem'],
     ['AWS_REGION', 'ap-southeast-2'],
+    ['GOOGLE_CREDENTIALS', '/Users/Ada/shop/Key1.json'],
+    ['HTTP_IDEMPOTENCY_KEY', 'Idempotency-Key'],
     ['GROUP', 'orders-consumer-v2'],
   ])('keeps %s=%s', (name, value) => {
     const text = `${value} {"token":true,"timeUs":12345678}`;
     expect(mask({ [name]: value }, text)).toBe(text);
+  });
+
+  it('masks a word only next to a name that makes it a secret', () => {
+    const variables = { SIGNING_KEY: 'postgres', DB_USER: 'postgres' };
+    expect(mask(variables, JSON.stringify(variables))).toBe(
+      '{"SIGNING_KEY":"***","DB_USER":"postgres"}',
+    );
   });
 
   it('masks an item of a list, and a line of a key', () => {

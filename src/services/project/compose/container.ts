@@ -8,6 +8,7 @@ import type { Variables } from './interpolate.ts';
 import type { ServiceDefinition } from './load-model.ts';
 import { getKind, showPath } from '../files/index.ts';
 import { splitWords } from './words.ts';
+import { addVariables } from '../../../util/index.ts';
 
 /** The container that Docker would run: a service's image, and the settings that override the image's. */
 export class Container {
@@ -34,6 +35,7 @@ export class Container {
     for (const [key, text] of Object.entries(this.image.env))
       this.env.set(key, { text, place: build.place });
     this.#readEnvironment(definition);
+    addVariables(Object.entries(this.plainEnv));
   }
 
   /** A reference in an `env_file` sees the project, then `environment`, then earlier lines. */
@@ -144,6 +146,7 @@ function readBuild(build: ComposeValue): { image: Image; context: string } {
   const args = [...build.get('args').entries()]
     .filter(([, value]) => value.isSet && value.scalar().unset === undefined)
     .map(([name, value]) => [name, value.text()] as const);
+  addVariables(args);
   const image = readDockerfile({
     file,
     inline: inline.isSet ? inline.text() : null,

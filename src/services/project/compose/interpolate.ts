@@ -1,4 +1,5 @@
 import { rejectAt, UnsupportedSetting, type Place, type Text } from './compose-value.ts';
+import { addVariables } from '../../../util/index.ts';
 
 /** Returns the value of a variable, or undefined if it is not set. */
 export type Variables = (name: string) => Text | undefined;
@@ -76,8 +77,11 @@ function evaluate(body: string, variables: Variables, place: Place, depth: numbe
   const isMissing = value === undefined || (colon === ':' && value.text === '');
   const expandOperand = (): Text => interpolate(operand, variables, place, depth + 1);
   if (operator === '+') return isMissing ? { text: '' } : expandOperand();
-  if (!isMissing) return value;
-  if (operator === '-') return expandOperand();
+  if (!isMissing || operator === '-') {
+    const result = isMissing ? expandOperand() : value;
+    addVariables([[name, result.text]]);
+    return result;
+  }
   const reason = operand === '' ? '' : ` (${expandOperand().text})`;
   const message = `the variable ${name} is ${value === undefined ? 'not set' : 'empty'}${reason}`;
   const fix = `set it in the .env file next to the Compose file, in your shell, or with compose: { env: { ${name}: '...' } }`;

@@ -1,4 +1,4 @@
-import { expect, test } from 'vitest';
+import { expect, test, vi } from 'vitest';
 
 import {
   findSources,
@@ -364,6 +364,23 @@ test('finds the Compose files that only COMPOSE_FILE names', () => {
   });
   expect(code).toContain("compose: '.'");
   expect(found[0]).toEqual(['ops/base.yml, ops/cache.yml', 'api, cache (redis)']);
+});
+
+test('gives a job the secrets that Compose spells out, and reads those of the shell', () => {
+  vi.stubEnv('SEED_TOKEN', 'fake-pw-3');
+  const environment = "{ SEARCH: 'http://app:fake-pw-2@api/', KEY: $SEED_TOKEN }";
+  const { code } = generate(
+    withManifest(
+      { scripts: { seed: 'node server.js' } },
+      {
+        'compose.yaml': `services: { api: { build: ., command: node server.js, environment: ${environment} } }`,
+        Dockerfile: DOCKERFILE,
+      },
+    ),
+  );
+  vi.unstubAllEnvs();
+  expect(code).toContain('app:fake-pw-2@api');
+  expect(code).toContain('process.env.SEED_TOKEN');
 });
 
 test("gives a job the secrets of a service's env_file without copying them", () => {

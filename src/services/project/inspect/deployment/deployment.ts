@@ -66,6 +66,8 @@ export class Deployment {
   readonly composeHosts = new Map<string, string>();
   /** The environment files that the Compose file uses, relative to the project. */
   readonly composeEnvFiles: string[] = [];
+  /** The text of the Compose files. */
+  composeText = '';
   readonly programs: Program[] = [];
   /** The kind of each server, by name. */
   readonly servers = new Map<string, string>();

@@ -25,6 +25,7 @@ import {
   tryStart,
   type Start,
 } from './start-commands.ts';
+import { readTextFile } from '../../../../util/index.ts';
 
 type ComposeProgram = ComposeService & { readonly kind: 'program' };
 
@@ -60,6 +61,7 @@ export function addCompose(
   const toRelative = (path: string): string =>
     relative(deployment.folder, path).replaceAll('\\', '/');
   deployment.composeEnvFiles.push(...project.envFiles.map(toRelative));
+  deployment.composeText = project.files.map((path) => readTextFile(path)).join('\n');
   const dependencies = new Map<string, object>();
   // The most likely name is the first to claim the start script of its package.
   const services = Object.entries(project.services).sort(

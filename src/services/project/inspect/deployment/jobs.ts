@@ -211,7 +211,7 @@ function copyComposeEnv(
   const own = Object.entries(composeEnv ?? {}).filter(([name, value]) => variables[name] !== value);
   const files = [...(file === null ? [] : [file]), ...deployment.composeEnvFiles];
   const hideSecrets = createSecretHider(deployment, files);
-  return Object.fromEntries(own.map(([name, value]) => [name, hideSecrets(value)]));
+  return Object.fromEntries(own.map(([name, value]) => [name, hideSecrets(name, value)]));
 }
 
 /** Starts the servers first, then the jobs one after another, and then the other programs. */
