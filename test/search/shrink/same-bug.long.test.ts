@@ -22,6 +22,7 @@ import { PLAIN } from '../../../src/report/text/format.ts';
 /** The seeds that show the bugs. */
 const PINNED: Readonly<Record<string, number>> = {
   'commit-index-as-log-position': 38,
+  'abort-forgotten': 372,
   'cancels-deadlock': 6,
   'expired-holder-goes-on': 21,
 };

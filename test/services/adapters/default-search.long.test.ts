@@ -30,9 +30,21 @@ async function listViolated(definition: Definition, seed: number, env = {}): Pro
   return properties.filter(({ verdict }) => verdict === 'violated').map(({ name }) => name);
 }
 
+/** The seeds that show the mistakes. They are tried first, so a change to the runs only costs time. */
+const PINNED: Record<string, number> = {
+  'counts copies': 17,
+  'does not sync the rename': 11,
+  'changes overlap': 17,
+  'parses half a line': 25,
+  'counts from 1': 9,
+  'figure-8': 40,
+  'unsynced-vote': 4,
+};
+
 /** Returns null if no seed fails. The correct code must pass the seed that does. */
-async function search(definition: Definition, env: object, seeds = 100): Promise<string[] | null> {
-  for (let seed = 1; seed <= seeds; seed += 1) {
+async function search(definition: Definition, env: object, count = 100): Promise<string[] | null> {
+  const pinned = PINNED[Object.values(env)[0]] ?? 1;
+  for (const seed of new Set([pinned, ...Array.from({ length: count }, (_, index) => index + 1)])) {
     const violated = await listViolated(definition, seed, env);
     if (violated.length === 0) continue;
     expect(await listViolated(definition, seed)).toEqual([]);
