@@ -240,10 +240,15 @@ export function addReport(
   }
 }
 
-/** Returns the property that makes a run inconclusive. One that was cut short has another cause. */
+/**
+ * Returns the property that makes a run inconclusive. One that was cut short has another cause. So
+ * has an expected violation that another one prevented: a campaign needs it only in some run.
+ */
 export function findUndecided(properties: readonly PropertyResult[]): PropertyResult | undefined {
+  const hasViolation = properties.some(({ verdict }) => verdict === 'violated');
   return properties.find(
-    ({ verdict, cutShort }) => verdict === 'inconclusive' && cutShort !== true,
+    ({ verdict, cutShort, declared }) =>
+      verdict === 'inconclusive' && cutShort !== true && !(hasViolation && declared === 'violated'),
   );
 }
 

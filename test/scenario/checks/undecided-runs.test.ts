@@ -5,6 +5,7 @@ import { createProperty } from '../../../src/scenario/checks/check-result.ts';
 import { checkLevels } from '../../../src/scenario/checks/level-checks.ts';
 import { applyLimits } from '../../../src/scenario/checks/simulator-limits.ts';
 import { getOutcome } from '../../../src/scenario/index.ts';
+import { findUndecided } from '../../../src/search/campaign/tally.ts';
 import { SimulatorLimits } from '../../../src/sim/engine/limits.ts';
 import { scriptHistory } from '../../checker/consistency/lattice/scripted-history.ts';
 import { runToy } from '../run-toy.ts';
@@ -36,6 +37,21 @@ it.each([
   );
   expect(getOutcome(properties)).toBe(outcome);
 });
+
+it.each([
+  ['violated', 'violated', undefined],
+  ['violated', 'holds', 'second'],
+  ['holds', 'violated', 'second'],
+])(
+  'in a campaign, after a property that %s as expected, an open one that is declared %s leaves %s undecided',
+  (first, declared, name) => {
+    const properties = [
+      createProperty('first', { verdict: first }, first),
+      createProperty('second', { verdict: 'inconclusive' }, declared),
+    ];
+    expect(findUndecided(properties)?.name).toBe(name);
+  },
+);
 
 it.each([{}, { liveness: 'none' }, { properties: { first: 'violated' } }])(
   'a run that reaches its event limit decides nothing: %j',
