@@ -261,3 +261,5 @@ export { formatRequestCounts, type RequestCounts } from './run/request-counts.ts
 export type { Planner } from './model/planner.ts';
 export type { FailureStory, StoryStep } from './run/failure-story.ts';
 export { DETECTION_TIME } from './checks/check-run.ts';
+export { confirmMissedBound } from './checks/bound-confirmation.ts';
+export type { FollowUps } from './run/follow-up.ts';

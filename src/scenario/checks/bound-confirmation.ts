@@ -20,6 +20,8 @@ export class BoundConfirmation {
   readonly #operations: FinalOperations;
   /** Set in the second run, which gets no further chance. */
   readonly #givenRelief: Relief | undefined;
+  /** If a server can serve one reader, each reader has left it less than one bound of work. */
+  #backlogBounds = 0;
 
   constructor(world: World, operations: FinalOperations, relief: Relief | undefined) {
     this.#world = world;
@@ -32,27 +34,38 @@ export class BoundConfirmation {
   }
 
   /**
-   * Call it when a bound expires. Removes the causes of bad luck that are left, and returns how many
-   * more bounds the step gets: 0 if there were none.
+   * Call it when a bound expires. Removes the causes of bad luck that are left, and returns whether
+   * the step gets another bound.
    * @param listViolations Returns the verdicts that the run would get if it ended now.
    */
-  relieve(listViolations: () => readonly PropertyResult[]): number {
+  relieve(listViolations: () => readonly PropertyResult[]): boolean {
     const world = this.#world;
     const before = world.missedBound?.relief ?? { stopsLoss: false, limitsReaders: false };
     const relief = {
       stopsLoss: world.scenario.mayLose === true,
-      limitsReaders: before.limitsReaders || this.#operations.isOverloading,
+      limitsReaders: before.limitsReaders || this.#operations.mayOverload,
     };
     const isNewOverload = relief.limitsReaders && !before.limitsReaders;
     const isSecondRun = this.#givenRelief !== undefined;
-    if (!isSecondRun && !isNewOverload && relief.stopsLoss === before.stopsLoss) return 0;
+    if (!isSecondRun && !isNewOverload && relief.stopsLoss === before.stopsLoss)
+      return this.#isWorkingOffReads();
     const violations = listViolations();
-    if (violations.length === 0) return 0;
+    if (violations.length === 0) return false;
     world.missedBound = { violations: world.missedBound?.violations ?? violations, relief };
-    if (isSecondRun) return 0;
+    if (isSecondRun) return false;
+    if (isNewOverload) this.#backlogBounds = this.#operations.waiting.size;
     this.#apply(relief);
-    // If a server can serve one reader, each reader has left it less than one bound of work.
-    return isNewOverload ? this.#operations.waiting.size : 1;
+    return true;
+  }
+
+  /** A server may still have a queue of the attempts that their clients have given up. */
+  #isWorkingOffReads(): boolean {
+    const { servers, disks, stations } = this.#world;
+    this.#backlogBounds -= 1;
+    return (
+      this.#backlogBounds > 0 &&
+      servers.some((node) => disks.isSyncing(node) || (stations.get(node)?.waiting ?? 0) > 0)
+    );
   }
 
   #apply({ stopsLoss, limitsReaders }: Relief): void {

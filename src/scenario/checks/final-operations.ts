@@ -1,6 +1,5 @@
 import { canonicalJson } from '../../history/index.ts';
 import type { FinalWriteContext, OperationRequest, Outcome } from '../../protocols/index.ts';
-import type { NodeId } from '../../sim/index.ts';
 import { estimateRoundTripUs } from '../compile/recovery-bound.ts';
 import type { ClientDriver } from '../run/client-driver.ts';
 import { listUsedKeys, type OperationSource } from '../run/workload.ts';
@@ -21,10 +20,11 @@ const MIN_ATTEMPTS = 20;
 const BACKOFF_US = 10_000;
 /** With more keys than this, the final writes cover a random range of them. */
 const MAX_WRITTEN_KEYS = 8;
-/** So many clients may read at once after an overload. Two still have to wait for each other. */
-const MAX_RELIEVED_READERS = 2;
-/** A server is overloaded if it was busy when this share of the reads failed. */
-const MIN_BUSY_SHARE = 0.9;
+/**
+ * So many clients read at once after a missed bound. They start together, so one of them still has to
+ * wait for the other, and a lost wakeup costs as much time as with more readers.
+ */
+const RELIEVED_READERS = 2;
 
 /** Performs the reads and writes that must succeed after the heal. */
 export class FinalOperations {
@@ -42,13 +42,10 @@ export class FinalOperations {
   readonly #deadline: Deadline;
   readonly #values = new Map<string, unknown>();
   #source: OperationSource | null = null;
-  #maxReads = Infinity;
   #openReads = 0;
-  /** The reads that wait for their turn, oldest first. */
-  readonly #heldReads: (() => void)[] = [];
-  /** The failures in the current round of reads, and for each server those at which it was busy. */
-  #failedReads = 0;
-  #busyCounts: number[] = [];
+  /** The reads that wait for their turn, oldest first. Null while all clients read at once. */
+  #heldReads: (() => void)[] | null = null;
+  #isTurnScheduled = false;
 
   constructor(world: World, deadline: Deadline) {
     this.#world = world;
@@ -61,8 +58,6 @@ export class FinalOperations {
     if (readers.length === 0) return;
     const seen: unknown[] = [];
     this.doReadsAgree = true;
-    this.#failedReads = 0;
-    this.#busyCounts = this.#world.servers.map(() => 0);
     yield (resume) => {
       const readNext = (driver: ClientDriver, index: number): void => {
         if (index === keys.length) {
@@ -70,20 +65,7 @@ export class FinalOperations {
           if (this.waiting.size === 0) resume();
           return;
         }
-        if (this.#openReads >= this.#maxReads) {
-          this.#heldReads.push(() => {
-            readNext(driver, index);
-          });
-          return;
-        }
-        const startUs = this.#world.simulation.nowUs;
-        this.#openReads += 1;
-        this.#submitRead(driver, keys[index]!, ({ type, value = null, error }) => {
-          this.#openReads -= 1;
-          const held = this.#heldReads.shift();
-          // Another client must not be called during this one's event.
-          if (held !== undefined)
-            this.#world.simulation.control(this.#world.simulation.nowUs, 'final read', held);
+        this.#readInTurn(driver, keys[index]!, ({ type, value = null, error }, startUs) => {
           if (type === 'ok') {
             const text = canonicalJson(value);
             if ((seen[index] ??= text) !== text) this.doReadsAgree = false;
@@ -91,7 +73,6 @@ export class FinalOperations {
             return;
           }
           this.#deadline.sampleBacklog();
-          this.#sampleLoad();
           if (error !== undefined) this.lastErrors.set(driver.host.name, error);
           // This retry is the check's own, so it does not extend the system's chain of messages.
           this.#world.simulation.chainLength = 0;
@@ -108,28 +89,45 @@ export class FinalOperations {
     };
   }
 
-  /** Whether many clients are reading, and a server has been busy all along. */
-  get isOverloading(): boolean {
-    if (this.attempt !== null || this.#openReads <= MAX_RELIEVED_READERS) return false;
-    return this.#world.servers.some(
-      (node) => this.#isBusy(node) && this.#busyCounts[node]! >= MIN_BUSY_SHARE * this.#failedReads,
-    );
+  /** Whether so many clients are reading that they may overload a server. */
+  get mayOverload(): boolean {
+    return this.#openReads > RELIEVED_READERS;
   }
 
   limitReaders(): void {
-    this.#maxReads = MAX_RELIEVED_READERS;
+    this.#heldReads ??= [];
   }
 
-  #sampleLoad(): void {
-    this.#failedReads += 1;
-    for (const node of this.#world.servers) if (this.#isBusy(node)) this.#busyCounts[node]! += 1;
+  #readInTurn(
+    driver: ClientDriver,
+    key: string,
+    then: (outcome: Outcome, startUs: number) => void,
+  ): void {
+    const start = (): void => {
+      const startUs = this.#world.simulation.nowUs;
+      this.#openReads += 1;
+      this.#submitRead(driver, key, (outcome) => {
+        this.#openReads -= 1;
+        then(outcome, startUs);
+        this.#scheduleTurn();
+      });
+    };
+    if (this.#heldReads === null) start();
+    else this.#heldReads.push(start);
+    this.#scheduleTurn();
   }
 
-  #isBusy(node: NodeId): boolean {
-    const { disks, stations, simulation } = this.#world;
-    const { status, buffering } = simulation.hosts[node]!;
-    if (status !== 'up' || disks.isTroubled(node)) return false;
-    return buffering || disks.isSyncing(node) || (stations.get(node)?.waiting ?? 0) > 0;
+  /** A turn is an event of its own, because a client must not be called during another one's. */
+  #scheduleTurn(): void {
+    const held = this.#heldReads;
+    if (held === null || held.length === 0 || this.#openReads > 0 || this.#isTurnScheduled) return;
+    const { simulation } = this.#world;
+    this.#isTurnScheduled = true;
+    simulation.control(simulation.nowUs, 'final read', () => {
+      for (const start of held.splice(0, RELIEVED_READERS)) start();
+      this.#isTurnScheduled = false;
+      this.#scheduleTurn();
+    });
   }
 
   #submitRead(driver: ClientDriver, key: string, then: (outcome: Outcome) => void): void {

@@ -103,8 +103,9 @@ function reportServed(
   return { verdict: 'holds', sentence: parts.join('; '), procedure: PROCEDURE };
 }
 
-function describeBadLuck({ limitsReaders }: Relief): string {
-  return `a bound was missed only because ${limitsReaders ? 'the final reads overloaded a server' : 'the network lost messages'}`;
+function describeBadLuck({ stopsLoss, limitsReaders }: Relief): string {
+  const causes = [stopsLoss && 'lost messages', limitsReaders && 'the load of the final reads'];
+  return `a bound was missed only because of ${causes.filter(Boolean).join(' or ')}`;
 }
 
 function describeFailure(world: World, liveness: LivenessPhase, clients: string): Anomaly {

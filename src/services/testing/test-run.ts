@@ -3,6 +3,7 @@ import { stripVTControlCharacters } from 'node:util';
 import { because, fact, isConsistency, renderViolation } from '../../checker/index.ts';
 import type { EndedRun, InvariantViolation } from '../../protocols/index.ts';
 import {
+  confirmMissedBound,
   describeLines,
   isCheckName,
   listNodeNames,
@@ -12,6 +13,7 @@ import {
   runScenarioAsync,
   SetupError,
   UnsupportedFeatureError,
+  type FollowUps,
   type PropertyResult,
   type RunOptions,
   type RunResult,
@@ -32,8 +34,6 @@ import { toError, omitUndefined } from '../../util/index.ts';
 import { BASELINE_SEED, observeBaseline, setBaseline, type Baseline } from '../auto/baseline.ts';
 import { getPlan } from '../planned-runs/plan.ts';
 import { toSimulatedRun } from '../define/simulate.ts';
-import { confirmMissedBound } from '../../scenario/checks/bound-confirmation.ts';
-import type { FollowUps } from '../../scenario/run/follow-up.ts';
 import { followUpServices } from '../define/service-checks.ts';
 
 /** The result of running a test body with one seed. */

@@ -119,7 +119,7 @@ describe('with many final reads', () => {
     expect(read(respond, takes('40ms'))).toBe('violated');
   });
 
-  it('fails an idle lock that wakes no waiter, although it could serve them one by one', () => {
+  it('fails a lock that wakes no waiter, although it could serve them one by one', () => {
     const forgetsWaiters = ({ env }) => ({
       freeUs: 0,
       onMessage(client, { token }) {
@@ -135,6 +135,7 @@ describe('with many final reads', () => {
 it.each([
   ['2pc', 579],
   ['leaderless', 41593],
+  ['leaderless', 70001271],
 ])('passes the suite %s at seed %d, which misses a bound by bad luck', (name, seed) => {
   const drawn = drawSuiteRun(readSuite(name), seed);
   const { properties, world } = runScenario(compileDocument(drawn), { seed: drawn.seed });
