@@ -36,7 +36,7 @@ export function selectScenario(
     swarm,
     strategy,
     set: overrides,
-    protocol: findProtocolArgument(protocol, file, formatPath),
+    protocol: findProtocolArgument(protocol, file, path, formatPath),
   };
 }
 
@@ -73,16 +73,19 @@ export function sharedReproduceCommand(result: RunResult): string {
  * Returns the value of `--protocol` for a user-defined protocol. Returns undefined for a
  * built-in protocol, and for a scenario that is defined in the protocol's file or names it under
  * `protocolFile`.
+ * @param copy The file that ran, which the command derives from `file` again.
  */
 function findProtocolArgument(
   protocol: string,
   file: string | null,
+  copy: string | null,
   formatPath: PathFormatter,
 ): string | undefined {
   const code = getProtocolFile(protocol);
   if (code === null) return undefined;
   const isFound =
-    file !== null && (isInFile(code, file) || isSelfContained(nodePath().resolve(file)));
+    (file !== null && (isInFile(code, file) || isSelfContained(nodePath().resolve(file)))) ||
+    (copy !== null && isInFile(code, copy));
   return isFound ? undefined : formatPath(code);
 }
 

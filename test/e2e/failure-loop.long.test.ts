@@ -41,6 +41,9 @@ it('services that --set changed stay known, and are verified with their current 
   );
   write('[');
   const command = ['fuzz', 'mine.yaml', ...CAMPAIGN, ...KNOWN, '--set', 'clients.count=2'];
+  const { stdout } = await cli.run(shop, ['run', 'mine.yaml', '--set', 'clients.count=2']);
+  const [, replay] = /npx splitbrain (replay .*)/.exec(stdout);
+  expect(await cli.run(shop, replay.split(' '))).toMatchObject({ code: 1 });
   expect(await cli.run(shop, [...command, '--accept'])).toMatchObject({ code: 0 });
   expect(await cli.run(shop, command)).toMatchObject({ code: 0 });
   write('[]');
