@@ -156,7 +156,7 @@ function adviseOnConnection(error: Error): Fact[] {
 }
 
 /** `fetch` and many client libraries wrap the error of the socket. */
-function isConnectionError(error: unknown, depth = 0): boolean {
+export function isConnectionError(error: unknown, depth = 0): boolean {
   const { code, name, cause } = Object(error) as NodeJS.ErrnoException;
   if (CONNECTION_ERROR.test(String(code)) || name === 'TimeoutError') return true;
   return depth < MAX_CAUSES && isConnectionError(cause, depth + 1);

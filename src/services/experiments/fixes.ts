@@ -15,7 +15,7 @@ import type { Operation } from './operations.ts';
 /** @standard The error codes of PostgreSQL and MySQL */
 export const DEADLOCK_CODES: readonly string[] = ['40P01', '1213'];
 /** @standard The error codes of PostgreSQL, MySQL and MongoDB */
-const FIXES_BY_CODE: readonly (readonly [readonly string[], string])[] = [
+export const FIXES_BY_CODE: readonly (readonly [readonly string[], string])[] = [
   [
     DEADLOCK_CODES,
     'Lock the rows in the same order in every transaction, such as by their id, or retry the transaction.',

@@ -32,9 +32,9 @@ import { DOES_NOT_LISTEN, EXITS } from '../../scenario/run/service-results.ts';
 import { adviseOnDeclaring } from '../../scenario/run/route-counts.ts';
 
 /** UNKNOWN, UNIMPLEMENTED, INTERNAL, UNAVAILABLE and DATA_LOSS. */
-const GRPC_SERVER_ERRORS = [2, 12, 13, 14, 15];
+export const GRPC_SERVER_ERRORS: readonly number[] = [2, 12, 13, 14, 15];
 /** The HTTP and gRPC statuses of a service or its gateway while the service starts. */
-const NOT_READY = [502, 503, 14];
+export const NOT_READY: readonly number[] = [502, 503, 14];
 const MAX_RESPONSE_LENGTH = 160;
 const MAX_CACHED_RUNS = 100;
 

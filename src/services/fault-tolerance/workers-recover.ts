@@ -29,7 +29,13 @@ const FAULT_FREE_PATIENCE_US = 65_000_000;
  * The error codes of Redis, AMQP, Kafka and MongoDB for a group, queue, topic or oplog that is gone.
  * @standard The protocols of those servers
  */
-const MISSING_QUEUE_CODES = ['NOGROUP', '404', 'unknownTopicOrPartition', 'unknownTopicId', '286'];
+export const MISSING_QUEUE_CODES: readonly string[] = [
+  'NOGROUP',
+  '404',
+  'unknownTopicOrPartition',
+  'unknownTopicId',
+  '286',
+];
 
 /** A worker that takes no work. It has no source if a fault kept it from ever asking for any. */
 interface Stall {

@@ -89,7 +89,7 @@ function mayHaveTimedOut({ intake, sent, received, endedAt }: Call, nowUs: numbe
 }
 
 /** An HTTP status below 500 is a response to the request, apart from a timeout or a rate limit. */
-function hasServerFailed({ received, response, protocol, http }: Call): boolean {
+export function hasServerFailed({ received, response, protocol, http }: Call): boolean {
   if (received === null || http?.succeeded === false) return true;
   const status = protocol === 'http' ? http!.status! : null;
   return status === null ? response!.isError : status >= 500 || status === 408 || status === 429;

@@ -80,7 +80,12 @@ function findFix(workload: MaelstromWorkload, f: string, reply: Body): string | 
     : `Return a ${type} in \`${field}\`, even if it is ${type === 'list' ? 'empty' : '0'}, or correct \`maelstrom.workload\``;
 }
 
-function parseReply(node: AdapterNode, workload: MaelstromWorkload, f: string, reply: Body): Reply {
+export function parseReply(
+  node: AdapterNode,
+  workload: MaelstromWorkload,
+  f: string,
+  reply: Body,
+): Reply {
   const { type, code, text } = reply;
   if (type !== 'error') {
     if (f !== 'read') return { type: 'ok' };

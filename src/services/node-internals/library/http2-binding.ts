@@ -24,7 +24,7 @@ const ERROR_MESSAGES: Readonly<Record<number, string>> = {
   [-510]: 'Stream was already closed or invalid',
 };
 /** The names of HTTP/2 error codes, indexed by code. */
-const ERROR_NAMES = [
+export const ERROR_NAMES: readonly string[] = [
   'NO_ERROR',
   'PROTOCOL_ERROR',
   'INTERNAL_ERROR',

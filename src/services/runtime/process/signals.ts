@@ -1,7 +1,7 @@
 import { constants } from 'node:os';
 
 /** Windows lacks these signals, which services send to themselves and to their workers. */
-const LINUX_SIGNALS: Partial<typeof constants.signals> = {
+export const LINUX_SIGNALS: Partial<typeof constants.signals> = {
   SIGUSR1: 10,
   SIGUSR2: 12,
   SIGPIPE: 13,

@@ -13,12 +13,10 @@ import {
   Retry,
 } from '../../../resilience/index.ts';
 import { RandomStream } from '../../../sim/index.ts';
-import type { GatewaySettings } from './settings.ts';
+import { RETRYABLE_METHODS, type GatewaySettings } from './settings.ts';
 
 const SECOND_US = 1_000_000;
 const PAUSE_US = 100_000;
-/** Only safe methods are retried, because retrying any other could duplicate a side effect. */
-const RETRYABLE_METHODS = ['GET', 'HEAD', 'OPTIONS'];
 
 const settings = JSON.parse(process.env['GATEWAY']!) as GatewaySettings;
 const { balancer, ejection, breaker, perSecond, atATime, attempts, timeoutMs } = settings;

@@ -42,3 +42,6 @@ export interface GatewayOptions {
 export type GatewaySettings = Required<Omit<GatewayOptions, 'to' | 'maxConcurrency'>> & {
   readonly to: readonly string[];
 };
+
+/** Only safe methods are retried, because retrying any other could duplicate a side effect. */
+export const RETRYABLE_METHODS: readonly string[] = ['GET', 'HEAD', 'OPTIONS'];

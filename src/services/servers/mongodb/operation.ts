@@ -42,7 +42,12 @@ export interface OperationContext {
 const OK = toDocument({ ok: 1 });
 /** MongoDB's `minSnapshotHistoryWindowInSeconds`, as a difference of cluster times. */
 const SNAPSHOT_WINDOW = 300n << 32n;
-const RETRYABLE_COMMANDS = new Set(['insert', 'update', 'delete', 'findAndModify']);
+export const RETRYABLE_COMMANDS: ReadonlySet<string> = new Set([
+  'insert',
+  'update',
+  'delete',
+  'findAndModify',
+]);
 const YIELD_STREAM = 'mongodb-yield';
 
 const never = (): boolean => false;

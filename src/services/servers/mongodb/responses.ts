@@ -4,7 +4,7 @@ import { isDocument, isList, toDocument, type Document, type Value } from './val
 
 /** The errors that come from a change of a member's state. */
 const STATE_ERRORS: ReadonlySet<Value | undefined> = new Set([
-  91, 10_107, 11_600, 11_602, 13_435, 13_436,
+  91, 189, 10_107, 11_600, 11_602, 13_435, 13_436,
 ]);
 
 export const extend = (document: Document, fields: Readonly<Record<string, Value>>): Document =>

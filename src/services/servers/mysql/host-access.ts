@@ -19,7 +19,7 @@ const STATEMENTS: Readonly<Record<string, RegExp>> = {
   'a log file': /\b(?:general_log|slow_query_log|log_slow_query)_file\s*:?=/i,
 };
 const FILE_STATEMENT = /\binto\s+(?:out|dump)file\b|\bload\s+(?:data|xml)\b/i;
-const ERRORS: readonly (readonly [code: number, text: RegExp, feature: string])[] = [
+export const ERRORS: readonly (readonly [code: number, text: RegExp, feature: string])[] = [
   [1_290, /secure-file-priv/, FILE_STATEMENTS],
   [4_166, /local/, 'LOAD DATA LOCAL'],
   [1_126, /./, 'a plugin or a loadable function'],

@@ -94,7 +94,12 @@ const WHILE_SUBSCRIBED = new Set([
 ]);
 
 /** A pause of writes also holds these. */
-const MAY_REPLICATE = new Set(['EVAL', 'EVALSHA', 'PUBLISH', 'SPUBLISH']);
+export const MAY_REPLICATE: ReadonlySet<string> = new Set([
+  'EVAL',
+  'EVALSHA',
+  'PUBLISH',
+  'SPUBLISH',
+]);
 
 /** One incarnation of a Redis server that speaks RESP over TCP. */
 export class RedisServer implements NodeProgram {

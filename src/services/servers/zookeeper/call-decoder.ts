@@ -24,7 +24,7 @@ const EVENTS = { created: 1, deleted: 2, dataChanged: 3, childrenChanged: 4 } as
 const WITHOUT_PATH =
   /^(?:ping|multi|multiRead|auth|sasl|reconfig|setWatches2?|closeSession|-?\d+)$/;
 
-const MODES = indexByName<DataAccess['mode']>([
+export const MODES: ReadonlyMap<string, DataAccess['mode']> = indexByName<DataAccess['mode']>([
   ['create create2 createContainer createTTL', 'insert'],
   ['setData setACL multi reconfig closeSession', 'update'],
   ['delete', 'delete'],

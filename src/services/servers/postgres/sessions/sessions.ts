@@ -44,7 +44,7 @@ const SET_IN_BLOCK =
 
 type Failure = readonly [code: string, text: string];
 
-const FAILURES: Readonly<Record<Timeout | 'cancel' | 'terminate', Failure>> = {
+export const FAILURES: Readonly<Record<Timeout | 'cancel' | 'terminate', Failure>> = {
   statement_timeout: ['57014', 'canceling statement due to statement timeout'],
   lock_timeout: ['55P03', 'canceling statement due to lock timeout'],
   deadlock_timeout: ['40P01', 'deadlock detected'],
