@@ -65,6 +65,7 @@ it.each([
   ['mutants raft --state mine.jsonl', 'mine.jsonl'],
   ['mutants raft --docs mine.yaml', 'mine.yaml'],
   ['corpus add showcase --dir . --name mine', 'mine.yaml'],
+  ['corpus add shrunk/small.yaml --dir shrunk --name small', 'shrunk/small.yaml'],
 ])('`%s` is refused, and changes no file', async (line, file) => {
   const before = [read(file), list(shop)];
   const { code, stdout, stderr } = await cli(line);
@@ -77,6 +78,12 @@ it('keeps the earlier events if the campaign does not start', async () => {
   const before = read('events.jsonl');
   expect((await cli(`${FUZZ} --jsonl events.jsonl --state none --resume`)).code).toBe(64);
   expect(read('events.jsonl')).toBe(before);
+});
+
+it('changes only the expectation if a corpus entry is added again', async () => {
+  const before = read('corpus/entry.yaml');
+  expect((await cli('corpus add corpus/entry.yaml --name entry --expect violated')).code).toBe(0);
+  expect(read('corpus/entry.yaml')).toBe(before);
 });
 
 it('gives a corpus entry another name than that of a scenario in its folder', async () => {

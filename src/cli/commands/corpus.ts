@@ -27,7 +27,7 @@ import { listProtocolOverrides } from '../inputs/protocol-option.ts';
 import { readEach } from '../inputs/read-each.ts';
 import { catchSignals } from '../io/signals.ts';
 import { openFailure } from './shrink.ts';
-import { checkOutput, displayName, NEW_FILE } from '../../util/index.ts';
+import { checkOutput, displayName, isInput, NEW_FILE } from '../../util/index.ts';
 import { CORPUS_FILE } from '../io/output-kinds.ts';
 
 export interface CorpusOptions {
@@ -72,13 +72,10 @@ function addEntry(
   const replaces = options.name !== undefined;
   const expectFile = join(options.dir, `${name}.expect.json`);
   const before = replaces && existsSync(expectFile) ? readExpectation({ expectFile }) : null;
+  const chosenFile = join(options.dir, `${name}.yaml`);
   // A scenario without an expectation is not an entry.
-  if (replaces)
-    checkOutput(join(options.dir, `${name}.yaml`), {
-      ...CORPUS_FILE,
-      ...(before === null && { start: NEW_FILE.start }),
-      flag: '--name or --dir',
-    });
+  if (replaces && before === null && !isInput(chosenFile))
+    checkOutput(chosenFile, { ...CORPUS_FILE, start: NEW_FILE.start, flag: '--name or --dir' });
   const isGenerated = options.swarm === true || options.strategy !== 'random';
   const keepsText =
     listProtocolOverrides(arg).length === 0 &&

@@ -8,6 +8,7 @@ import { copyGeneratedServices } from './generated-services.ts';
 import { writeScenarioText } from './scenario-files.ts';
 import { listServiceFiles } from './service-files.ts';
 import { CORPUS_FILE } from '../io/output-kinds.ts';
+import { isInput, readTextFile } from '../../util/index.ts';
 
 /**
  * Writes the scenario file of a corpus entry. If `text` is given, it is written in place of the
@@ -26,11 +27,10 @@ export function writeCorpusScenario(
   const copy = code === null ? null : copyGeneratedServices(code, dirname(file));
   if (copy !== null) writeScenarioText(copy.file, copy.text, CORPUS_FILE);
   const stored = withProtocolFile(document, file, copy?.file ?? code);
-  writeScenarioText(
-    file,
-    text === null ? writeScenario(stored) : toEntryText(text, stored.protocolFile),
-    CORPUS_FILE,
-  );
+  const entryText = text === null ? writeScenario(stored) : toEntryText(text, stored.protocolFile);
+  // Adding an entry again may change only its expectation.
+  if (!isInput(file) || readTextFile(file) !== entryText)
+    writeScenarioText(file, entryText, CORPUS_FILE);
 }
 
 /** The origin moves to the entry's other file. */

@@ -18,7 +18,7 @@ import {
   type Subject,
 } from '../../search/index.ts';
 import type { Fault } from '../../sim/index.ts';
-import { omit, realPath, slugify, writeOutput } from '../../util/index.ts';
+import { isInput, omit, realPath, slugify, writeOutput } from '../../util/index.ts';
 import { readExpectation } from '../inputs/corpus-files.ts';
 import { writeCorpusScenario } from './corpus-scenario.ts';
 import { describeSource } from './run-source.ts';
@@ -105,7 +105,8 @@ function findFreeName({ dir, name }: EntryOptions, added: Expectation): string {
     const candidate = number === 1 ? name : `${name}-${number}`;
     const expectFile = join(dir, `${candidate}.expect.json`);
     if (!existsSync(expectFile)) {
-      if (existsSync(join(dir, `${candidate}.yaml`))) continue;
+      const scenarioFile = join(dir, `${candidate}.yaml`);
+      if (existsSync(scenarioFile) && !isInput(scenarioFile)) continue;
       return candidate;
     }
     const { hash, violations = added.violations } = readExpectation({ expectFile });
