@@ -1,7 +1,7 @@
 // Campaigns, shrinking, exhaustive search and mutation testing.
 
 export { listCodeFiles, summarizeFingerprints } from './campaign/campaign-inputs.ts';
-export { CAMPAIGN_STATE, readTally } from './campaign/campaign-state.ts';
+export { readTally } from './campaign/campaign-state.ts';
 export {
   findKeptRun,
   runCampaign,
@@ -32,7 +32,7 @@ export { listHandlers, type HandlerRuns, type HandlerTally } from './campaign/ha
 export { isAccepted, isKnown, selectKnown, type KnownFailure } from './campaign/known-failure.ts';
 export { listUnseenFailures, type UnseenFailure } from './campaign/unseen-failures.ts';
 export type { LimitTally } from './campaign/limit-tally.ts';
-export { MUTANTS_STATE } from './mutants/search-checkpoint.ts';
+export { CAMPAIGN_STATE, MUTANTS_STATE } from './campaign/state-kinds.ts';
 export {
   findShrunkEntry,
   mergeShards,

@@ -81,6 +81,7 @@ describe('Maelstrom (resources/errors.edn)', () => {
 
 test.each([
   ['ok', 'ok success succeeded successful committed true yes'],
+  // Not product wording: the words of a history.
   ['fail', 'fail failed failure aborted rejected false no'],
   ['info', 'info unknown timeout timed-out error pending indeterminate'],
 ])("a history's status is Jepsen's :%s for %s", (status, names) => {

@@ -252,6 +252,7 @@ test('the commands of Redis write as COMMAND said on the recorded server', () =>
     expect(redis.isWriteCommand(name) || MAY_REPLICATE.has(name), name).toBe(isWrite);
 });
 
+// Not product wording: the names of SQLite's codes.
 test('SQLite (sqlite3.h)', () => {
   const primary = parseCodes(`
     OK ERROR INTERNAL PERM ABORT BUSY LOCKED NOMEM READONLY INTERRUPT 10 IOERR CORRUPT NOTFOUND FULL

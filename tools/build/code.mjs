@@ -17,7 +17,7 @@ import {
  * core must match no code for services.
  */
 const CHUNKS = [
-  ['util', /src[\\/]util[\\/](?!yaml)/],
+  ['util', /src[\\/]util[\\/](?!.*yaml)/],
   ['manifest', /services[\\/]project[\\/]files[\\/]manifest\.ts$/],
   ['sucrase', /node_modules[\\/]sucrase[\\/]/],
   ['typescript', /modules[\\/].*[\\/](?:transpiler|compilations|source-map)\.ts$/],
@@ -25,7 +25,7 @@ const CHUNKS = [
   // Modules that the options share with the simulator, so that a worker does not load the command line.
   [
     'shared',
-    /src[\\/](?!cli[\\/]).*[\\/](?:model-table|lattice[\\/]consistency|promise-jobs|has-services|seeds|make-folder|loaded-modules|yaml-files|safe-file-name)\.ts$/,
+    /src[\\/](?!cli[\\/]).*[\\/](?:model-table|lattice[\\/]consistency|promise-jobs|has-services|seeds|state-kinds|loaded-modules|yaml-files|safe-file-name)\.ts$/,
   ],
   ['cli-options', /src[\\/]cli[\\/](?:program|inputs[\\/]read-each|io[\\/]signals)\.ts$/],
   // `check` needs these, but not the simulator.

@@ -16,8 +16,7 @@ import { BufferedOutput, isStdoutClosed, printStderr } from '../io/output.ts';
 import { describeReproduction } from '../runs/reproduction.ts';
 import { omitFaults } from '../runs/schedule-without.ts';
 import { matchesRecording, recordVerified } from '../runs/verified-run.ts';
-import { writeOutput } from '../../util/index.ts';
-import { getExportKind } from '../inputs/declared-files.ts';
+import { checkOutputs, writeOutput, type OutputKind } from '../../util/index.ts';
 
 export interface ExportCommandOptions {
   readonly format: string;
@@ -40,11 +39,13 @@ class RunMismatchError extends Error {}
  * tool's format.
  */
 export function exportRun(arg: string, options: ExportCommandOptions): number {
+  const kind = getExportKind(options.format);
+  if (!isPrinted(options)) checkOutputs([{ path: options.out!, kind }]);
   const chunks = generateChunks(openRun(arg, options.seed, options), options);
   try {
     if (isPrinted(options)) printChunks(chunks);
     else {
-      const sizeBytes = writeOutput(options.out!, getExportKind(options.format), chunks);
+      const sizeBytes = writeOutput(options.out!, kind, chunks);
       printStderr(`${options.out!}: ${options.format}, ${sizeBytes} bytes`);
     }
   } catch (error) {
@@ -53,6 +54,11 @@ export function exportRun(arg: string, options: ExportCommandOptions): number {
     return EXIT.nondeterministic;
   }
   return EXIT.ok;
+}
+
+function getExportKind(format: string): OutputKind {
+  const { start } = EXPORT_FORMATS[format]!;
+  return { name: `an export of splitbrain in the format ${format}`, start, flag: '-o' };
 }
 
 function isPrinted({ out }: ExportCommandOptions): boolean {

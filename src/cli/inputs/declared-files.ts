@@ -2,7 +2,6 @@ import { join } from 'node:path';
 
 import type { Command } from 'commander';
 
-import { EXPORT_FORMATS } from '../../report/index.ts';
 import { CAMPAIGN_STATE, MUTANTS_STATE } from '../../search/index.ts';
 import {
   addInputs,
@@ -33,7 +32,6 @@ interface FileOptions {
   readonly jsonl?: string;
   readonly state?: string | false;
   readonly out?: string;
-  readonly format?: string;
   readonly export?: string;
   readonly docs?: string;
   readonly known?: string;
@@ -44,6 +42,7 @@ interface FileOptions {
 
 type NamedOutput = readonly [path: string | false | undefined, kind: OutputKind];
 
+/** `export` checks its own output, because its formats would slow the start of every command. */
 const OUTPUTS: Readonly<Record<string, (options: FileOptions) => readonly NamedOutput[]>> = {
   fuzz: ({ junit, jsonl, state }) => [
     [junit, JUNIT_REPORT],
@@ -54,18 +53,12 @@ const OUTPUTS: Readonly<Record<string, (options: FileOptions) => readonly NamedO
   shrink: ({ out }) => [[out, SHRUNK_SCENARIO]],
   explore: ({ out }) => [[out, COUNTEREXAMPLE]],
   report: ({ out }) => [[out, HTML_REPORT]],
-  export: ({ out, format }) => [[out !== '-' && out, getExportKind(format!)]],
   ui: (options) => [[options.export && join(options.export, 'index.html'), EXPORTED_PAGE]],
   mutants: ({ state, docs }) => [
     [state, MUTANTS_STATE],
     [docs, MARKED_PAGE],
   ],
 };
-
-export function getExportKind(format: string): OutputKind {
-  const { start } = EXPORT_FORMATS[format]!;
-  return { name: `an export of splitbrain in the format ${format}`, start, flag: '-o' };
-}
 
 /**
  * Tells the writer what a command reads, and checks what it will write, before any work starts.

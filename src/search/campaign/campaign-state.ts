@@ -1,7 +1,7 @@
 import { statSync } from 'node:fs';
 
 import type { HostInput } from '../../sim/index.ts';
-import { OutputLog, readTextFile, type OutputKind } from '../../util/index.ts';
+import { OutputLog, readTextFile } from '../../util/index.ts';
 import {
   findChangedInputs,
   formatInputList,
@@ -13,6 +13,7 @@ import {
 import { RangeSet, type Range } from './ranges.ts';
 import { CampaignError } from './seeds.ts';
 import { emptyTally, mergeTally, type Tally } from './tally.ts';
+import { CAMPAIGN_STATE } from './state-kinds.ts';
 
 /** Identifies a campaign, so that it never resumes from another campaign's state file. */
 export interface CampaignHeader {
@@ -40,12 +41,6 @@ interface Line {
   /** The user's files that these seeds were the first to use. */
   readonly inputs?: InputFingerprints;
 }
-
-export const CAMPAIGN_STATE: OutputKind = {
-  name: 'the state file of a campaign',
-  start: /^\{"format":"splitbrain-campaign\//,
-  flag: '--state',
-};
 
 /** Minimum time between appends. A crash loses at most this much, plus the runs in progress. */
 const FLUSH_MS = 40;

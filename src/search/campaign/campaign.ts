@@ -32,7 +32,7 @@ import { listOmittedSeeds, omitStalledRun } from './omissions.ts';
 import { limitToPlans, requirePlans, resolveStrategy } from './planned-runs.ts';
 import { estimateRemainingMs, type Milestone } from './remaining-time.ts';
 import { DEFAULT_PLAN, type RunPlan } from './seed-runner.ts';
-import { CAMPAIGN_STATE, CampaignState, type CampaignHeader } from './campaign-state.ts';
+import { CampaignState, type CampaignHeader } from './campaign-state.ts';
 import {
   CampaignError,
   isLimitedToPlan,
@@ -46,6 +46,7 @@ import { StateLock } from './state-lock.ts';
 import { type Bucket } from './bucket.ts';
 import { finishTally, hasFailure, type Tally } from './tally.ts';
 import { requireServices } from './campaign-subject.ts';
+import { CAMPAIGN_STATE } from './state-kinds.ts';
 
 export interface CampaignOptions {
   readonly subjects: readonly Subject[];

@@ -1,21 +1,16 @@
 import { createHash } from 'node:crypto';
 import { existsSync } from 'node:fs';
 
-import { isStream, OutputLog, readTextFile, type OutputKind } from '../../util/index.ts';
+import { isStream, OutputLog, readTextFile } from '../../util/index.ts';
 import type { Subject } from '../documents/document.ts';
 import type { BugSearchResult, BugSearchTask } from './bug-search.ts';
+import { MUTANTS_STATE } from '../campaign/state-kinds.ts';
 
 interface Line {
   /** A hash of the scenarios that were searched. */
   readonly digest: string;
   readonly part: BugSearchResult;
 }
-
-export const MUTANTS_STATE: OutputKind = {
-  name: 'a state file of `mutants`',
-  start: /^\{"digest":"[\da-f]{16}","part":/,
-  flag: '--state',
-};
 
 /**
  * Stores finished searches, one per line, so that a long comparison can be resumed. A result is
