@@ -20,14 +20,13 @@ const FIRST_FILES = [
   'renaming/renaming',
   'useless-systems',
   'release/install',
-  'browser/playground',
 ];
 
 function rank({ moduleId, project }: TestSpecification): number {
   const index = FIRST_FILES.findIndex((part) => moduleId.includes(part));
   if (index !== -1) return index;
-  // A file in a process of its own takes longer than most of those that share one.
-  return FIRST_FILES.length + (project.config.isolate ? 0 : 1);
+  // The project `all` has the most short files, which fill the gaps at the end.
+  return FIRST_FILES.length + (project.name === 'all' ? 1 : 0);
 }
 
 /**
