@@ -35,7 +35,6 @@ test.for([
 
 test.for([
   'counted-redis',
-  'counted-postgres',
   'limited-redis',
   'traced-mongodb',
   'logged-redis',
@@ -55,12 +54,13 @@ test.for(['sold-redis', 'pending-postgres', 'charged-redis', 'ordered-mongodb'])
 test.for([
   ['ledger-redis', lose('INCR', 'kill'), 'log in redis'],
   ['fragile-redis', lose('INCR', 'kill'), 'log in redis'],
-  ['ledger-mongodb', lose('insert', 'kill-before'), 'db.log'],
   ['shown-postgres', lose('update totals', 'kill'), 'db.log'],
   ['audited-postgres', lose('insert into log'), 'db.log'],
   ['twice-redis', lose('RPUSH', 'lose-response'), 'log in redis'],
 ] as const)('fuzz prints the line that accepts %s', async ([name, experiment, place]) => {
-  const entries = await expectAcceptable(`halves-${name}`, experiment);
+  const entries = await expectAcceptable(`halves-${name}`, experiment, {
+    shrinks: name === 'ledger-redis',
+  });
   expect(entries).toBe(`['POST /orders after a fault: ${place}']`);
 });
 

@@ -1,7 +1,14 @@
 // The behaviours of hidden-writes.long.test.ts, in the other stores.
-import { test } from 'vitest';
+import { expect, test } from 'vitest';
 
-import { expectFailedRefusal, expectKept, expectLost, expectNotedRefusal } from './outcomes.ts';
+import {
+  expectAcceptable,
+  expectFailedRefusal,
+  expectKept,
+  expectLost,
+  expectNotedRefusal,
+  lose,
+} from './outcomes.ts';
 
 test.for([
   ['insert-postgres', 'insert into log', 'db.log'],
@@ -18,9 +25,12 @@ test.for([
   await expectKept(name, call);
 });
 
-test.for(['counted-mongodb'])('the refusal of %s is only a note', async (name) => {
-  await expectNotedRefusal(name);
-});
+test.for(['counted-postgres', 'counted-mongodb'])(
+  'the refusal of %s is only a note',
+  async (name) => {
+    await expectNotedRefusal(name);
+  },
+);
 
 test.for(['sold-postgres', 'sold-mongodb'])(
   'the refusal of %s fails beside the deciding run',
@@ -28,3 +38,8 @@ test.for(['sold-postgres', 'sold-mongodb'])(
     await expectFailedRefusal(name);
   },
 );
+
+test('fuzz prints the line that accepts ledger-mongodb', async () => {
+  const entries = await expectAcceptable('halves-ledger-mongodb', lose('insert', 'kill-before'));
+  expect(entries).toBe("['POST /orders after a fault: db.log']");
+});

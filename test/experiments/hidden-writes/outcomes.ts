@@ -37,19 +37,26 @@ export async function expectLost(name: string, call: string, place: string): Pro
   expect((await run(`work-${name}`, loss, `acceptedDifferences=${entries}`)).code).toBe(0);
 }
 
-function fuzz(name: string, experiment: object, ...more: string[]) {
+/** Shrinking and the check of determinism would repeat the experiment in a new process. */
+const ONCE = ['--no-shrink', '--verify-determinism', '0'];
+
+function fuzz(name: string, experiment: object, more: readonly string[]) {
   const options = ['--seeds', '1', '-j', '0', '--no-state', '--no-files', ...more];
   const set = ['--set', `experiment=${JSON.stringify(experiment)}`];
   return cliIn(ROOT, ['fuzz', `${FILE}:${name}`, ...options, ...set]);
 }
 
 export async function findPlace(name: string, experiment: object): Promise<object> {
-  return JSON.parse((await fuzz(name, experiment, '--json')).stdout).buckets[0].place;
+  return JSON.parse((await fuzz(name, experiment, [...ONCE, '--json'])).stdout).buckets[0].place;
 }
 
 /** Expects `fuzz` to fail with one line that accepts the failure, and returns its entries. */
-export async function expectAcceptable(name: string, experiment: object): Promise<string> {
-  const { code, stdout } = await fuzz(name, experiment);
+export async function expectAcceptable(
+  name: string,
+  experiment: object,
+  { shrinks = false } = {},
+): Promise<string> {
+  const { code, stdout } = await fuzz(name, experiment, shrinks ? [] : ONCE);
   const lines = [...stdout.matchAll(/acceptedDifferences: (.*)/g)];
   expect([code, lines.length], stdout).toEqual([1, 1]);
   const entries = lines[0]![1]!;
