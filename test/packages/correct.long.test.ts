@@ -3,7 +3,7 @@ import { readdirSync } from 'node:fs';
 import { expect, test } from 'vitest';
 
 import { fuzzAndReport, type Report as BaseReport } from '../renaming/verdicts.ts';
-import { countCases } from '../support/seeds.ts';
+import { countCases, selectSlice } from '../support/seeds.ts';
 
 interface Report extends BaseReport {
   readonly coverage: {
@@ -22,7 +22,7 @@ test('the suite has at least 32 services', () => {
   expect(ALL.length).toBeGreaterThanOrEqual(32);
 });
 
-test.for(ALL)('%s raises no alarm', async (name) => {
+test.for(selectSlice(ALL, 5))('%s raises no alarm', async (name) => {
   const scenario = `test/packages/correct.sim.js:${name}`;
   const report = (await fuzzAndReport(scenario, ['--seeds', String(RUNS)])).report as Report;
   expect(report).toMatchObject({ buckets: [], reasons: [], verdict: 'passed', passed: RUNS });

@@ -42,22 +42,23 @@ it('the project guide finds both bugs of the shop, and its patches fix them', ()
   const commands = listBlocks('sh')
     .flatMap((block) => block.split('\n'))
     .map((line) => line.replace(/\s+#.*/, ''))
-    .filter((line) => !/^npm install| (show|report) /.test(line));
+    .filter((line) => !/^npm install| (show|report) /.test(line))
+    // The CI guide continues with this command. After the fix, it would search for the bug.
+    .flatMap((line) =>
+      line.includes('corpus add') ? [line, 'npx splitbrain corpus verify'] : line,
+    );
   const headings = listBlocks('text').flatMap((block) => /^✗.*/.exec(block) ?? []);
   expect(headings).toHaveLength(2);
   for (const command of commands) {
     if (!command.endsWith(' fuzz')) {
       const { status, stdout, stderr } = run(command);
-      expect(status, `${command}\n${stdout}${stderr}`).toBe(command.includes('replay') ? 1 : 0);
+      expect(status, `${command}\n${stdout}${stderr}`).toBe(/replay|verify/.test(command) ? 1 : 0);
       continue;
     }
     const { stdout, stderr } = run(`${command} ${ONE_SEED}`);
     expect(stdout, stderr).toContain(headings.shift() ?? '1 passed, 0 failed');
   }
   expect(headings).toEqual([]);
-  // The CI guide continues with this command.
-  const verified = run('npx splitbrain corpus verify');
-  expect(verified.status, verified.stdout).toBe(0);
 }, 300_000);
 
 it('the failover guide loses an order, and its fix does not', () => {

@@ -12,11 +12,14 @@ import type { Service } from '../../src/services/project/service.ts';
 import { waitForServices } from '../../src/services/lifecycle/service-runtime.ts';
 import { compileDocument } from '../../src/search/documents/document.ts';
 import { onNextMacrotask } from '../../src/sim/engine/promise-jobs.ts';
+import { countCases } from '../support/seeds.ts';
 
 type Faults = NonNullable<SimulationDefinition['faults']>;
 type Env = Record<string, string>;
 
 const entry = new URL('services/sqlite-items.cjs', import.meta.url);
+const KILL_SEEDS = countCases({ gate: 1, soak: 3 });
+const POWER_LOSS_SEEDS = countCases({ gate: 2, soak: 6 });
 
 /** Returns a function that runs one seed, in which clients add items and then list them. */
 async function compile(app: Omit<Service, 'entry'>, faults: Faults) {
@@ -99,12 +102,12 @@ describe.each([
   const app = { env: { STORE: 'better-sqlite3', PRAGMAS: `pragma ${pragmas}` } };
 
   test('kills lose nothing', async () => {
-    expect(await search(app, crashes('kill'), 2)).toEqual(['durable']);
+    expect(await search(app, crashes('kill'), KILL_SEEDS)).toEqual(['durable']);
   });
 
   test(`the worst result of power losses is: ${worst}`, async () => {
     const faults = crashes('power-loss');
-    if (worst === 'durable') expect(await search(app, faults, 4)).toEqual([worst]);
+    if (worst === 'durable') expect(await search(app, faults, POWER_LOSS_SEEDS)).toEqual([worst]);
     else expect(await search(app, faults, 30, worst)).toContain(worst);
   });
 });
@@ -135,12 +138,12 @@ describe('two replicas with one database on a volume', () => {
       CLIENT: 'sqlite3',
       PRAGMAS: `pragma journal_mode = ${mode}`,
     });
-    expect(await search(app, crashes('kill', 'app1'), 2)).toEqual(['durable']);
+    expect(await search(app, crashes('kill', 'app1'), KILL_SEEDS)).toEqual(['durable']);
   });
 
   test('never corrupt the WAL when one of them loses power', async () => {
     const app = share({ STORE: 'better-sqlite3', PRAGMAS: 'pragma journal_mode = wal' });
-    const outcomes = await search(app, crashes('power-loss', 'app1'), 5);
+    const outcomes = await search(app, crashes('power-loss', 'app1'), POWER_LOSS_SEEDS);
     expect(['durable', 'lost']).toEqual(expect.arrayContaining(outcomes));
   });
 

@@ -35,7 +35,10 @@ export class TutorialProject {
 
   constructor() {
     requireBuild();
-    this.run(`npm pack --ignore-scripts "${ROOT}"`);
+    // `npm pack` spends seconds on compression. `test/release` runs that.
+    const { version, files } = JSON.parse(readFileSync(join(ROOT, 'package.json'), 'utf8'));
+    const archive = `tar -c -C "${ROOT}" --transform 's,^,package/,' package.json ${files.join(' ')}`;
+    this.run(`${archive} | gzip -1 > splitbrain-${version}.tgz`);
   }
 
   follow(page: string): void {
@@ -70,7 +73,9 @@ export class TutorialProject {
     const inherited = Object.entries(process.env).filter(
       ([name]) => !/^(?:VITEST|npm_|FORCE_COLOR|GITHUB_|(?:CI|NODE_ENV|TEST)$)/.test(name),
     );
-    const { status, stdout, stderr } = spawnSync('bash', ['--norc', '-c', line], {
+    // Each worker would compile the code again. The output is the same with any number.
+    const script = line.replace(/^npx splitbrain fuzz/, '$& --workers 0');
+    const { status, stdout, stderr } = spawnSync('bash', ['--norc', '-c', script], {
       cwd: this.folder,
       encoding: 'utf8',
       env: {
