@@ -292,17 +292,19 @@ describe('outputs', () => {
     expect(shop.shell('$SPLITBRAIN run nothing-like-this 2> /dev/full').code).toBe(4);
   });
 
-  it('an unwritable run folder is reported after the verdict', async () => {
-    const other = new Workshop();
-    other.write('passes.yaml', SCENARIOS.passes);
-    other.write('.splitbrain', 'a file in the way');
-    const { code, stdout, stderr } = await other.cli(['run', 'passes.yaml']);
-    expect(code).toBe(70);
-    expect(stdout).toMatch(/^✓ passes /);
-    expect(stderr).toEqual(matchMessage('.splitbrain/runs/passes/', '--no-files'));
-    expect((await other.cli(['run', 'passes.yaml', '--no-files'])).code).toBe(0);
-    other.remove();
-  });
+  it.each(['run', 'fuzz'])(
+    '%s refuses an unwritable .splitbrain before it starts',
+    async (command) => {
+      const other = new Workshop();
+      other.write('passes.yaml', SCENARIOS.passes);
+      other.write('.splitbrain', 'a file in the way');
+      const { code, stdout, stderr } = await other.cli([command, 'passes.yaml']);
+      expect([code, stdout]).toEqual([64, '']);
+      expect(stderr).toEqual(matchMessage('.splitbrain/runs', '--no-files'));
+      expect((await other.cli(['run', 'passes.yaml', '--no-files'])).code).toBe(0);
+      other.remove();
+    },
+  );
 
   it('SIGINT exits with 130 and leaves the finished runs complete on disk', async () => {
     const long = SCENARIOS.passes.replace('name: passes', 'name: long').replace('600ms', '100000s');

@@ -1,5 +1,5 @@
 import { spawn, type ChildProcessWithoutNullStreams } from 'node:child_process';
-import { existsSync, readFileSync, writeFileSync } from 'node:fs';
+import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 
@@ -130,10 +130,11 @@ describe('Ctrl-C during a blocking computation', () => {
   });
 });
 
-describe('an unwritable output folder', () => {
+describe('a run folder that cannot be written', () => {
   it('does not prevent any verdict', async () => {
     const closed = new Workshop();
-    closed.write('.splitbrain', 'a file where the folder should be');
+    mkdirSync(closed.path('.splitbrain/runs'), { recursive: true });
+    closed.write('.splitbrain/runs/showcase', 'a file where the folder should be');
     const { code, stdout, stderr } = await closed.cli(['run', 'showcase', 'leader-killed']);
     closed.remove();
     expect(stdout).toContain('2 passed, 0 failed, 0 inconclusive');

@@ -31,6 +31,7 @@ import {
   selectScenarios,
 } from '../inputs/find-scenarios.ts';
 import { print, printLines, getStdoutStyle, printStderr } from '../io/output.ts';
+import { checkRunsFolder } from '../io/output-path.ts';
 import { ProgressPrinter } from '../io/progress.ts';
 import { withDefaultScenarios } from '../inputs/default-scenarios.ts';
 import { printComparison } from '../runs/print-comparison.ts';
@@ -58,6 +59,7 @@ export async function run(names: readonly string[], options: RunCommandOptions):
   // Read every file first, so that mistakes are reported immediately.
   const { read: scenarios, codes } = await readScenarios(names, options);
   if (scenarios.length === 0) return Math.max(...codes);
+  checkRunsFolder();
   for (const scenario of scenarios) printWarnings(scenario);
   const signals = catchSignals();
   const progress = new ProgressPrinter(

@@ -1,7 +1,7 @@
 import { join, parse } from 'node:path';
 
 import { findSubstituteFolder, outputPath } from '../../report/index.ts';
-import { isInput } from '../../util/index.ts';
+import { checkOutputFolder, isInput, isNoFiles, OWN_FILE } from '../../util/index.ts';
 import { printStderr } from './output.ts';
 
 let announced: string | undefined;
@@ -23,4 +23,11 @@ export function prepareOutputPath(...names: readonly string[]): string {
   for (let number = 2; ext !== '' && isInput(free); number += 1)
     free = join(dir, `${name}-${number}${ext}`);
   return free;
+}
+
+/** @throws OutputError if the command could not save its runs. */
+export function checkRunsFolder(): void {
+  if (isNoFiles()) return;
+  const fix = 'Choose another working directory, or pass --no-files';
+  checkOutputFolder(outputPath('runs'), { ...OWN_FILE, fix });
 }

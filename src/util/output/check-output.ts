@@ -137,7 +137,8 @@ function refuseOnError(path: string, kind: OutputKind, check: () => void): void 
   }
 }
 
-function refuse(path: string, { flag }: OutputKind, cause: string): never {
-  const fix = flag === undefined ? 'Choose another path' : `Pass another path to ${flag}`;
+function refuse(path: string, kind: OutputKind, cause: string): never {
+  const { flag, fix: ownFix = 'Choose another path' } = kind;
+  const fix = flag === undefined ? ownFix : `Pass another path to ${flag}`;
   throw new OutputError(path, `${cause}. ${fix}`, true);
 }

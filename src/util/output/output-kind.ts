@@ -6,6 +6,8 @@ export interface OutputKind {
   readonly start: RegExp;
   /** The option that chooses another path. */
   readonly flag?: string;
+  /** The advice for a path that no option chooses. */
+  readonly fix?: string;
 }
 
 /** The files that nobody asked for, in `.splitbrain`. Their names are ours, whatever they contain. */
