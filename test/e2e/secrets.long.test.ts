@@ -2,7 +2,7 @@ import { mkdirSync, readdirSync, readFileSync, rmSync, symlinkSync } from 'node:
 import { join } from 'node:path';
 import { gunzipSync, inflateRawSync } from 'node:zlib';
 
-import { afterAll, beforeAll, expect, it } from 'vitest';
+import { afterAll, beforeAll, expect, it, onTestFinished } from 'vitest';
 
 import { writeFiles } from '../services/project/inspect/project-folder.ts';
 import { Workshop } from './cli.ts';
@@ -164,6 +164,10 @@ it('masks the secrets of files, the shell, a module and Compose, and the saved r
   for (const name of ['junit.xml', 'result.json', 'report.html', 'trace.jsonl'])
     expect(readOutput(name)).toContain('/rooms/***');
   expect(readOutput('trace.jsonl')).toContain('starting without postgres');
+  // The bug may only be gone because the secret is.
+  shop.write('server.cjs', SERVER.replace('throw new Error', 'console.log'));
+  onTestFinished(() => void shop.write('server.cjs', SERVER));
+  runSteps([['corpus verify --effort 1', 2, /lack a secret.*PASSED_TOKEN/s, other]]);
 });
 
 it('copies a services file with references to its secrets', () => {

@@ -74,10 +74,12 @@ function listFileEntrances(name: string, file: string): Record<string, () => Pro
 
 describe.each(['NODES', 'PROTOCOLS', 'ADAPTERS', 'SERVICES'])('%s', (kind) => {
   it.each(Object.keys(subjects[kind]))('%s', async (name) => {
-    const { outcome, open } = subjects[kind][name][1];
+    const { outcome, open, isDecidedAfterBody } = subjects[kind][name][1];
     let reference;
     for (const [entrance, enter] of Object.entries(listEntrances(kind, name))) {
       const answer = await enter();
+      // The run that confirms a missed bound calls the body again, once that has returned.
+      if (isDecidedAfterBody && entrance === 'simTest()') delete answer.verdicts;
       reference ??= answer.verdicts;
       const isUnsaved = entrance.includes('corpus') && outcome !== 'failed';
       expect.soft(answer, entrance).toEqual({

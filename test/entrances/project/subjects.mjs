@@ -16,7 +16,30 @@ const withNodes = (store, options, names) => ({
   ...options,
 });
 
+/** One node sends at these times over a link that loses almost everything. The bound ends at 3 s. */
+const withLoss = (...timesMs) => ({
+  nodes: {
+    sender: (env) => ({
+      onStart: () => timesMs.forEach((ms) => env.setTimer(`at ${ms}`, 1000 * ms)),
+      onTimer: () => env.send(1, { type: 'news' }),
+      onMessage() {},
+    }),
+    receiver: () => ({
+      onMessage() {
+        this.isTold = true;
+      },
+    }),
+  },
+  network: { loss: '99.9%' },
+  eventually: { told: (sim) => sim.nodes('receiver')[0].isTold === true },
+  liveness: '2s',
+});
+const UNTOLD = { outcome: 'failed', open: { told: 'violated' } };
+
 export const NODES = {
+  'lossy-retries': [withLoss(2000, 4000), PASSES],
+  'lossy-no-retry': [withLoss(2000), UNTOLD],
+  'lossy-too-slow': [withLoss(4000), { ...UNTOLD, isDecidedAfterBody: true }],
   correct: [withNodes(Store), PASSES],
   forgets: [withNodes(ForgetfulStore), STALE],
   'forgets-always': [withNodes(ForgetfulStore, { always: RULE }), STALE],
