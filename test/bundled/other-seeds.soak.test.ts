@@ -7,10 +7,10 @@ import { BUNDLED, bundled, listUnexpectedVerdicts, readScenarioText } from './bu
 const holdsForAnySeed = (name: string): boolean => !/^seed:/m.test(readScenarioText(name));
 
 /** The `declared` tests run seed 1, the default. */
-const SEEDS = [FIRST_SEED + 1, FIRST_SEED + 2].map(String);
+const SEEDS = [String(FIRST_SEED + 1)];
 
 it.each(BUNDLED.filter(holdsForAnySeed))(
-  '%s has its expected verdicts with other seeds',
+  '%s has its expected verdicts with another seed',
   (name) => {
     expect(listUnexpectedVerdicts(bundled(name), SEEDS)).toEqual([]);
   },

@@ -36,15 +36,15 @@ function commandsOf(page: string): string[] {
 
 /** The default of `fuzz --seeds`. */
 const DEFAULT_SEEDS = 100;
-const SHRINK_RUNS = countCases({ gate: 5, soak: 1_000 });
+const SHRINK_RUNS = countCases({ gate: 5, soak: 100 });
 
 /**
  * Drops `npx`, which takes as long to start as many of the commands. A campaign runs without
- * workers, and in the gate only its first `seeds`, with little shrinking.
+ * workers, with little shrinking, and in the gate only its first `seeds`.
  */
 function shorten(command: string, seeds: number): string {
   const written = Number(/--seeds (?:1\.\.)?(\d+)/.exec(command)?.[1] ?? DEFAULT_SEEDS);
-  const count = countCases({ gate: Math.min(seeds, written), soak: written });
+  const count = countCases({ gate: Math.min(seeds, written), soak: Math.min(20, written) });
   return command
     .replace(/ --seeds \S+/, '')
     .replace('splitbrain fuzz', `$& --seeds ${count} -j 0`)

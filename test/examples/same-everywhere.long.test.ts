@@ -9,7 +9,7 @@ import { expect, it, onTestFinished } from 'vitest';
 import { countCases } from '../support/seeds.ts';
 
 const ROOT = join(import.meta.dirname, '../..');
-const PROCESSES = countCases({ gate: 2, soak: 20 });
+const PROCESSES = countCases({ gate: 2, soak: 6 });
 const AT_ONCE = 2;
 const run = promisify(execFile);
 

@@ -6,7 +6,7 @@ import { listScenarioFiles } from '../../src/search/index.ts';
 import { selectSlice } from '../support/seeds.ts';
 import { expectKeptChecks, expectSoundActions, OVER_LIMIT } from './sound-actions.ts';
 
-const FILES = selectSlice(listScenarioFiles(), 12);
+const FILES = selectSlice(listScenarioFiles(), 16);
 const VIOLATING = FILES.filter(({ file }) =>
   /^[^#\n]*: violated\b/m.test(readFileSync(file, 'utf8')),
 );

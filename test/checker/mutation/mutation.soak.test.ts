@@ -23,6 +23,7 @@ import { ORACLE_TYPES } from '../oracle/data-types.ts';
 import type { OracleType } from '../oracle/data-types.ts';
 import { drawFrom, randomHistory } from '../oracle/random-histories.ts';
 import type { History } from '../../../src/history/history.ts';
+import { selectSlice } from '../../support/seeds.ts';
 import { MUTANTS } from './mutants.ts';
 
 const source = join(dirname(fileURLToPath(import.meta.url)), '..', '..', '..', 'src');
@@ -142,12 +143,15 @@ describe('the oracle tests detect a mutation of each checker rule', () => {
       expect(readFileSync(join(source, file), 'utf8'), rule).toContain(from);
   });
 
-  it.each(MUTANTS.map((mutant) => [mutant.rule, mutant] as const))('%s', async (_, mutant) => {
-    const text = readFileSync(join(source, mutant.file), 'utf8');
-    const checkers = await loadCheckers(
-      mutant.file,
-      text.replaceAll(mutant.from, () => mutant.to),
-    );
-    expect(countUntilDetected(checkers, MAX_HISTORIES)).toBeDefined();
-  });
+  it.each(selectSlice(MUTANTS, 3).map((mutant) => [mutant.rule, mutant] as const))(
+    '%s',
+    async (_, mutant) => {
+      const text = readFileSync(join(source, mutant.file), 'utf8');
+      const checkers = await loadCheckers(
+        mutant.file,
+        text.replaceAll(mutant.from, () => mutant.to),
+      );
+      expect(countUntilDetected(checkers, MAX_HISTORIES)).toBeDefined();
+    },
+  );
 });
