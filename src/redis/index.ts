@@ -22,6 +22,7 @@ export { AppendOnlyFile, FILE as AOF_FILE, type AofMode } from './persistence/ap
 export { FILE as SNAPSHOT_FILE, Snapshots } from './persistence/snapshots.ts';
 export {
   FILE_FAILING,
+  OUT_OF_MEMORY,
   NOT_INTEGER,
   SNAPSHOT_FAILING,
   SYNTAX,

@@ -2,6 +2,7 @@ import {
   FILE_FAILING,
   isError,
   isNoScript,
+  OUT_OF_MEMORY,
   type RedisRequest,
   type Reply,
 } from '../../../redis/index.ts';
@@ -24,6 +25,8 @@ export interface KeySpan {
 interface Blockage extends KeySpan {
   readonly server: NodeId;
   readonly cause: Exemption;
+  /** No grant can do without this server, because it has the only token counter. */
+  readonly isVital?: boolean;
 }
 
 interface Release {
@@ -51,7 +54,7 @@ interface Attempts {
 
 /**
  * Explains a missed liveness bound by what the bound does not allow for: keys whose release the links
- * lost or reordered, keys on a server whose clock fell behind, and servers whose fsync failed.
+ * lost or reordered, keys that fill or lock a server whose clock fell behind, and servers whose fsync failed.
  */
 export class Blocking implements MessageObserver {
   readonly #context: MonitorContext<RedlockConfig>;
@@ -60,6 +63,8 @@ export class Blocking implements MessageObserver {
   readonly #releases = new Map<string, (Release | undefined)[]>();
   /** The times of each server's first and last MISCONF reply. */
   readonly #refusals = new Map<NodeId, { readonly fromUs: number; untilUs: number }>();
+  /** The time of each server's last OOM reply. */
+  readonly #lastFullUs = new Map<NodeId, number>();
   readonly #queues = new Map<string, { joinedUs: Map<string, number>; readonly heads: Entry[] }>();
 
   constructor(context: MonitorContext<RedlockConfig>, attempts: Attempts) {
@@ -86,8 +91,10 @@ export class Blocking implements MessageObserver {
 
   replySent(server: NodeId, command: readonly string[], reply: Reply): void {
     if (isNoScript(reply)) this.#findRelease(server, command)?.arrivalsUs.pop();
-    if (!isError(reply) || !reply.error.includes(FILE_FAILING.error)) return;
+    if (!isError(reply)) return;
     const nowUs = this.#context.nowUs();
+    if (reply.error.includes(OUT_OF_MEMORY.error)) this.#lastFullUs.set(server, nowUs);
+    if (!reply.error.includes(FILE_FAILING.error)) return;
     getOrCreate(this.#refusals, server, () => ({ fromUs: nowUs, untilUs: nowUs })).untilUs = nowUs;
   }
 
@@ -125,14 +132,18 @@ export class Blocking implements MessageObserver {
   explain(
     { boundUs, clients, unhealed }: MissedBound,
     copies: readonly StoredCopy[],
+    measureClockLossUs: (server: NodeId) => number,
   ): Exemption | null {
-    const { config, nameOf, nowUs } = this.#context;
+    const { config, nameOf, nowUs, servers } = this.#context;
     const allKeys = clients.flatMap((one) =>
       this.#attempts.listWaits(one).flatMap(({ keys }) => keys),
     );
+    const keys = [...new Set(allKeys)];
+    const slow = servers.filter((server) => measureClockLossUs(server) > boundUs / 2);
     const blockages = [
       ...this.#listBlockages(copies),
-      ...this.#blameFsyncs([...new Set(allKeys)]),
+      ...this.#blameFsyncs(keys),
+      ...slow.flatMap((server) => this.#blameMemory(server, keys, copies)),
     ].filter(({ server }) => !unhealed.includes(server));
     const spare = config.nodes - getQuorum(config.nodes) - unhealed.length;
     const reasons = clients.map((client) => {
@@ -147,8 +158,8 @@ export class Blocking implements MessageObserver {
         );
       const deniedUs = denials.reduce((sum, { fromUs, untilUs }) => sum + untilUs - fromUs, 0);
       if (deniedUs <= Math.max(config.ttlUs, boundUs / 2)) return null;
-      const { keys, cause } = denials.at(-1)!;
-      const reason = `${nameOf(client)} was denied a quorum for lock ${keys[0]!} for ${formatMs(deniedUs)}, with a ttl of ${formatMs(config.ttlUs)}: ${cause.reason}`;
+      const { keys: denied, cause } = denials.at(-1)!;
+      const reason = `${nameOf(client)} was denied a quorum for lock ${denied[0]!} for ${formatMs(deniedUs)}, with a ttl of ${formatMs(config.ttlUs)}: ${cause.reason}`;
       return { ...cause, reason };
     });
     return reasons.includes(null) ? null : (reasons[0] ?? null);
@@ -179,6 +190,19 @@ export class Blocking implements MessageObserver {
       const reason = `${nameOf(server)} has refused writes since ${formatMs(span.fromUs)}, because Redis does not retry a failed fsync until it is restarted`;
       return faults.length === 0 ? [] : { ...span, server, keys, cause: { reason, faults } };
     });
+  }
+
+  /** After a clock has fallen behind, the expiring keys of another application stay in memory. */
+  #blameMemory(server: NodeId, keys: readonly string[], copies: readonly StoredCopy[]): Blockage[] {
+    const { config, nameOf, injected, servers } = this.#context;
+    const untilUs = this.#lastFullUs.get(server);
+    if (untilUs === undefined || (config.redis.neighbour?.ttlUs ?? 0) === 0) return [];
+    const stored = copies.filter((copy) => copy.server === server).map((copy) => copy.fromUs);
+    const fromUs = Math.max(0, ...stored);
+    const faults = injected?.list({ traits: ['changes-clock'], nodes: [server], sinceUs: 0 });
+    const reason = `${nameOf(server)} is out of memory, because its clock fell behind and the keys of another application did not expire`;
+    const isVital = config.fence === 'single-node-incr' && server === servers[0];
+    return [{ server, keys, fromUs, untilUs, isVital, cause: { reason, faults } }];
   }
 
   /** Nothing explains an entry that outlives the arrival of its release, or its own timeout. */
@@ -221,7 +245,7 @@ function listDenials(wait: KeySpan, all: readonly Blockage[], spare: number): Bl
     const fromUs = timesUs[index]!;
     const active = blockages.filter((one) => one.fromUs <= fromUs && untilUs <= one.untilUs);
     const causes = [...new Map(active.map(({ server, cause }) => [server, cause])).values()];
-    if (causes.length <= spare) return [];
+    if (causes.length <= spare && !active.some(({ isVital }) => isVital === true)) return [];
     const cause = {
       reason: causes.map(({ reason }) => reason).join('; '),
       faults: causes.flatMap(({ faults = [] }) => faults),

@@ -617,7 +617,9 @@ export class RedlockMonitor implements RedisObserver {
   explainLiveness(missed: MissedBound): Exemption | null {
     const isStored = (node: NodeId, value: string): boolean =>
       this.#keysOf(value).some((key) => this.#keyLifetimes.holdsValue(node, key, value));
-    return this.#blocking.explain(missed, this.assumptions.listCopies(isStored));
+    return this.#blocking.explain(missed, this.assumptions.listCopies(isStored), (node) =>
+      this.assumptions.measureLossUs(node),
+    );
   }
 
   /** A client waits from the start of an attempt until it gets the lock or starts another. */
