@@ -22,6 +22,8 @@ export class BoundConfirmation {
   readonly #givenRelief: Relief | undefined;
   /** If a server can serve one reader, each reader has left it less than one bound of work. */
   #backlogBounds = 0;
+  /** Whether a server had a queue when the current bound began. */
+  #wasBusy = false;
 
   constructor(world: World, operations: FinalOperations, relief: Relief | undefined) {
     this.#world = world;
@@ -43,7 +45,7 @@ export class BoundConfirmation {
     const before = world.missedBound?.relief ?? { stopsLoss: false, limitsReaders: false };
     const relief = {
       stopsLoss: world.scenario.mayLose === true,
-      limitsReaders: before.limitsReaders || this.#operations.mayOverload,
+      limitsReaders: this.#operations.mayOverload,
     };
     const isNewOverload = relief.limitsReaders && !before.limitsReaders;
     const isSecondRun = this.#givenRelief !== undefined;
@@ -53,19 +55,17 @@ export class BoundConfirmation {
     if (violations.length === 0) return false;
     world.missedBound = { violations: world.missedBound?.violations ?? violations, relief };
     if (isSecondRun) return false;
-    if (isNewOverload) this.#backlogBounds = this.#operations.waiting.size;
+    if (isNewOverload) this.#backlogBounds = world.readers.length;
+    this.#wasBusy = this.#operations.isServerBusy;
     this.#apply(relief);
     return true;
   }
 
-  /** A server may still have a queue of the attempts that their clients have given up. */
   #isWorkingOffReads(): boolean {
-    const { servers, disks, stations } = this.#world;
     this.#backlogBounds -= 1;
-    return (
-      this.#backlogBounds > 0 &&
-      servers.some((node) => disks.isSyncing(node) || (stations.get(node)?.waiting ?? 0) > 0)
-    );
+    const mayGoOn = this.#wasBusy && this.#backlogBounds >= 0;
+    this.#wasBusy = this.#operations.isServerBusy;
+    return mayGoOn;
   }
 
   #apply({ stopsLoss, limitsReaders }: Relief): void {

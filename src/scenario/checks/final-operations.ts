@@ -42,10 +42,16 @@ export class FinalOperations {
   readonly #deadline: Deadline;
   readonly #values = new Map<string, unknown>();
   #source: OperationSource | null = null;
+  /** Whether so many clients have read at once that they may have overloaded a server. */
+  mayOverload = false;
   #openReads = 0;
   /** The reads that wait for their turn, oldest first. Null while all clients read at once. */
   #heldReads: (() => void)[] | null = null;
   #isTurnScheduled = false;
+  #isDraining = false;
+  /** The times at which the reads in pairs succeeded. */
+  readonly #servedUs: number[] = [];
+  #fastestReadUs = Infinity;
 
   constructor(world: World, deadline: Deadline) {
     this.#world = world;
@@ -89,13 +95,32 @@ export class FinalOperations {
     };
   }
 
-  /** Whether so many clients are reading that they may overload a server. */
-  get mayOverload(): boolean {
-    return this.#openReads > RELIEVED_READERS;
+  /** Whether a server has a queue, which may hold attempts that their clients have given up. */
+  get isServerBusy(): boolean {
+    const { servers, disks, stations } = this.#world;
+    return servers.some((node) => disks.isSyncing(node) || (stations.get(node)?.waiting ?? 0) > 0);
   }
 
+  /** The first pair waits until the servers have worked off the earlier reads. */
   limitReaders(): void {
-    this.#heldReads ??= [];
+    if (this.#heldReads !== null) return;
+    this.#heldReads = [];
+    this.#isDraining = this.mayOverload;
+  }
+
+  /**
+   * Returns the time that the reads in pairs since `fromUs` would have taken without any waiting. It
+   * depends on the number of clients, so it does not count against the bound.
+   */
+  measureOwnTimeUs(fromUs: number): number {
+    const count = this.#servedUs.filter((us) => us > fromUs).length;
+    return count === 0 ? 0 : count * this.#fastestReadUs;
+  }
+
+  #noteServed(startUs: number): void {
+    const { nowUs } = this.#world.simulation;
+    this.#servedUs.push(nowUs);
+    this.#fastestReadUs = Math.min(this.#fastestReadUs, nowUs - startUs);
   }
 
   #readInTurn(
@@ -106,8 +131,10 @@ export class FinalOperations {
     const start = (): void => {
       const startUs = this.#world.simulation.nowUs;
       this.#openReads += 1;
+      this.mayOverload ||= this.#openReads > RELIEVED_READERS;
       this.#submitRead(driver, key, (outcome) => {
         this.#openReads -= 1;
+        if (outcome.type === 'ok' && this.#heldReads !== null) this.#noteServed(startUs);
         then(outcome, startUs);
         this.#scheduleTurn();
       });
@@ -123,8 +150,9 @@ export class FinalOperations {
     if (held === null || held.length === 0 || this.#openReads > 0 || this.#isTurnScheduled) return;
     const { simulation } = this.#world;
     this.#isTurnScheduled = true;
-    simulation.control(simulation.nowUs, 'final read', () => {
-      for (const start of held.splice(0, RELIEVED_READERS)) start();
+    simulation.control(simulation.nowUs + (this.#isDraining ? BACKOFF_US : 0), 'final read', () => {
+      this.#isDraining &&= this.isServerBusy;
+      if (!this.#isDraining) for (const start of held.splice(0, RELIEVED_READERS)) start();
       this.#isTurnScheduled = false;
       this.#scheduleTurn();
     });

@@ -105,7 +105,7 @@ function reportServed(
 
 function describeBadLuck({ stopsLoss, limitsReaders }: Relief): string {
   const causes = [stopsLoss && 'lost messages', limitsReaders && 'the load of the final reads'];
-  return `a bound was missed only because of ${causes.filter(Boolean).join(' or ')}`;
+  return `a bound was missed by bad luck, because of ${causes.filter(Boolean).join(' or ')}`;
 }
 
 function describeFailure(world: World, liveness: LivenessPhase, clients: string): Anomaly {

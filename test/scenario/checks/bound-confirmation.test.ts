@@ -75,11 +75,10 @@ describe('with background loss', () => {
   });
 });
 
-/** Sixteen clients read once the faults end, and give up on an attempt after 30 ms. */
-function read(createServer, keys = {}) {
+/** Sixteen clients read once the faults end. After 30 ms, they give up or ask again. */
+function runReaders(createServer, keys = {}, workload = {}, asksAgain = false) {
   const definition = {
-    checks: { model: 'kv' },
-    workload: { operations: ['read'] },
+    workload: { operations: ['read', 'write'], ...workload },
     nodes: {
       createServer,
       createClient: ({ env, complete }) => ({
@@ -91,19 +90,22 @@ function read(createServer, keys = {}) {
         onMessage(_from, { token }) {
           if (token !== this.token) return;
           env.cancelTimer('timeout');
+          this.token = null;
           complete(token, { type: 'ok', value: null });
         },
         onTimer() {
-          complete(this.token, { type: 'fail', error: 'timeout' });
+          if (asksAgain) this.perform(null, this.token);
+          else complete(this.token, { type: 'fail', error: 'timeout' });
         },
       }),
     },
   };
   const topology = { servers: 1, clients: 16 };
   const script = [{ at: '1ms', client: 'c1', do: 'read' }];
-  const result = run(definition, { topology, network: { latency: '1ms' }, script, ...keys });
-  return listVerdicts(result).liveness;
+  return run(definition, { topology, network: { latency: '1ms' }, script, ...keys });
 }
+
+const read = (createServer, keys = {}) => listVerdicts(runReaders(createServer, keys)).liveness;
 
 describe('with many final reads', () => {
   const respond = ({ env }) => ({
@@ -113,6 +115,21 @@ describe('with many final reads', () => {
 
   it('passes a server that they overload', () => {
     expect(read(respond, takes('8ms'))).toBe('holds');
+  });
+
+  it('passes a server that needs longer than the bound for all of them', () => {
+    expect(read(respond, takes('13ms'))).toBe('holds');
+  });
+
+  it('passes a server that still works off their retries at the final writes', () => {
+    const writes = { createFinalWrite: ({ generate }) => generate(['write']) };
+    const keys = {
+      topology: { servers: 1, clients: 12 },
+      liveness: { within: '200ms', check: 'full' },
+    };
+    const { world, properties } = runReaders(respond, { ...takes('13ms'), ...keys }, writes, true);
+    expect(world.missedBound.violations).toMatchObject([{ anomaly: { kind: 'no new write' } }]);
+    expect(listVerdicts({ properties }).liveness).toBe('holds');
   });
 
   it('fails a busy server that cannot serve two readers either', () => {
