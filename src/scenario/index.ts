@@ -238,7 +238,7 @@ export {
 export {
   describeSecretChange,
   fingerprintSecrets,
-  listMissingSecrets,
+  listChangedSecrets,
 } from './run/secret-changes.ts';
 export { registerVariables, switchVariables, type HostVariables } from './run/host-variables.ts';
 export {

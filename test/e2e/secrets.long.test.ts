@@ -164,10 +164,11 @@ it('masks the secrets of files, the shell, a module and Compose, and the saved r
   for (const name of ['junit.xml', 'result.json', 'report.html', 'trace.jsonl'])
     expect(readOutput(name)).toContain('/rooms/***');
   expect(readOutput('trace.jsonl')).toContain('starting without postgres');
-  // The bug may only be gone because the secret is.
+  // The bug may only be gone because the secret is another one.
+  const rotated = { RENAMED_TOKEN: 'zqxw-other' };
   shop.write('server.cjs', SERVER.replace('throw new Error', 'console.log'));
   onTestFinished(() => void shop.write('server.cjs', SERVER));
-  runSteps([['corpus verify --effort 1', 2, /lack a secret.*PASSED_TOKEN/s, other]]);
+  runSteps([['corpus verify --effort 1', 2, /lack a secret.*RENAMED_TOKEN/s, rotated]]);
 });
 
 it('copies a services file with references to its secrets', () => {

@@ -19,11 +19,15 @@ export function fingerprintSecrets({ variables = [] }: RunSubject): SecretFinger
   );
 }
 
-export function listMissingSecrets(
+/** Lists the keys of the recorded secrets that are missing or different now. */
+export function listChangedSecrets(
   recorded: SecretFingerprints = {},
   current: SecretFingerprints = {},
 ): string[] {
-  return Object.keys(recorded).filter((key) => key.startsWith('$') && !(key in current));
+  return Object.keys(recorded).filter(
+    (key) =>
+      key.startsWith('$') && !recorded[key]!.split(' ').every((one) => current[key]?.includes(one)),
+  );
 }
 
 /** Returns sentences that name each missing or different secret and the fix, or null. */
@@ -31,11 +35,8 @@ export function describeSecretChange(
   recorded: SecretFingerprints = {},
   current: SecretFingerprints = {},
 ): string | null {
-  const missing = listMissingSecrets(recorded, current);
-  const changes = Object.entries(recorded).flatMap(([key, fingerprints]) => {
-    if (!key.startsWith('$') || fingerprints.split(' ').every((one) => current[key]?.includes(one)))
-      return [];
-    const change = missing.includes(key) ? 'missing' : 'different from the recorded run';
+  const changes = listChangedSecrets(recorded, current).map((key) => {
+    const change = key in current ? 'different from the recorded run' : 'missing';
     return `The secret ${key.slice(1)} is ${change}.`;
   });
   if (changes.length === 0) return null;

@@ -122,7 +122,7 @@ function toHex(code: number, digits: number): string {
   return code.toString(16).padStart(digits, '0');
 }
 
-/** Returns a secret in hexadecimal, and as it appears at each position of a text in base64. */
+/** Returns a secret as its bytes are printed, and as it appears at each position of a text in base64. */
 export function listEncodedForms(secret: string): string[] {
   const bytes = [...encode(secret)];
   const binary = bytes.map((byte) => String.fromCharCode(byte)).join('');
@@ -134,9 +134,12 @@ export function listEncodedForms(secret: string): string[] {
     ),
   );
   const base64Url = base64.map((text) => text.replaceAll('+', '-').replaceAll('/', '_'));
-  const hex = bytes.map((byte) => toHex(byte, 2)).join('');
+  const hex = bytes.map((byte) => toHex(byte, 2));
+  // This is how `console.log` and `JSON.stringify` show a Buffer or a Uint8Array.
+  const lists =
+    bytes.length < MIN_ENCODED_LENGTH ? [] : [hex.join(' '), bytes.join(','), bytes.join(', ')];
   // Digits alone could be a number in JSON.
-  return [...base64, ...base64Url, hex].filter(
+  return [...base64, ...base64Url, hex.join(''), ...lists].filter(
     (form) => form.length >= MIN_ENCODED_LENGTH && !/^\d{1,19}$/.test(form),
   );
 }

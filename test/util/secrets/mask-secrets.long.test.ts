@@ -97,6 +97,8 @@ describe('the forms of a secret', () => {
     ['a log line', (text) => inspect(text).slice(1, -1)],
     ['lower case', (text) => text.toLowerCase()],
     ['wrapped text', (text) => text.replace(' ', '\n    ')],
+    ['a logged Buffer', (text) => inspect(Buffer.from(text)).slice('<Buffer '.length, -1)],
+    ['a Buffer in JSON', (text) => [...Buffer.from(text)].join()],
     ['hexadecimal', (text) => Buffer.from(text).toString('hex')],
   ])('is masked in %s', (_, encode) => {
     expect(mask({ SECRET: secret }, `"${encode(secret)}"`)).toBe('"***"');
