@@ -182,9 +182,10 @@ export default defineConfig(
   },
   {
     files: ['src/{util,search,report,cli,api,services/testing}/**/*.ts'],
-    // The writer itself, a lock that needs hard links, and a folder that must be private.
+    // The writer itself, the recorder of reads, a lock that needs hard links, and a private folder.
     ignores: [
       'src/util/output/**',
+      'src/search/pool/imported-files.ts',
       'src/search/campaign/state-lock.ts',
       'src/report/output-folder.ts',
     ],

@@ -153,3 +153,4 @@ export { getRequestFailure, tagRequestFailure, type RequestFailure } from './req
 export { toOneLine, cutToLine } from './text/one-line.ts';
 export { formatWithVariables, quoteShellArgument } from './text/shell.ts';
 export { parseFramePlace } from './frame-place.ts';
+export { addSeal } from './output/seal.ts';

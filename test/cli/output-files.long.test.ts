@@ -36,6 +36,7 @@ beforeAll(async () => {
   for (const page of ['index.html', 'result.html']) shop.write(page, '<!doctype html><p>mine');
   shop.write('result.json', (await cli(`${FUZZ} --json --jsonl events.jsonl`)).stdout);
   await cli(`${SHRINK} -o shrunk/small.yaml`);
+  shop.write('edited.yaml', read('shrunk/small.yaml').replace('title: ', 'title: Mine, '));
   await cli('corpus add shrunk/small.yaml --name entry');
 });
 afterAll(() => {
@@ -61,6 +62,7 @@ it.each([
   [`${SHRINK} -o corpus/entry.yaml`, 'corpus/entry.yaml'],
   ['shrink shrunk/small.yaml -o ./shrunk/small.yaml', 'shrunk/small.yaml'],
   ['shrink shrunk -o shrunk/small.yaml', 'shrunk/small.yaml'],
+  [`${SHRINK} -o edited.yaml`, 'edited.yaml'],
   ['explore sound.yaml -o mine.yaml', 'mine.yaml'],
   ['mutants raft --state mine.jsonl', 'mine.jsonl'],
   ['mutants raft --docs mine.yaml', 'mine.yaml'],
@@ -153,4 +155,9 @@ describe('--no-files', () => {
     expect((await cli(`${FUZZ} --no-files --junit named.xml --state named.jsonl`)).code).toBe(0);
     expect([read('named.xml'), read('named.jsonl')]).not.toContain('');
   });
+});
+
+it('does not take the next option for a missing file name', async () => {
+  expect(await cli(`${FUZZ} --junit --json`)).toMatchObject({ code: 64, stdout: '' });
+  expect(list(shop)).not.toContain('--json');
 });

@@ -27,14 +27,16 @@ export const HTML_REPORT: OutputKind = {
 export const EXPORTED_PAGE: OutputKind = { ...HTML_REPORT, flag: '--export' };
 
 export const SHRUNK_SCENARIO: OutputKind = {
-  name: 'a scenario that `shrink` wrote',
+  name: 'an unedited scenario that `shrink -o` wrote',
+  isSealed: true,
   // A corpus entry keeps the comment, but has no `origin`.
   start: /^# (?:The smallest run found|An experiment) that fails with: [^]*\norigin:/,
   flag: '-o',
 };
 
 export const COUNTEREXAMPLE: OutputKind = {
-  name: 'a scenario that `explore` wrote',
+  name: 'an unedited scenario that `explore -o` wrote',
+  isSealed: true,
   start: /^# Violates .* steps\.\n(?:#.*\n)*# Found by exploring every order of steps /,
   flag: '-o',
 };

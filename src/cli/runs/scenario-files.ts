@@ -8,7 +8,7 @@ import {
 } from '../../search/index.ts';
 import { hasServices, markSelfContained } from '../../scenario/index.ts';
 import { toSafeFileName } from '../../report/index.ts';
-import { maskYaml, OWN_FILE, writeOutput, type OutputKind } from '../../util/index.ts';
+import { addSeal, maskYaml, OWN_FILE, writeOutput, type OutputKind } from '../../util/index.ts';
 import { prepareOutputPath } from '../io/output-path.ts';
 
 /** Writes a generated scenario and returns the file's path. */
@@ -32,5 +32,6 @@ export function writeScenarioFile(
 
 /** A copy of the user's services has references to its secrets, because a mask would change their runs. */
 export function writeScenarioText(file: string, text: string, kind: OutputKind = OWN_FILE): void {
-  writeOutput(file, kind, hasServices(text) ? text : maskYaml(text), { mask: false });
+  const masked = hasServices(text) ? text : maskYaml(text);
+  writeOutput(file, kind, kind.isSealed === true ? addSeal(masked) : masked, { mask: false });
 }

@@ -18,6 +18,7 @@ import { describeFileError, isSystemError } from './file-error.ts';
 import { OutputError, type OutputKind } from './output-kind.ts';
 import { findStandardStream, isSameFile, isStream, resolveTarget } from './output-target.ts';
 import { createTemporaryName } from './replace-file.ts';
+import { hasIntactSeal } from './seal.ts';
 
 export interface Output {
   readonly path: string;
@@ -67,6 +68,12 @@ function overlaps(one: string, other: string): boolean {
 export function checkOutput(path: string, kind: OutputKind): void {
   if (findStandardStream(path) !== null) return;
   if (path === '') refuse('""', kind, 'the path is empty');
+  if (/^--?[a-z]/i.test(path))
+    refuse(
+      path,
+      kind,
+      `it looks like an option, so the file name may be missing (or write ./${path})`,
+    );
   refuseOnError(path, kind, () => {
     const stats = statSync(path, { throwIfNoEntry: false });
     if (stats?.isDirectory() === true || path.endsWith('/') || path.endsWith(sep))
@@ -93,10 +100,10 @@ export function checkOutputFolder(folder: string, kind: OutputKind): void {
   });
 }
 
-function isReplaceable(path: string, { start }: OutputKind): boolean {
+function isReplaceable(path: string, { start, isSealed = false }: OutputKind): boolean {
   if (!statSync(path).isFile()) return false;
   const text = readStart(path);
-  return text === '' || start.test(text);
+  return text === '' || (start.test(text) && (!isSealed || hasIntactSeal(text)));
 }
 
 function readStart(path: string): string {

@@ -4,6 +4,8 @@ export interface OutputKind {
   readonly name: string;
   /** Matches the start of such a file, including those of earlier releases. */
   readonly start: RegExp;
+  /** Whether it is YAML that ends with a checksum, and is only replaced while that is right. */
+  readonly isSealed?: boolean;
   /** The option that chooses another path. */
   readonly flag?: string;
   /** The advice for a path that no option chooses. */
