@@ -15,7 +15,7 @@ export function checkAgreement(
   witness: WitnessVerdict | null,
   checker: CheckResult | null,
 ): CheckResult | null {
-  if (witness === null || checker === null) return null;
+  if (witness === null || witness.verdict === 'open' || checker === null) return null;
   const hasVerdict =
     checker.notJudged === undefined && ['holds', 'violated'].includes(checker.verdict);
   if (!hasVerdict) return null;

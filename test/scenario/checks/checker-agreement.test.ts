@@ -17,9 +17,6 @@ describe('cross-checking the witness and the history checker', () => {
   it.each([
     [proved, 'holds'],
     [refuted, 'violated'],
-    // The log's order is only one of many, so a response that does not fit it refutes nothing.
-    [open, 'holds'],
-    [open, 'violated'],
   ] as const)('witness %j does not contradict the verdict %s', (witness, verdict) => {
     expect(checkAgreement(witness, { verdict })).toMatchObject({ verdict: 'holds' });
   });
@@ -42,6 +39,9 @@ describe('cross-checking the witness and the history checker', () => {
 
   it.each([
     [null, { verdict: 'holds' }],
+    // The log's order is only one of many, so a response that does not fit it refutes nothing.
+    [open, { verdict: 'holds' }],
+    [open, { verdict: 'violated' }],
     [proved, null],
     [proved, { verdict: 'vacuous' }],
     [refuted, { verdict: 'inconclusive' }],

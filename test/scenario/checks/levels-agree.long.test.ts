@@ -83,8 +83,11 @@ describe('a run has the same verdicts as `check --consistency` on its stored his
   });
 });
 
-it('decides a long history of a suite, whose deletes make many reads ambiguous', () => {
-  const drawn = drawSuiteRun(readSuite('causal'), 13035642);
+it.each([
+  ['causal', 13035642, 'whose deletes make many reads ambiguous'],
+  ['2pc', 71004479, 'with 16 concurrent transfers'],
+])('decides the history of the suite %s at seed %d, %s', (name, seed) => {
+  const drawn = drawSuiteRun(readSuite(name), seed);
   const { properties } = runScenario(compileDocument(drawn), { seed: drawn.seed });
   expect(properties.filter(({ verdict }) => verdict !== 'holds')).toEqual([]);
 });

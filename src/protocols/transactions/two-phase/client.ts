@@ -10,9 +10,11 @@ import type {
 import { auditedAccounts, toRowChanges, findOwner } from '../common/bank.ts';
 import { OpenRequests } from '../common/watermarks.ts';
 import type { CommitConfig } from './config.ts';
+import type { LockOrder } from './lock-order.ts';
 import type { Begin, BeginReply, Read, ReadReply, Restarted } from './messages.ts';
 
 type Response = BeginReply | Restarted;
+type CommitClientContext = ClientContext<CommitConfig, { readonly order: LockOrder }>;
 
 /**
  * Bank client. `transfer` and `order` go to the coordinator and are retried with the same request
@@ -20,34 +22,38 @@ type Response = BeginReply | Restarted;
  * transaction.
  */
 export class CommitClient implements ClientProgram {
-  protected readonly context: ClientContext<CommitConfig>;
+  protected readonly context: CommitClientContext;
   #coordinator: NodeId | null = null;
   /** The latest known generation of the coordinator. */
   #generation = FIRST_GENERATION;
   readonly #open = new OpenRequests();
 
-  constructor(context: ClientContext<CommitConfig>) {
+  constructor(context: CommitClientContext) {
     this.context = context;
   }
 
   perform(operation: OperationRequest, token: number): void {
-    const { f, value } = operation;
     const key = operation.key ?? 'x';
-    const task = f === 'read' ? this.#read(key, token) : this.#transact(f, key, value, token);
+    const task =
+      operation.f === 'read'
+        ? this.#read(operation, key, token)
+        : this.#transact(operation, key, token);
     this.context.env.spawn(task);
   }
 
-  *#read(account: string, token: number): Task {
-    const { env, config } = this.context;
+  *#read(operation: OperationRequest, account: string, token: number): Task {
+    const { env, config, monitor } = this.context;
     const owner = findOwner(account, this.managers());
     const request: Read = { type: 'Read', account };
     const result = yield* callWithRetry<ReadReply>(env, owner, request, config);
+    if (result.ok) monitor?.order.onEffect(operation, result.message);
     const outcome: Outcome = result.ok ? { type: 'ok', value: result.message.amount } : NO_RESPONSE;
     this.context.complete(token, outcome);
   }
 
-  *#transact(f: string, key: string, value: unknown, token: number): Task {
-    const { env, config } = this.context;
+  *#transact(operation: OperationRequest, key: string, token: number): Task {
+    const { f, value } = operation;
+    const { env, config, monitor } = this.context;
     const reads = f === 'audit' ? auditedAccounts(key, value) : [];
     const changes = f === 'audit' ? [] : toRowChanges(f, key, value);
     if (changes === null) {
@@ -64,6 +70,7 @@ export class CommitClient implements ClientProgram {
     this.#open.tokens.add(token);
     while (reply === null && env.monotonicUs() < giveUpUs) {
       const [request, generation] = [this.requestId(token) + suffix, this.#generation];
+      monitor?.order.onRequest(request, operation);
       const begin: Begin = {
         type,
         request,

@@ -36,7 +36,16 @@ import { markTexts } from './mark-texts.ts';
  */
 export const search: ProtocolSearch = {
   monitorState: {
-    ignored: ['metrics', 'features', 'waits', 'config', '#config', '#context', '#damagedUs'],
+    ignored: [
+      'metrics',
+      'order',
+      'features',
+      'waits',
+      'config',
+      '#config',
+      '#context',
+      '#damagedUs',
+    ],
   },
 };
 
@@ -71,6 +80,7 @@ export const commit: ProtocolDefinition<CommitConfig, CommitMonitor> = definePro
     // A heuristic decision may apply only one side of a transfer.
     consistency: ({ heuristic }) => (heuristic === 'none' ? ['linearizable'] : []),
     invariants: [...invariants, noNeedlessWait],
+    witness: (monitor) => monitor.order.toWitness(),
     findExemption: excuseWith((monitor, _property, evidence) => monitor.explainDamage(evidence)),
     hasTestedAbort: (monitor) => monitor.hasTestedAbort(),
     listSkipped: (_config, monitor) => monitor.listUnchecked(),

@@ -19,6 +19,7 @@ import { Ghost } from './ghost.ts';
 import { OutcomeDamage } from './outcome-damage.ts';
 import { Ledger } from './ledger.ts';
 import { LockInvariants } from './lock-invariants.ts';
+import { LockOrder } from './lock-order.ts';
 import {
   isCreatedBy,
   type Ack,
@@ -46,6 +47,7 @@ export type CommitLog = ShadowLog<CoordinatorRecord> | ShadowLog<ParticipantReco
  */
 export class CommitMonitor implements CommitObserver {
   readonly metrics = new CostMeter();
+  readonly order = new LockOrder();
   readonly features: CommitFeatures;
   readonly waits: CommitWaits;
   readonly logs = new Map<NodeId, CommitLog>();
@@ -206,6 +208,7 @@ export class CommitMonitor implements CommitObserver {
     const ghost = this.ghosts.get(gid);
     if (ghost === undefined) return;
     ghost.getBranch(node).workAccepted = true;
+    this.order.onLocked(gid);
     ghost.visibleDamage = this.damage.sum();
   }
 
@@ -227,6 +230,7 @@ export class CommitMonitor implements CommitObserver {
     if (ghost.decision === null && outcome === 'commit') {
       this.metrics.committed += 1;
       this.features.committed(ghost);
+      this.order.onCommit(gid, ghost.request);
     }
     this.outcomes.decided(ghost, outcome);
   }
@@ -308,6 +312,7 @@ export class CommitMonitor implements CommitObserver {
     else if (type === 'OnePhase' && (this.ghosts.get(typed.gid)?.work.length ?? 0) > 1)
       this.#onOnePhase(from, typed);
     else if (type === 'Decision') this.#onDecision(from, to, typed);
+    else if (type === 'ReadReply') this.order.onLocked(message);
     else if (type === 'Ack') this.#onAck(from, typed);
     else if (type === 'BeginReply' && typed.outcome === 'commit') this.#audited(from, typed);
   }
