@@ -28,7 +28,7 @@ import { markTexts } from './mark-texts.ts';
 class PaxosClient extends CommitClient {
   readonly #groupSize: number;
 
-  constructor(context: ClientContext<PaxosConfig, CommitMonitor>) {
+  constructor(context: ClientContext<PaxosConfig, PaxosMonitor>) {
     super(context);
     this.#groupSize = groupSize(context.config);
   }
