@@ -4,7 +4,7 @@ import { compileScenario, PROTOCOLS, runScenario } from '../../../src/scenario/i
 import { excusedOf, violatedOf } from '../run-text.ts';
 
 /** Another application fills the memory of each server at 500 ms. */
-function run(config: object, faults: readonly object[]) {
+function run(config: object, faults: readonly object[], keys = {}) {
   const neighbour = { neighbourWrites: '500ms', neighbourValue: '4kb', neighbourTtl: '50ms' };
   const scenario = {
     protocol: 'redlock',
@@ -13,6 +13,7 @@ function run(config: object, faults: readonly object[]) {
     duration: '1200ms',
     script: [{ at: '1ms', client: 'c1', do: 'increment' }],
     faults,
+    ...keys,
   };
   const compiled = compileScenario(JSON.stringify(scenario), 'full.yaml', PROTOCOLS);
   const result = runScenario(compiled, { seed: '1' });
@@ -23,9 +24,15 @@ const setBack = (target: string) => [{ at: '501ms', kind: 'clock-step', target, 
 const ONE_COUNTER = { fence: 'single-node-incr' };
 
 it.each([
-  ['the clock of the only token counter set back', ONE_COUNTER, setBack('n1'), ['liveness'], []],
-  ['that of a spare server set back', ONE_COUNTER, setBack('n2'), [], []],
-  ['no clock set back', { ...ONE_COUNTER, neighbourTtl: '1h' }, [], [], ['liveness']],
-])('a memory that stays full, with %s', (_, config, faults, excused, violated) => {
-  expect(run(config, faults)).toEqual({ excused, violated });
+  ['the only token counter', ONE_COUNTER, setBack('n1'), ['liveness']],
+  ['a server that a quorum can spare', ONE_COUNTER, setBack('n2'), []],
+  ['every server', { neighbourTtl: '1h' }, [], ['liveness']],
+])('another application keeps %s out of memory', (_, config, faults, excused) => {
+  expect(run(config, faults)).toEqual({ excused, violated: [] });
+});
+
+it('a memory that is only full at times excuses no lock that stays taken', () => {
+  const config = { ttl: '1h', neighbourTtl: '1ms', activeExpiry: '10ms' };
+  const faults = [{ when: { mark: 'acquired' }, kind: 'kill', target: 'c1', for: '10ms' }];
+  expect(run(config, faults, { liveness: '3s' })).toEqual({ excused: [], violated: ['liveness'] });
 });

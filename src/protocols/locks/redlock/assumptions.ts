@@ -53,8 +53,6 @@ export class RedlockAssumptions {
   readonly #ttlUs: number;
   readonly #marginUs: number;
   readonly #clocks = new Map<NodeId, () => number>();
-  /** How far each clock was ahead of true time when its node first started. */
-  readonly #startOffsetsUs = new Map<NodeId, number>();
   /** Keyed by lock value, oldest first. A late duplicate can store a value again. */
   readonly #copies = new Map<string, Copy[]>();
 
@@ -68,13 +66,6 @@ export class RedlockAssumptions {
 
   registerClock(node: NodeId, readUs: () => number): void {
     this.#clocks.set(node, readUs);
-    getOrCreate(this.#startOffsetsUs, node, () => readUs() - this.#nowUs());
-  }
-
-  /** Returns the time that a node's clock has lost so far. */
-  measureLossUs(node: NodeId): number {
-    const { serverUs, trueUs } = this.#read(node, node);
-    return (this.#startOffsetsUs.get(node) ?? 0) - (serverUs - trueUs);
   }
 
   stored(server: NodeId, value: string, client: NodeId): void {

@@ -7,7 +7,7 @@ import {
   type Reply,
 } from '../../../redis/index.ts';
 import type { Message, NodeId } from '../../../sim/index.ts';
-import { getOrCreate } from '../../../util/index.ts';
+import { addToGroup, getOrCreate, omitUndefined } from '../../../util/index.ts';
 import type { MessageObserver, MissedBound, MonitorContext } from '../../kit/protocol.ts';
 import { HINDERS_MESSAGES, type Exemption } from '../../kit/exemption.ts';
 import { formatMs } from '../common/index.ts';
@@ -54,7 +54,8 @@ interface Attempts {
 
 /**
  * Explains a missed liveness bound by what the bound does not allow for: keys whose release the links
- * lost or reordered, keys that fill or lock a server whose clock fell behind, and servers whose fsync failed.
+ * lost or reordered, keys on a server whose clock fell behind, servers whose fsync failed, and
+ * servers whose memory another application has filled.
  */
 export class Blocking implements MessageObserver {
   readonly #context: MonitorContext<RedlockConfig>;
@@ -63,8 +64,8 @@ export class Blocking implements MessageObserver {
   readonly #releases = new Map<string, (Release | undefined)[]>();
   /** The times of each server's first and last MISCONF reply. */
   readonly #refusals = new Map<NodeId, { readonly fromUs: number; untilUs: number }>();
-  /** The time of each server's last OOM reply. */
-  readonly #lastFullUs = new Map<NodeId, number>();
+  /** The times of each server's OOM replies. */
+  readonly #fullUs = new Map<NodeId, number[]>();
   readonly #queues = new Map<string, { joinedUs: Map<string, number>; readonly heads: Entry[] }>();
 
   constructor(context: MonitorContext<RedlockConfig>, attempts: Attempts) {
@@ -93,7 +94,7 @@ export class Blocking implements MessageObserver {
     if (isNoScript(reply)) this.#findRelease(server, command)?.arrivalsUs.pop();
     if (!isError(reply)) return;
     const nowUs = this.#context.nowUs();
-    if (reply.error.includes(OUT_OF_MEMORY.error)) this.#lastFullUs.set(server, nowUs);
+    if (reply.error.includes(OUT_OF_MEMORY.error)) addToGroup(this.#fullUs, server, nowUs);
     if (!reply.error.includes(FILE_FAILING.error)) return;
     getOrCreate(this.#refusals, server, () => ({ fromUs: nowUs, untilUs: nowUs })).untilUs = nowUs;
   }
@@ -132,18 +133,14 @@ export class Blocking implements MessageObserver {
   explain(
     { boundUs, clients, unhealed }: MissedBound,
     copies: readonly StoredCopy[],
-    measureClockLossUs: (server: NodeId) => number,
   ): Exemption | null {
-    const { config, nameOf, nowUs, servers } = this.#context;
-    const allKeys = clients.flatMap((one) =>
-      this.#attempts.listWaits(one).flatMap(({ keys }) => keys),
-    );
-    const keys = [...new Set(allKeys)];
-    const slow = servers.filter((server) => measureClockLossUs(server) > boundUs / 2);
+    const { config, nameOf, nowUs } = this.#context;
+    const waits = clients.flatMap((one) => this.#attempts.listWaits(one));
+    const allKeys = waits.flatMap(({ keys }) => keys);
     const blockages = [
       ...this.#listBlockages(copies),
-      ...this.#blameFsyncs(keys),
-      ...slow.flatMap((server) => this.#blameMemory(server, keys, copies)),
+      ...this.#blameFsyncs([...new Set(allKeys)]),
+      ...this.#blameMemory(waits),
     ].filter(({ server }) => !unhealed.includes(server));
     const spare = config.nodes - getQuorum(config.nodes) - unhealed.length;
     const reasons = clients.map((client) => {
@@ -158,8 +155,8 @@ export class Blocking implements MessageObserver {
         );
       const deniedUs = denials.reduce((sum, { fromUs, untilUs }) => sum + untilUs - fromUs, 0);
       if (deniedUs <= Math.max(config.ttlUs, boundUs / 2)) return null;
-      const { keys: denied, cause } = denials.at(-1)!;
-      const reason = `${nameOf(client)} was denied a quorum for lock ${denied[0]!} for ${formatMs(deniedUs)}, with a ttl of ${formatMs(config.ttlUs)}: ${cause.reason}`;
+      const { keys, cause } = denials.at(-1)!;
+      const reason = `${nameOf(client)} was denied a quorum for lock ${keys[0]!} for ${formatMs(deniedUs)}, with a ttl of ${formatMs(config.ttlUs)}: ${cause.reason}`;
       return { ...cause, reason };
     });
     return reasons.includes(null) ? null : (reasons[0] ?? null);
@@ -192,17 +189,18 @@ export class Blocking implements MessageObserver {
     });
   }
 
-  /** After a clock has fallen behind, the expiring keys of another application stay in memory. */
-  #blameMemory(server: NodeId, keys: readonly string[], copies: readonly StoredCopy[]): Blockage[] {
-    const { config, nameOf, injected, servers } = this.#context;
-    const untilUs = this.#lastFullUs.get(server);
-    if (untilUs === undefined || (config.redis.neighbour?.ttlUs ?? 0) === 0) return [];
-    const stored = copies.filter((copy) => copy.server === server).map((copy) => copy.fromUs);
-    const fromUs = Math.max(0, ...stored);
-    const faults = injected?.list({ traits: ['changes-clock'], nodes: [server], sinceUs: 0 });
-    const reason = `${nameOf(server)} is out of memory, because its clock fell behind and the keys of another application did not expire`;
-    const isVital = config.fence === 'single-node-incr' && server === servers[0];
-    return [{ server, keys, fromUs, untilUs, isVital, cause: { reason, faults } }];
+  /** One OOM reply fails an attempt on its server. */
+  #blameMemory(waits: readonly KeySpan[]): Blockage[] {
+    const { config, nameOf, servers } = this.#context;
+    if (config.redis.neighbour === null) return [];
+    return [...this.#fullUs].flatMap(([server, timesUs]) => {
+      const reason = `another application had filled the memory of ${nameOf(server)} (neighbourWrites)`;
+      const cause = { reason, setting: 'neighbourWrites' };
+      const isVital = config.fence === 'single-node-incr' && server === servers[0];
+      return waits
+        .filter(({ fromUs, untilUs }) => timesUs.some((us) => fromUs <= us && us < untilUs))
+        .map((wait) => ({ ...wait, server, isVital, cause }));
+    });
   }
 
   /** Nothing explains an entry that outlives the arrival of its release, or its own timeout. */
@@ -249,6 +247,7 @@ function listDenials(wait: KeySpan, all: readonly Blockage[], spare: number): Bl
     const cause = {
       reason: causes.map(({ reason }) => reason).join('; '),
       faults: causes.flatMap(({ faults = [] }) => faults),
+      ...omitUndefined({ setting: causes.find(({ setting }) => setting !== undefined)?.setting }),
     };
     return { ...active[0]!, keys: wait.keys, fromUs, untilUs, cause };
   });

@@ -617,9 +617,7 @@ export class RedlockMonitor implements RedisObserver {
   explainLiveness(missed: MissedBound): Exemption | null {
     const isStored = (node: NodeId, value: string): boolean =>
       this.#keysOf(value).some((key) => this.#keyLifetimes.holdsValue(node, key, value));
-    return this.#blocking.explain(missed, this.assumptions.listCopies(isStored), (node) =>
-      this.assumptions.measureLossUs(node),
-    );
+    return this.#blocking.explain(missed, this.assumptions.listCopies(isStored));
   }
 
   /** A client waits from the start of an attempt until it gets the lock or starts another. */
