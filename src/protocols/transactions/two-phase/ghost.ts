@@ -1,4 +1,5 @@
 import type { NodeId } from '../../../sim/index.ts';
+import { removeItem } from '../../../util/index.ts';
 import type { Sums } from '../common/bank.ts';
 import type { Vote } from './messages.ts';
 import type { BranchWork } from './work.ts';
@@ -63,6 +64,18 @@ export class Ghost {
     const created = new BranchGhost(node);
     parts.push(created);
     return created;
+  }
+
+  /**
+   * Work that was rolled back before anyone relied on it is forgotten in a restart, and may then run
+   * again. Only that second branch is a part of the transaction.
+   */
+  reopen(node: NodeId): void {
+    const part = this.getBranch(node);
+    if (this.decision !== null || part.end !== 'abort' || part.vote !== null || part.workAccepted)
+      return;
+    part.end = null;
+    removeItem(this.endedBranches, part);
   }
 
   setVote(part: BranchGhost, vote: Vote['vote']): void {

@@ -297,6 +297,7 @@ export class CommitMonitor implements CommitObserver {
   locked(node: NodeId, row: string, owner: string): void {
     this.metrics.granted(node, row, owner, this.#nowUs());
     this.#locks.granted(node, row, owner);
+    this.ghosts.get(owner)?.reopen(node);
     const branch = this.ghosts.get(owner)?.getBranch(node);
     // A prepared branch takes its locks again after a restart, before anyone else can.
     if (branch?.workAccepted === true && !this.#locks.isPrepared(node, owner))
