@@ -148,10 +148,11 @@ it.each(Object.entries(CASES))(
   },
 );
 
+// With fewer servers, the duel ends once each has only one reader, so it counts as an overload.
 it('dueling ballots end only if the backoff grows', () => {
   const text = `protocol: replication
-config: { writes: quorum, clock: promised, writeCopies: all, readCopies: 1, attemptTimeout: 300ms, copies: 5 }
-topology: { servers: 5, clients: 12 }
+config: { writes: quorum, clock: promised, writeCopies: all, readCopies: 1, attemptTimeout: 300ms, copies: 7 }
+topology: { servers: 7, clients: 12 }
 network: { latency: [1ms, 20ms] }
 duration: 500ms
 workload: { mix: { read: 3, write: 1 }, keys: 1 }`;

@@ -38,14 +38,15 @@ export class BoundConfirmation {
   /**
    * Call it when a bound expires. Removes the causes of bad luck that are left, and returns whether
    * the step gets another bound.
+   * @param isServing Whether clients have missed the bound, and not only work in the background.
    * @param listViolations Returns the verdicts that the run would get if it ended now.
    */
-  relieve(listViolations: () => readonly PropertyResult[]): boolean {
+  relieve(isServing: boolean, listViolations: () => readonly PropertyResult[]): boolean {
     const world = this.#world;
     const before = world.missedBound?.relief ?? { stopsLoss: false, limitsReaders: false };
     const relief = {
       stopsLoss: world.scenario.mayLose === true,
-      limitsReaders: this.#operations.mayOverload,
+      limitsReaders: before.limitsReaders || (isServing && this.#operations.mayOverload),
     };
     const isNewOverload = relief.limitsReaders && !before.limitsReaders;
     const isSecondRun = this.#givenRelief !== undefined;
@@ -108,6 +109,6 @@ export function* confirmMissedBound(result: RunResult, options: RunOptions): Fol
 
 function explainConfirmation({ limitsReaders }: Relief): Fact {
   return limitsReaders
-    ? fact`A second run missed a bound too, without message loss after the heal and with two readers at a time.`
+    ? fact`A second run missed a bound too, without message loss after the heal and with fewer readers at a time.`
     : fact`A second run missed a bound too, without message loss after the heal.`;
 }

@@ -20,11 +20,8 @@ const MIN_ATTEMPTS = 20;
 const BACKOFF_US = 10_000;
 /** With more keys than this, the final writes cover a random range of them. */
 const MAX_WRITTEN_KEYS = 8;
-/**
- * So many clients read at once after a missed bound. They start together, so one of them still has to
- * wait for the other, and a lost wakeup costs as much time as with more readers.
- */
-const RELIEVED_READERS = 2;
+/** One of two readers still has to wait for the other. */
+const MIN_GROUP_SIZE = 2;
 
 /** Performs the reads and writes that must succeed after the heal. */
 export class FinalOperations {
@@ -42,14 +39,13 @@ export class FinalOperations {
   readonly #deadline: Deadline;
   readonly #values = new Map<string, unknown>();
   #source: OperationSource | null = null;
-  /** Whether so many clients have read at once that they may have overloaded a server. */
-  mayOverload = false;
+  #hadManyReaders = false;
   #openReads = 0;
   /** The reads that wait for their turn, oldest first. Null while all clients read at once. */
   #heldReads: (() => void)[] | null = null;
   #isTurnScheduled = false;
   #isDraining = false;
-  /** The times at which the reads in pairs succeeded. */
+  /** The times at which the reads in groups succeeded. */
   readonly #servedUs: number[] = [];
   #fastestReadUs = Infinity;
 
@@ -95,21 +91,30 @@ export class FinalOperations {
     };
   }
 
+  /** Whether a client waits for one of many reads, or behind the queue that they have left. */
+  get mayOverload(): boolean {
+    if (!this.#hadManyReaders || this.waiting.size === 0) return false;
+    return this.#openReads > 0 || this.isServerBusy;
+  }
+
   /** Whether a server has a queue, which may hold attempts that their clients have given up. */
   get isServerBusy(): boolean {
     const { servers, disks, stations } = this.#world;
     return servers.some((node) => disks.isSyncing(node) || (stations.get(node)?.waiting ?? 0) > 0);
   }
 
-  /** The first pair waits until the servers have worked off the earlier reads. */
+  /**
+   * From now on, the clients read in groups of one for each server. A group starts together, so a lost
+   * wakeup or a duel of servers still costs its time. The first waits until the queues are empty.
+   */
   limitReaders(): void {
     if (this.#heldReads !== null) return;
     this.#heldReads = [];
-    this.#isDraining = this.mayOverload;
+    this.#isDraining = this.#hadManyReaders;
   }
 
   /**
-   * Returns the time that the reads in pairs since `fromUs` would have taken without any waiting. It
+   * Returns the time that the reads in groups since `fromUs` would have taken without any waiting. It
    * depends on the number of clients, so it does not count against the bound.
    */
   measureOwnTimeUs(fromUs: number): number {
@@ -131,7 +136,7 @@ export class FinalOperations {
     const start = (): void => {
       const startUs = this.#world.simulation.nowUs;
       this.#openReads += 1;
-      this.mayOverload ||= this.#openReads > RELIEVED_READERS;
+      this.#hadManyReaders ||= this.#openReads > MIN_GROUP_SIZE;
       this.#submitRead(driver, key, (outcome) => {
         this.#openReads -= 1;
         if (outcome.type === 'ok' && this.#heldReads !== null) this.#noteServed(startUs);
@@ -148,11 +153,12 @@ export class FinalOperations {
   #scheduleTurn(): void {
     const held = this.#heldReads;
     if (held === null || held.length === 0 || this.#openReads > 0 || this.#isTurnScheduled) return;
-    const { simulation } = this.#world;
+    const { simulation, servers } = this.#world;
+    const size = Math.max(MIN_GROUP_SIZE, servers.length);
     this.#isTurnScheduled = true;
     simulation.control(simulation.nowUs + (this.#isDraining ? BACKOFF_US : 0), 'final read', () => {
       this.#isDraining &&= this.isServerBusy;
-      if (!this.#isDraining) for (const start of held.splice(0, RELIEVED_READERS)) start();
+      if (!this.#isDraining) for (const start of held.splice(0, size)) start();
       this.#isTurnScheduled = false;
       this.#scheduleTurn();
     });
@@ -225,8 +231,9 @@ export class FinalOperations {
         this.writtenKeys.add(key);
         break;
       }
-      // Only a write with an argument can depend on the state, and a needless read may disturb it.
-      if (readers.length > 0 && request.value !== null)
+      // Only a refused write with an argument can need the state, and a needless read may disturb it.
+      const isRefused = outcomes.some(({ type }) => type === 'fail');
+      if (readers.length > 0 && request.value !== null && isRefused)
         yield (resume) => {
           this.#submitRead(writers[0]!, request.key ?? key, resume);
         };

@@ -11,8 +11,6 @@ import { readHistory } from '../../../src/history/formats/read-history.ts';
 import { writeJsonl } from '../../../src/history/formats/write-jsonl.ts';
 import { listRecordingNodes, withClientNames } from '../../../src/scenario/run/client-names.ts';
 import { compileScenario } from '../../../src/scenario/compile/compile.ts';
-import { compileDocument } from '../../../src/search/documents/document.ts';
-import { drawSuiteRun, readSuite } from '../../support/suite-runs.ts';
 import { PROTOCOLS } from '../../../src/scenario/model/registry.ts';
 import { runScenario } from '../../../src/scenario/runner/run.ts';
 import type { RunResult } from '../../../src/scenario/run/run-result.ts';
@@ -81,13 +79,4 @@ describe('a run has the same verdicts as `check --consistency` on its stored his
   it('the runs include a violation of every level', () => {
     for (const level of LEVELS) expect([...seen]).toContain(`${level} violated`);
   });
-});
-
-it.each([
-  ['causal', 13035642, 'whose deletes make many reads ambiguous'],
-  ['2pc', 71004479, 'with 16 concurrent transfers'],
-])('decides the history of the suite %s at seed %d, %s', (name, seed) => {
-  const drawn = drawSuiteRun(readSuite(name), seed);
-  const { properties } = runScenario(compileDocument(drawn), { seed: drawn.seed });
-  expect(properties.filter(({ verdict }) => verdict !== 'holds')).toEqual([]);
 });

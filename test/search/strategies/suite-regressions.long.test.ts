@@ -1,0 +1,22 @@
+// Runs of the standard suites in which correct code once failed, or got no verdict.
+import { expect, it } from 'vitest';
+
+import { DEFAULT_PLAN, SeedRunner } from '../../../src/search/campaign/seed-runner.ts';
+import { findUndecided } from '../../../src/search/campaign/tally.ts';
+import { readSuite } from '../../support/suite-runs.ts';
+
+it.each([
+  ['causal', '13035642', 'deletes make many reads of a long history ambiguous'],
+  ['2pc', '71004479', '16 transfers are concurrent'],
+  ['2pc', '72005049', 'work that was rolled back runs again after a restart'],
+  ['leaderless', '71003934', 'most reads are slower than their timeout'],
+  ['sequential', '72000675', 'each read gives the session a write that was lost'],
+  ['redlock', '71007104', 'five clients need two servers that are often full'],
+  ['redlock', '72006409', 'two clients need two servers that are often full'],
+  ['redlock', '1.s18-825', 'a clock step keeps the only token counter full'],
+  ['zookeeper', '70001340.d5-1183-59', 'an expected violation prevents another'],
+])('%s passes seed %s, in which %s', (suite, seed) => {
+  const { failures, result } = new SeedRunner(readSuite(suite), DEFAULT_PLAN).run(seed);
+  expect(failures.filter(({ violated }) => violated)).toEqual([]);
+  expect(findUndecided(result.properties)).toBeUndefined();
+});
