@@ -38,15 +38,15 @@ export class BoundConfirmation {
   /**
    * Call it when a bound expires. Removes the causes of bad luck that are left, and returns whether
    * the step gets another bound.
-   * @param isServing Whether clients have missed the bound, and not only work in the background.
+   * @param mayOverload Whether the load of the final reads can be the cause.
    * @param listViolations Returns the verdicts that the run would get if it ended now.
    */
-  relieve(isServing: boolean, listViolations: () => readonly PropertyResult[]): boolean {
+  relieve(mayOverload: boolean, listViolations: () => readonly PropertyResult[]): boolean {
     const world = this.#world;
     const before = world.missedBound?.relief ?? { stopsLoss: false, limitsReaders: false };
     const relief = {
       stopsLoss: world.scenario.mayLose === true,
-      limitsReaders: before.limitsReaders || (isServing && this.#operations.mayOverload),
+      limitsReaders: before.limitsReaders || mayOverload,
     };
     const isNewOverload = relief.limitsReaders && !before.limitsReaders;
     const isSecondRun = this.#givenRelief !== undefined;
@@ -81,11 +81,8 @@ export function* confirmMissedBound(result: RunResult, options: RunOptions): Fol
   if (world.missedBound === null || events === options.untilEvent) return result;
   const { violations, relief } = world.missedBound;
   const isMissed = (name: string): boolean => violations.some((one) => one.name === name);
-  const isDecided = properties.some(
-    ({ name, verdict, declared }) =>
-      verdict === 'violated' && (declared !== 'violated' || isMissed(name)),
-  );
-  if (isDecided) return result;
+  const isStuck = properties.some(({ name, verdict }) => verdict === 'violated' && isMissed(name));
+  if (isStuck || world.isStoppedByViolation) return result;
   const { seed, invariants = true, freeze = false } = options;
   const second = yield {
     options: { seed, invariants, freeze, schedule, relief },

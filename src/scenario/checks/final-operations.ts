@@ -41,6 +41,7 @@ export class FinalOperations {
   #source: OperationSource | null = null;
   #hadManyReaders = false;
   #openReads = 0;
+  #lastOutcomeUs = -Infinity;
   /** The reads that wait for their turn, oldest first. Null while all clients read at once. */
   #heldReads: (() => void)[] | null = null;
   #isTurnScheduled = false;
@@ -91,10 +92,13 @@ export class FinalOperations {
     };
   }
 
-  /** Whether a client waits for one of many reads, or behind the queue that they have left. */
-  get mayOverload(): boolean {
+  /**
+   * Whether a client waits for one of many reads, or behind the queue that they have left. Load
+   * cannot explain idle servers and clients that have had no outcome since `sinceUs`.
+   */
+  mayOverload(sinceUs: number): boolean {
     if (!this.#hadManyReaders || this.waiting.size === 0) return false;
-    return this.#openReads > 0 || this.isServerBusy;
+    return this.isServerBusy || (this.#openReads > 0 && this.#lastOutcomeUs > sinceUs);
   }
 
   /** Whether a server has a queue, which may hold attempts that their clients have given up. */
@@ -139,6 +143,7 @@ export class FinalOperations {
       this.#hadManyReaders ||= this.#openReads > MIN_GROUP_SIZE;
       this.#submitRead(driver, key, (outcome) => {
         this.#openReads -= 1;
+        this.#lastOutcomeUs = this.#world.simulation.nowUs;
         if (outcome.type === 'ok' && this.#heldReads !== null) this.#noteServed(startUs);
         then(outcome, startUs);
         this.#scheduleTurn();
