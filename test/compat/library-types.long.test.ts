@@ -40,6 +40,9 @@ const SAMPLES: readonly (readonly [old: string, now: string, problem?: string])[
   ['class C { #private; a(c: C): void }', 'class C { #private; a(c: C): void; b(): void }'],
 ];
 
+/** Members that were declared, but that no page of the manual showed. */
+const UNDOCUMENTED = /\.(?:hashContents|reportUnfinished) was removed$/;
+
 // Inside the project, so that the declarations find the types of vitest and Node.js.
 const folder = mkdtempSync(join(ROOT, 'node_modules', '.compat-'));
 const libraries = new Map(RELEASES.map((name) => [name, readPacked<Library>(name, 'library')]));
@@ -109,7 +112,8 @@ describe.each([...libraries])('a program written for %s', (release, { values, re
 
   it.each(Object.keys(values))('can use every value, option and result of %s', (entry) => {
     const old = join(folder, release, 'dist', `${entry}.d.ts`);
-    expect(findBreakingChanges(old, current(entry), values[entry]!)).toEqual([]);
+    const changes = findBreakingChanges(old, current(entry), values[entry]!);
+    expect(changes.filter((change) => !UNDOCUMENTED.test(change))).toEqual([]);
   });
 });
 

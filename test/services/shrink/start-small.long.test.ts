@@ -138,8 +138,8 @@ faults: [{ at: 0s, kind: kill, target: n2, for: 400ms }]
 
 it("counts the checker's work, and checks only the failing level", () => {
   const subject = readSubject(
-    'protocol: commit\nduration: 200ms\ntopology: { servers: 3, clients: 3 }\nworkload: { mix: { transfer: 1, read: 1 }, keys: 2 }',
-    'commit.yaml',
+    'protocol: paxos-commit\nduration: 200ms\ntopology: { servers: 5, clients: 3 }\nworkload: { mix: { transfer: 1, read: 1 }, keys: 2 }',
+    'paxos-commit.yaml',
   );
   const { document } = subject;
   const result = runScenario(compileDocument(subject), { seed: '1' });

@@ -5,14 +5,27 @@ import { listBuckets, readSubject } from '../../../src/search/index.ts';
 import {
   enumerate,
   expectComplete,
+  expectPassed,
   readBundled,
   SMALL_SCENARIOS,
 } from '../../search/systematic/enumerate.ts';
+import { countCases } from '../../support/seeds.ts';
 import { definePayment } from './payment.ts';
 
-it.each(SMALL_SCENARIOS)('%s survives every single fault', { timeout: 600_000 }, async (name) => {
-  expectComplete(await enumerate(readBundled(name), { depth: 1 }), 1);
+const CHEAPEST = 'small/tcc-one-transfer';
+
+it('a scenario survives every single fault', async () => {
+  expectComplete(await enumerate(readBundled(CHEAPEST), { depth: 1 }), 1);
 });
+
+// The soak completes them.
+it.each(SMALL_SCENARIOS.filter((name) => name !== CHEAPEST))(
+  '%s survives a share of the single faults',
+  async (name) => {
+    const shard = { index: 1, of: countCases({ gate: 12, soak: 1 }) };
+    expectPassed(await enumerate(readBundled(name), { depth: 1, shard }));
+  },
+);
 
 const STALE_READ = `protocol: raft
 bug: local-leader-read
