@@ -12,6 +12,7 @@ import { MISSING_QUEUE_CODES } from '../../src/services/fault-tolerance/workers-
 import { ERROR_NAMES } from '../../src/services/node-internals/library/http2-binding.ts';
 import * as sqlite from '../../src/services/runtime/sqlite/engine/result-codes.ts';
 import { ERROR as KAFKA_ERROR } from '../../src/services/servers/kafka/errors.ts';
+import { ADVERTISED_VERSIONS, readHeader } from '../../src/services/servers/kafka/wire/apis.ts';
 import { findCommandMeaning } from '../../src/services/servers/mongodb/call-meaning.ts';
 import { isReadCommand, isWriteCommand } from '../../src/services/servers/mongodb/commands.ts';
 import { fail, notSimulated } from '../../src/services/servers/mongodb/errors.ts';
@@ -25,6 +26,8 @@ import * as redis from '../../src/services/servers/redis/blocking-commands.ts';
 import { MAY_REPLICATE } from '../../src/services/servers/redis/redis-server.ts';
 import { MODES } from '../../src/services/servers/zookeeper/call-decoder.ts';
 import * as zookeeper from '../../src/services/servers/zookeeper/operations.ts';
+import { BytesReader } from '../../src/services/wire/bytes.ts';
+import { findSqlMeaning } from '../../src/services/wire/calls/sql-meaning.ts';
 import * as frames from '../../src/services/wire/http2/frames.ts';
 import { mapValues } from '../../src/util/index.ts';
 import { readRecording } from '../conformance/recordings.ts';
@@ -70,11 +73,15 @@ const MONGODB = parseCodes(`
 const SQLSTATE = {
   unique_violation: '23505',
   idle_in_transaction_session_timeout: '25P03',
+  invalid_authorization_specification: '28000',
+  invalid_password: '28P01',
   serialization_failure: '40001',
   deadlock_detected: '40P01',
+  too_many_connections: '53300',
   lock_not_available: '55P03',
   query_canceled: '57014',
   admin_shutdown: '57P01',
+  cannot_connect_now: '57P03',
   idle_session_timeout: '57P05',
 };
 
@@ -97,6 +104,36 @@ function expectCodes(table: object, source: object, renamed: Record<string, stri
     ),
   );
 }
+
+/** Finds the codes that a server writes at the place of their use. */
+function findInSource(server: string, pattern: RegExp): string[][] {
+  const folder = new URL(`../../src/services/servers/${server}/`, import.meta.url);
+  return readdirSync(folder, { recursive: true, encoding: 'utf8' })
+    .filter((file) => file.endsWith('.ts'))
+    .map((file) => readFileSync(new URL(file, folder), 'utf8'))
+    .flatMap((text) => [...text.matchAll(pattern)].map(([, ...groups]) => groups));
+}
+
+test("Kafka's requests (the API keys of its protocol guide)", () => {
+  const source = parseCodes(`
+    Produce Fetch ListOffsets Metadata 8 OffsetCommit OffsetFetch FindCoordinator JoinGroup Heartbeat
+    LeaveGroup SyncGroup DescribeGroups ListGroups SaslHandshake ApiVersions CreateTopics DeleteTopics
+    DeleteRecords InitProducerId OffsetForLeaderEpoch AddPartitionsToTxn AddOffsetsToTxn EndTxn
+    WriteTxnMarkers TxnOffsetCommit DescribeAcls CreateAcls DeleteAcls DescribeConfigs AlterConfigs
+    AlterReplicaLogDirs DescribeLogDirs SaslAuthenticate CreatePartitions CreateDelegationToken
+    RenewDelegationToken ExpireDelegationToken DescribeDelegationToken DeleteGroups ElectLeaders
+    IncrementalAlterConfigs AlterPartitionReassignments ListPartitionReassignments OffsetDelete
+    DescribeClientQuotas AlterClientQuotas DescribeUserScramCredentials AlterUserScramCredentials
+    55 DescribeQuorum 57 UpdateFeatures 60 DescribeCluster DescribeProducers 64 UnregisterBroker
+    DescribeTransactions ListTransactions 68 ConsumerGroupHeartbeat ConsumerGroupDescribe
+    74 ListClientMetricsResources DescribeTopicPartitions`);
+  const names = ADVERTISED_VERSIONS.map(({ apiKey }) => {
+    const header = Buffer.alloc(10);
+    header.writeInt16BE(apiKey);
+    return [readHeader(new BytesReader(header)).name, apiKey];
+  });
+  expect(Object.fromEntries(names)).toEqual(source);
+});
 
 test('Kafka', () => {
   expectCodes(KAFKA_ERROR, KAFKA, {
@@ -146,13 +183,9 @@ describe('MongoDB', () => {
   const command = (name: string) => new Map([[name, 'collection']]);
 
   test('each error has the code of its name', () => {
-    const folder = new URL('../../src/services/servers/mongodb/', import.meta.url);
-    const pairs = readdirSync(folder, { recursive: true, encoding: 'utf8' })
-      .filter((file) => file.endsWith('.ts'))
-      .map((file) => readFileSync(new URL(file, folder), 'utf8'))
-      .flatMap((text) => [...text.matchAll(/MongoFailure\(\s*([\d_]+),\s*'(\w+)'/g)]);
+    const pairs = findInSource('mongodb', /MongoFailure\(\s*([\d_]+),\s*'(\w+)'/g);
     expect(pairs.length).toBeGreaterThan(40);
-    for (const [, code, name] of pairs)
+    for (const [code, name] of pairs)
       expect(Number(code!.replaceAll('_', '')), name).toBe(
         MONGODB[name] ?? Number(name.replace('Location', '')),
       );
@@ -207,6 +240,78 @@ test('PostgreSQL ends a statement or a session with its SQLSTATE', () => {
     idle_session_timeout: SQLSTATE.idle_session_timeout,
     cancel: SQLSTATE.query_canceled,
     terminate: SQLSTATE.admin_shutdown,
+  });
+});
+
+test('PostgreSQL refuses a connection with its SQLSTATE', () => {
+  // Not product wording: the first word of each message of PostgreSQL.
+  const codes = {
+    terminating: SQLSTATE.admin_shutdown,
+    the: SQLSTATE.cannot_connect_now,
+    role: SQLSTATE.invalid_authorization_specification,
+    password: SQLSTATE.invalid_password,
+    text: SQLSTATE.invalid_password,
+    sorry: SQLSTATE.too_many_connections,
+  };
+  const found = findInSource('postgres', /errorResponse\(\s*'FATAL',\s*'(\w{5})',\s*\W?(\w+)/g);
+  expect(new Set(found.map(([, word]) => word))).toEqual(new Set(Object.keys(codes)));
+  for (const [code, word] of found) expect(code, word).toBe(codes[word]);
+});
+
+test("MySQL's errors have their SQLSTATE (MariaDB 10.11, errmsg-utf8.txt)", () => {
+  const source = {
+    ER_UNKNOWN_COM_ERROR: '1047 08S01',
+    ER_LOCK_WAIT_TIMEOUT: '1205 HY000',
+    ER_LOCK_DEADLOCK: '1213 40001',
+    ER_STATEMENT_TIMEOUT: '1969 70100',
+  };
+  const found = findInSource('mysql', /errorPacket\(\s*1,\s*([\d_]+),\s*'(\w{5})'/g);
+  expect(found.map(([code, state]) => `${code.replace('_', '')} ${state}`).sort()).toEqual(
+    Object.values(source),
+  );
+});
+
+describe('SQL (the SQL Commands of the manual of PostgreSQL 15)', () => {
+  const split = (text: string): string[] => text.split(';').map((sql) => sql.trim());
+
+  test.each([
+    [
+      'write',
+      `insert into t values (1); update t set a = 1; delete from t; truncate t; copy t from stdin;
+      merge into t using s on true when matched then delete; select * into u from t;
+      with d as (delete from t returning a) select a from d; create table t (a int); drop table t;
+      alter table t add b int; comment on table t is ''; grant all on t to u; revoke all on t from u;
+      refresh materialized view v; notify c; commit; end; commit prepared 'x'; prepare transaction 'x'`,
+    ],
+    [
+      'read',
+      `select a from t; table t; values (1); show all; explain select a from t; copy t to stdout;
+      declare c cursor for table t; fetch c; listen c`,
+    ],
+    [
+      'none',
+      `begin; start transaction; rollback; abort; savepoint s; release s; rollback to s; lock t;
+      set a = 1; reset a; discard all; prepare p as table t; deallocate p; close c; unlisten c`,
+    ],
+    ['unknown', `call p(); do ''; execute p; explain analyze delete from t`],
+  ])('the effect %s', (effect, statements) => {
+    for (const sql of split(statements))
+      expect(findSqlMeaning('postgres', sql).effect, sql).toBe(effect);
+  });
+
+  test.each([
+    ['begin', 'begin; start transaction'],
+    ['commit', `commit; end; prepare transaction 'x'`],
+    ['rollback', 'rollback; abort'],
+    ['commit,begin', 'commit and chain; end and chain'],
+    ['rollback,begin', 'rollback and chain; abort and chain'],
+    [
+      '',
+      'savepoint s; release s; rollback to s; rollback work to savepoint s; drop table t; lock t',
+    ],
+  ])('the boundaries [%s]', (boundaries, statements) => {
+    for (const sql of split(statements))
+      expect(findSqlMeaning('postgres', sql).boundaries.join(','), sql).toBe(boundaries);
   });
 });
 
