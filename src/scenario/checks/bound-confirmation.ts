@@ -64,7 +64,7 @@ export class BoundConfirmation {
 
   #isWorkingOffReads(): boolean {
     this.#backlogBounds -= 1;
-    const mayGoOn = this.#wasBusy && this.#backlogBounds >= 0;
+    const mayGoOn = this.#operations.isDraining && this.#wasBusy && this.#backlogBounds >= 0;
     this.#wasBusy = this.#operations.isServerBusy;
     return mayGoOn;
   }

@@ -101,6 +101,11 @@ export class FinalOperations {
     return this.isServerBusy || (this.#openReads > 0 && this.#lastOutcomeUs > sinceUs);
   }
 
+  /** Whether no group has read since `limitReaders`. The load of a group explains no wait. */
+  get isDraining(): boolean {
+    return this.#isDraining;
+  }
+
   /** Whether a server has a queue, which may hold attempts that their clients have given up. */
   get isServerBusy(): boolean {
     const { servers, disks, stations } = this.#world;
@@ -162,7 +167,10 @@ export class FinalOperations {
     const size = Math.max(MIN_GROUP_SIZE, servers.length);
     this.#isTurnScheduled = true;
     simulation.control(simulation.nowUs + (this.#isDraining ? BACKOFF_US : 0), 'final read', () => {
-      this.#isDraining &&= this.isServerBusy;
+      if (this.#isDraining && !this.isServerBusy) {
+        this.#isDraining = false;
+        this.#deadline.restartBound();
+      }
       if (!this.#isDraining) for (const start of held.splice(0, size)) start();
       this.#isTurnScheduled = false;
       this.#scheduleTurn();

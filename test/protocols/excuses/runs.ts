@@ -69,6 +69,8 @@ function run(row: Row, document: Document, seed: number, delayMs: number): RunRe
     properties: undefined,
     require: undefined,
     baseline: undefined,
+    // Impatient contenders that leave their znodes behind make a long bound very slow.
+    ...(document.protocol === 'zookeeper' && document.config?.acquireTimeout && { liveness: '3s' }),
     config: { ...document.config, ...row.config },
     faults: [
       ...(document.faults ?? []),

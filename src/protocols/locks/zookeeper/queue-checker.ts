@@ -180,8 +180,10 @@ export class QueueChecker {
     }
     this.#stale.delete(watch);
     const queue = this.#order.list(tree, folder);
+    const positions = new Map(queue.map((name, position) => [name, position]));
+    const target = nameOf(path);
     const watchers = sessionNodes.filter((name) =>
-      isWaitedFor(queue, queue.indexOf(name), nameOf(path)),
+      isWaitedFor(queue, positions.get(name) ?? -1, target),
     );
     for (const name of watchers) this.#watching.set(`${folder}/${name}`, watch);
     if (watchers.length > 0) return;

@@ -18,9 +18,11 @@ function planted(bug: string, file: string | undefined): string {
   const text =
     file === undefined ? dedicated! : readFileSync(new URL(`${file}.yaml`, FOLDER), 'utf8');
   // A paused holder violates belief with any code, which would stop the run before its write.
+  // Impatient contenders that leave their znodes behind make a long bound very slow.
   return text
     .replace('fence: czxid, check: none', '$&, checkBelief: false')
     .replace(/^properties:[\s\S]*/m, '')
+    .replace(/(?<=acquireTimeout: 40ms[^]*)liveness: 20s/, 'liveness: 3s')
     .replace(/^protocol: zookeeper$(\nbug: .*$)?/m, `protocol: zookeeper\nbug: ${bug}`);
 }
 
@@ -59,6 +61,13 @@ it.each(zookeeper.bugs.filter(({ setup }) => !setup?.byScript).map(({ id }) => i
     expect(found.filter((name) => named.includes(name))).not.toEqual([]);
   },
 );
+
+it('servers that only the confirming reads keep busy get no further bound', () => {
+  const text = planted('timed-out-waiter-stays', 'zk-faults-impatient');
+  const { world } = runScenario(compileScenario(text, 'a.yaml', PROTOCOLS), { seed: '1' });
+  // The run lasts 10 s, and each bound 3 s.
+  expect(Math.floor(world.simulation.nowUs / 1e6)).toBe(16);
+});
 
 it('correct code passes the scenario of every bug', () => {
   // The baseline of a bug's scenario already runs it with correct code.
