@@ -182,6 +182,7 @@ it('a resumed campaign saves a failure that it did not run itself', () => {
   const invariants = `invariants: { fails() { throw new Error('always'); } }`;
   shop.write('bad.sim.mjs', createSimulation('bad', { api: { entry: 'api.cjs' } }, invariants));
   const args = ['fuzz', 'bad.sim.mjs', '--seeds', '1', '-j', '0', '--no-shrink'];
+  args.push('--state', 'state.jsonl');
   expect(shop.spawned([...args, '--no-files']).code).toBe(1);
   expect(shop.spawned([...args, '--resume']).stdout).toContain('last-failed is now bad');
   expect(shop.spawned(['replay', 'last-failed']).stdout).toContain('verified');

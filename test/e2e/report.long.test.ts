@@ -65,7 +65,7 @@ describe('splitbrain report', () => {
     await workshop.cli(['run', 'vote-once']);
     const record = workshop.path(lastFolder(), 'run.json');
     const text = readFileSync(record, 'utf8');
-    writeFileSync(record, text.slice(0, 200));
+    writeFileSync(record, text.slice(0, text.indexOf('"seed"') + 3));
     const { code, stderr } = await workshop.cli(['report', 'last']);
     expect(code).toBe(64);
     expect(stderr).toContain('run.json: ');

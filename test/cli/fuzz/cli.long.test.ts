@@ -170,14 +170,14 @@ describe('splitbrain fuzz', () => {
     expect(lastFailed()).toBe(before);
   });
 
-  it('prints its results before reporting that the failing run cannot be saved', () => {
+  it('refuses before the first run if a failing run could not be saved', () => {
     shop.shell('mkdir -p full/.splitbrain; touch full/.splitbrain/runs');
     const { code, stdout, stderr } = shop.shell(
       'cd full; $SPLITBRAIN fuzz ../buggy.yaml --seeds 20 -j 0 --no-shrink --no-state',
     );
-    expect(stdout).toMatch(/\d+ passed, \d+ failed, 0 inconclusive\n$/);
-    expect(stderr).toEqual(matchMessage('.splitbrain/runs/buggy/'));
-    expect(code).toBe(70);
+    expect(stdout).toBe('');
+    expect(stderr).toEqual(matchMessage('.splitbrain/runs'));
+    expect(code).toBe(64);
   });
 
   it('prints the counts as its last line and exits with code 0 if all runs pass', async () => {
