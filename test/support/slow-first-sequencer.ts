@@ -2,24 +2,24 @@ import { BaseSequencer, type TestSpecification } from 'vitest/node';
 
 /** Path fragments of the slowest files. They decide only the order, never which files run. */
 const FIRST_FILES = [
+  'compat/stored-files',
+  'entrances/same-verdict',
+  'entrances/one-run',
   'tutorial/chapters',
   'experiments/catalogue',
-  'packages/correct',
-  'playground/lessons',
-  'compat/stored-files',
-  'e2e/failure-loop',
-  'discovery/init.long',
-  'packages/project-guide',
-  'packages/races',
-  'fuzz/heap',
   'e2e/guides',
   'runners/first-test',
-  'packages/packages',
+  'discovery/init.long',
   'hidden-writes',
+  'packages/races',
+  'packages/job-cache',
+  'e2e/failure-loop',
   'e2e/portable-project',
-  'renaming/renaming',
+  'bundled/declared',
+  'runners/test-files',
+  'e2e/secrets',
   'useless-systems',
-  'release/install',
+  'site.browser',
 ];
 
 function rank({ moduleId, project }: TestSpecification): number {

@@ -53,7 +53,7 @@ export function summarizeGate(results, seconds) {
         ({ name, durationMs }) => `${String(Math.round(durationMs / 1000)).padStart(6)} s  ${name}`,
       ),
     '== not run, skipped or slow',
-    'npm run soak (more seeds, variants, Node.js releases and comparisons with real servers)',
+    'npm run soak (more seeds, Node.js releases, real servers, and the variants in tools/release/soak-variants.mjs)',
     'npm run release:check (other hosts, installers, CI templates, public bugs and the figures in the docs)',
     ...results.filter(({ status }) => status !== 'failed').flatMap(({ notes }) => notes),
     ...failures.flatMap(({ name, notes }) => [

@@ -3,12 +3,16 @@ import { readFileSync } from 'node:fs';
 import { relative, sep } from 'node:path';
 
 import { forgetResults, storeResult } from './progress.mjs';
+import { OTHER_TIER } from './soak-variants.mjs';
 
 const getFile = ({ moduleId }) => relative('.', moduleId).replaceAll(sep, '/');
 
+const listTests = (module, state) =>
+  [...module.children.allTests(state)].filter((test) => test.result().note !== OTHER_TIER);
+
 export function listSkipReasons(module) {
   const counts = new Map();
-  for (const test of module.children.allTests('skipped')) {
+  for (const test of listTests(module, 'skipped')) {
     const declared = test.options.mode === 'skip' ? test.meta().skipReason : undefined;
     const reason = test.result().note ?? declared ?? 'no reason given';
     counts.set(reason, (counts.get(reason) ?? 0) + 1);
@@ -17,7 +21,7 @@ export function listSkipReasons(module) {
 }
 
 function summarizeModule(module) {
-  const select = (state) => [...module.children.allTests(state)];
+  const select = (state) => listTests(module, state);
   const [passed, failed, skipped, pending] = ['passed', 'failed', 'skipped', 'pending'].map(select);
   const { duration, collectDuration } = module.diagnostic();
   const result = {

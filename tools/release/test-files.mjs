@@ -4,6 +4,7 @@ import { join, posix } from 'node:path';
 
 import { ROOT } from './command.mjs';
 import { listFiles } from './inputs.mjs';
+import { SOAK_VARIANTS } from './soak-variants.mjs';
 
 const RELATIVE_IMPORT = /\b(?:from |import[ (])'(\.[^']+\.[cm]?[jt]s)'/g;
 const FAST_CHECK_IMPORT = / from '(?:fast-check|@fast-check\/vitest)';/;
@@ -31,7 +32,7 @@ export function readWithHelpers(file, sources = new Map()) {
 }
 
 /** Whether a file generates its cases, so that another seed gives it other ones. */
-function usesSeeds(file) {
+export function usesSeeds(file) {
   const sources = readWithHelpers(file);
   return (
     sources.has('test/support/seeds.ts') ||
@@ -58,9 +59,10 @@ export const listNodeDependentFiles = () =>
 
 export const listReleaseFiles = () => listFiles(ROOT, ['test/*.release.test.ts']);
 
-/** Lists the files that only the soak runs, and those of the gate that it gives new seeds. */
+/** Lists the files that only the soak runs, and those of the gate that have variants or take new seeds. */
 export function listSoakFiles() {
   return listFiles(ROOT, ['test/*.test.ts', 'test/*.browser.ts', ':!*.release.test.ts']).filter(
-    (file) => /\.soak\.(?:test|browser)\.ts$/.test(file) || usesSeeds(file),
+    (file) =>
+      /\.soak\.(?:test|browser)\.ts$/.test(file) || SOAK_VARIANTS.has(file) || usesSeeds(file),
   );
 }

@@ -16,7 +16,13 @@ const REPORTERS = [
 
 const TEST_FILES = [':!*.test.ts', ':!*.browser.ts', ':!*.snap'];
 /** The helpers and fixtures that test files share. */
-const FIXTURES = ['test', 'tools/test', 'tools/release/test-steps.mjs', ...TEST_FILES];
+const FIXTURES = [
+  'test',
+  'tools/test',
+  'tools/release/test-steps.mjs',
+  'tools/release/soak-variants.mjs',
+  ...TEST_FILES,
+];
 /** Everything but the pages and the test files. `PRODUCT` and `FIXTURES` add their own Markdown. */
 const CODE = ['.', ':!docs', ':!*.md', ...TEST_FILES];
 /** Code that may read a page or another test file: by itself, or through a tool, git or `npm pack`. */

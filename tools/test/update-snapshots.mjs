@@ -31,7 +31,7 @@ for (const { config, pattern } of TIERS) {
   hasRun = true;
   const args = ['node_modules/vitest/vitest.mjs', 'run', '--config', config, ...tests, '--update'];
   // With CONFORMANCE=record, a test would overwrite its recording.
-  const env = { ...process.env, CONFORMANCE: undefined };
+  const env = { ...process.env, CONFORMANCE: undefined, SPLITBRAIN_SOAK_ALL: '1' };
   if (spawnSync(process.execPath, args, { stdio: 'inherit', env }).status !== 0)
     process.exitCode = 1;
 }
