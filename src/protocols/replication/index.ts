@@ -120,9 +120,10 @@ export const replication: ProtocolDefinition<StoreConfig, StoreMonitor> = define
       variants: [],
       focuses: [],
       select: selectSuite,
-      // A leaderless read may repair before it responds, which takes a round trip with an fsync.
+      // A leaderless read takes three round trips: to its server, to fetch and to repair. A usual
+      // round trip takes half of the estimated time, which is for the slowest links.
       answersWithinUs: ({ writes, attemptTimeoutUs }: StoreConfig) =>
-        writes === 'quorum' ? attemptTimeoutUs : Infinity,
+        writes === 'quorum' ? (attemptTimeoutUs * 2) / 3 : Infinity,
     },
     goals,
     fatalFaults: (config) => (servesByLease(config) ? selectFaults(['freezes-clock']) : []),

@@ -10,6 +10,7 @@ it.each([
   ['2pc', '71004479', '16 transfers are concurrent'],
   ['2pc', '72005049', 'work that was rolled back runs again after a restart'],
   ['leaderless', '71003934', 'most reads are slower than their timeout'],
+  ['leaderless', '77005031', 'a usual read is slower than its timeout without any fault'],
   ['sequential', '72000675', 'each read gives the session a write that was lost'],
   ['redlock', '71007104', 'five clients need two servers that are often full'],
   ['redlock', '72006409', 'two clients need two servers that are often full'],
