@@ -12,6 +12,7 @@ it.each([
   ['leaderless', '71003934', 'most reads are slower than their timeout'],
   ['leaderless', '77005031', 'a usual read is slower than its timeout without any fault'],
   ['sequential', '72000675', 'each read gives the session a write that was lost'],
+  ['sequential', '78004074', 'a deposed primary with a frozen clock acknowledges a write alone'],
   ['redlock', '71007104', 'five clients need two servers that are often full'],
   ['redlock', '72006409', 'two clients need two servers that are often full'],
   ['redlock', '1.s18-825', 'a clock step keeps the only token counter full'],

@@ -157,7 +157,7 @@ export class LostWrites {
 
   /** Explains the loss of a write that may have been acknowledged. */
   explain(write: Written): Exemption | null {
-    if (write.deposedBy !== undefined)
+    if (write.deposedBy !== undefined && !this.#wasLeaseFrozen(write, write.deposedBy))
       return this.explainTwoPrimaries(
         write.primary,
         write.deposedBy,
@@ -239,6 +239,18 @@ export class LostWrites {
     return takeover.isElection && acknowledge > 1 && copyHas === 'received'
       ? blame('copyHas', `${lost} (copyHas: received)`, restarts)
       : null;
+  }
+
+  /** A fenced primary cannot tell that it is deposed while its clock stands still. */
+  #wasLeaseFrozen({ primary, atUs }: Written, successor: Takeover): boolean {
+    const { config, injected } = this.#context;
+    const freezes = injected?.list({
+      traits: ['freezes-clock'],
+      nodes: [primary],
+      sinceUs: successor.atUs - config.failoverAfterUs,
+      untilUs: atUs,
+    });
+    return config.fenced && freezes !== undefined && freezes.length > 0;
   }
 
   #wasAsynchronous({ entry, length }: Written): boolean {
