@@ -107,8 +107,12 @@ export class SessionAssumptions implements MessageObserver {
     if (record === undefined) return;
     const nowUs = server.monotonicUs();
     const silentUs = nowUs - (this.#contactUs.get(server.id) ?? nowUs);
+    const electionTimeoutUs = Math.max(
+      this.#config.raft.electionTimeoutMaxUs,
+      this.#injected?.getExtendedTimerUs?.('election') ?? 0,
+    );
     record.isServedProperly =
-      leader !== null && silentUs <= MAX_SILENT_TIMEOUTS * this.#config.raft.electionTimeoutMaxUs;
+      leader !== null && silentUs <= MAX_SILENT_TIMEOUTS * electionTimeoutUs;
     record.served.set(server.id, { trueUs: this.#nowUs(), leader });
     record.isUnreported = leader !== server.id;
     if (leader === server.id) record.receipts.set(leader, this.#read(record.client, leader));
