@@ -279,6 +279,7 @@ describe('SQL (the SQL Commands of the manual of PostgreSQL 15)', () => {
       'write',
       `insert into t values (1); update t set a = 1; delete from t; truncate t; copy t from stdin;
       merge into t using s on true when matched then delete; select * into u from t;
+      with c as (table t) select a into u from c;
       with d as (delete from t returning a) select a from d; create table t (a int); drop table t;
       alter table t add b int; comment on table t is ''; grant all on t to u; revoke all on t from u;
       refresh materialized view v; notify c; commit; end; commit prepared 'x'; prepare transaction 'x'`,
@@ -293,7 +294,11 @@ describe('SQL (the SQL Commands of the manual of PostgreSQL 15)', () => {
       `begin; start transaction; rollback; abort; savepoint s; release s; rollback to s; lock t;
       set a = 1; reset a; discard all; prepare p as table t; deallocate p; close c; unlisten c`,
     ],
-    ['unknown', `call p(); do ''; execute p; explain analyze delete from t`],
+    [
+      'unknown',
+      `call p(); do ''; execute p; explain analyze delete from t;
+      explain (analyze, buffers) delete from t; explain (buffers, analyze) delete from t`,
+    ],
   ])('the effect %s', (effect, statements) => {
     for (const sql of split(statements))
       expect(findSqlMeaning('postgres', sql).effect, sql).toBe(effect);

@@ -38,9 +38,9 @@ const RULES: readonly (readonly [RegExp, RequestMeaning, Dialect?])[] = [
   [/^unlisten /, { intake: { step: 'unsubscribe', source: POLLING } }],
   [/^select #\d+(?!.* (?:from|\() )/, { routine: 'heartbeat' }],
   [/^(?:lock|close|xa) /, {}],
-  [/^select .* into /, { effect: 'write' }, 'postgres'],
+  [/^(?:select|with) .* into /, { effect: 'write' }, 'postgres'],
   // `ANALYZE` executes the statement.
-  [/^explain (?:\( )?analy[sz]e /, { effect: 'unknown' }],
+  [/^explain (?:\( [^)]*)?analy[sz]e /, { effect: 'unknown' }],
   [/^(?:\(|select|with|values|table|show|explain|describe|declare|fetch) /, { effect: 'read' }],
   [/^(?:insert|replace|update|delete|merge) |^copy (?:\S+|.* \)) from /, { effect: 'write' }],
   [/^copy /, { effect: 'read' }],
