@@ -80,6 +80,10 @@ describe.each([
   });
 });
 
+it.each([5007, 5010])('counts the final reads that overtake a request in seed %i', (seed) => {
+  expectTrueCaptions(runSuite('zookeeper', seed));
+});
+
 it('applies every check, and rejects a caption in which any checked value is changed', () => {
   const texts = EXAMPLES.flatMap((name) => {
     const { run } = openBundled(name);

@@ -83,9 +83,10 @@ export class LockModel {
         : undefined;
     this.fixed = this.locks.find(({ key }) => key === subjectKey) ?? busiest;
     this.requested = groupByLock(own).filter(({ key }) => key === (this.fixed?.key ?? key));
-    this.grantsUs = own.holds.map(({ fromUs }) => fromUs);
     this.startUs = own.waits[0]?.fromUs ?? 0;
-    const endUs = Math.max(healUs, this.grantsUs.at(-1) ?? 0);
+    const endUs = Math.max(healUs, own.holds.at(-1)?.fromUs ?? 0);
+    // The totals include the final reads that overtook a request of the workload.
+    this.grantsUs = data.holds.map(({ fromUs }) => fromUs).filter((us) => us <= endUs);
     this.notificationsUs = [
       ...rows.timeUs.filter(
         (us, row) =>
