@@ -120,8 +120,8 @@ export const replication: ProtocolDefinition<StoreConfig, StoreMonitor> = define
       variants: [],
       focuses: [],
       select: selectSuite,
-      // A leaderless read takes three round trips: to its server, to fetch and to repair. A usual
-      // round trip takes half of the estimated time, which is for the slowest links.
+      // A leaderless read takes three round trips: to its server, to fetch and to repair. The limit
+      // is compared with an estimate for one slow round trip, which is twice as long as a usual one.
       answersWithinUs: ({ writes, attemptTimeoutUs }: StoreConfig) =>
         writes === 'quorum' ? (attemptTimeoutUs * 2) / 3 : Infinity,
     },

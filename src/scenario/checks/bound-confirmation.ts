@@ -64,6 +64,7 @@ export class BoundConfirmation {
 
   #isWorkingOffReads(): boolean {
     this.#backlogBounds -= 1;
+    // Only the backlog from before the groups earns another bound. Their own load does not.
     const mayGoOn = this.#operations.isDraining && this.#wasBusy && this.#backlogBounds >= 0;
     this.#wasBusy = this.#operations.isServerBusy;
     return mayGoOn;

@@ -101,7 +101,7 @@ export class FinalOperations {
     return this.isServerBusy || (this.#openReads > 0 && this.#lastOutcomeUs > sinceUs);
   }
 
-  /** Whether no group has read since `limitReaders`. The load of a group explains no wait. */
+  /** Whether the first group of readers still waits for the servers' queues to empty. */
   get isDraining(): boolean {
     return this.#isDraining;
   }

@@ -244,13 +244,14 @@ export class LostWrites {
   /** A fenced primary cannot tell that it is deposed while its clock stands still. */
   #wasLeaseFrozen({ primary, atUs }: Written, successor: Takeover): boolean {
     const { config, injected } = this.#context;
-    const freezes = injected?.list({
+    if (!config.fenced || injected === undefined) return false;
+    const freezes = injected.list({
       traits: ['freezes-clock'],
       nodes: [primary],
       sinceUs: successor.atUs - config.failoverAfterUs,
       untilUs: atUs,
     });
-    return config.fenced && freezes !== undefined && freezes.length > 0;
+    return freezes.length > 0;
   }
 
   #wasAsynchronous({ entry, length }: Written): boolean {
