@@ -88,6 +88,16 @@ it('changes only the expectation if a corpus entry is added again', async () => 
   expect(read('corpus/entry.yaml')).toBe(before);
 });
 
+it.each(['shrunk/small.yaml --name entry', 'shrunk/small.yaml --name entry --set title=Other'])(
+  'keeps the comments of an entry in `corpus add %s`',
+  async (line) => {
+    const comment = `# ticket for ${line}`;
+    shop.write('corpus/entry.yaml', `${read('corpus/entry.yaml')}${comment}\n`);
+    expect((await cli(`corpus add ${line}`)).code).toBe(0);
+    expect(read('corpus/entry.yaml').split(comment)).toHaveLength(2);
+  },
+);
+
 it('gives a corpus entry another name than that of a scenario in its folder', async () => {
   mkdirSync(shop.path('own'));
   shop.write('own/showcase.yaml', SOUND);

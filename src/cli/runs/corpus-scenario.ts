@@ -1,5 +1,7 @@
+import { existsSync } from 'node:fs';
 import { dirname } from 'node:path';
-import { parseDocument } from 'yaml';
+import { isDeepStrictEqual } from 'node:util';
+import { Lexer, parseDocument } from 'yaml';
 
 import { writeScenario, withProtocolFile, type ScenarioDocument } from '../../search/index.ts';
 import { getProtocolFile } from '../../scenario/index.ts';
@@ -8,16 +10,18 @@ import { copyGeneratedServices } from './generated-services.ts';
 import { writeScenarioText } from './scenario-files.ts';
 import { listServiceFiles } from './service-files.ts';
 import { CORPUS_FILE } from '../io/output-kinds.ts';
-import { isInput, readTextFile } from '../../util/index.ts';
+import { readTextFile } from '../../util/index.ts';
 
 /**
  * Writes the scenario file of a corpus entry. If `text` is given, it is written in place of the
  * document, which preserves its comments.
+ * @param isSameBug The file may exist as an entry of this bug, whose comments then still apply.
  */
 export function writeCorpusScenario(
   file: string,
   document: ScenarioDocument,
   text: string | null,
+  isSameBug: boolean,
 ): void {
   if (listServiceFiles(file).length > 0)
     throw new CommandError(
@@ -28,9 +32,16 @@ export function writeCorpusScenario(
   if (copy !== null) writeScenarioText(copy.file, copy.text, CORPUS_FILE);
   const stored = withProtocolFile(document, file, copy?.file ?? code);
   const entryText = text === null ? writeScenario(stored) : toEntryText(text, stored.protocolFile);
+  const earlier = existsSync(file) ? readTextFile(file) : '';
   // Adding an entry again may change only its expectation.
-  if (!isInput(file) || readTextFile(file) !== entryText)
-    writeScenarioText(file, entryText, CORPUS_FILE);
+  if (isDeepStrictEqual(parseDocument(earlier).toJS(), parseDocument(entryText).toJS())) return;
+  const written = listComments(entryText);
+  const kept = isSameBug ? listComments(earlier).filter((one) => !written.includes(one)) : [];
+  writeScenarioText(file, [...kept, entryText].join('\n'), CORPUS_FILE);
+}
+
+function listComments(text: string): string[] {
+  return [...new Lexer().lex(text)].filter((token) => token.startsWith('#'));
 }
 
 /** The origin moves to the entry's other file. */

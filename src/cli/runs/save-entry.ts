@@ -90,8 +90,12 @@ export function saveEntry(failure: OpenedFailure, options: EntryOptions): SavedE
   );
   const name = options.replaces === true ? options.name : findFreeName(options, expectation);
   const scenarioFile = join(dir, `${name}.yaml`);
-  writeCorpusScenario(scenarioFile, { ...document, name }, planned === null ? text : null);
-  writeExpectation(join(dir, `${name}.expect.json`), expectation);
+  const expectFile = join(dir, `${name}.expect.json`);
+  const isSameBug =
+    !existsSync(expectFile) || readExpectation({ expectFile }).property === expectation.property;
+  const ownText = planned === null ? text : null;
+  writeCorpusScenario(scenarioFile, { ...document, name }, ownText, isSameBug);
+  writeExpectation(expectFile, expectation);
   return { name, file: scenarioFile, violations: expectation.violations!, expectation };
 }
 
