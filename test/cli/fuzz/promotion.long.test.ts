@@ -1,14 +1,16 @@
 import { spawnSync } from 'node:child_process';
-import { tmpdir } from 'node:os';
-import { expect, it } from 'vitest';
+import { readFileSync } from 'node:fs';
+import { expect, it, onTestFinished } from 'vitest';
 
-import { BIN } from '../../e2e/cli.ts';
+import { BIN, Workshop } from '../../e2e/cli.ts';
 
 const SEEDS = 300;
-const PRINT_COLLECTIONS = `data:text/javascript,import { GCProfiler } from 'node:v8';
+// A pipe would lose the end of so long a text when the process exits.
+const SAVE_COLLECTIONS = `data:text/javascript,import { GCProfiler } from 'node:v8';
+  import { writeFileSync } from 'node:fs';
   const profiler = new GCProfiler();
   profiler.start();
-  process.on('exit', () => console.error(JSON.stringify(profiler.stop().statistics)));`;
+  process.on('exit', () => writeFileSync('gc.json', JSON.stringify(profiler.stop().statistics)));`;
 
 const getOldBytes = ({ heapSpaceStatistics }): number =>
   heapSpaceStatistics.find(({ spaceName }) => spaceName === 'old_space').spaceUsedSize;
@@ -17,12 +19,12 @@ const getOldBytes = ({ heapSpaceStatistics }): number =>
 // property, keeps its whole world alive. A collection then promotes a fifth of what it frees.
 it('a finished run is collected with the young generation', () => {
   const args = `fuzz default-faults --seeds ${SEEDS} -j 0 --no-state --verify-determinism 0`;
-  const { stderr } = spawnSync(
-    process.execPath,
-    ['--import', PRINT_COLLECTIONS, BIN, ...args.split(' ')],
-    { cwd: tmpdir(), encoding: 'utf8', stdio: 'pipe', maxBuffer: Infinity },
-  );
-  const collections = JSON.parse(stderr.trimEnd().split('\n').at(-1)!);
+  const shop = new Workshop();
+  onTestFinished(() => shop.remove());
+  spawnSync(process.execPath, ['--import', SAVE_COLLECTIONS, BIN, ...args.split(' ')], {
+    cwd: shop.path('.'),
+  });
+  const collections = JSON.parse(readFileSync(shop.path('gc.json'), 'utf8'));
   // The earlier collections include the start-up.
   const shares = collections
     .filter(({ gcType }) => gcType === 'Scavenge')
