@@ -1,4 +1,4 @@
-// How each output of a command starts, so that an earlier one is told from somebody else's file.
+// How each output of a command starts, which distinguishes an earlier output from the user's files.
 
 import type { OutputKind } from '../../util/index.ts';
 

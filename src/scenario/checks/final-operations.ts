@@ -14,7 +14,7 @@ interface Deadline {
   sampleBacklog(): void;
 }
 
-/** Where a rival can fail a write at random, this many attempts each get the whole bound. */
+/** Attempts that each get the whole bound, if a rival can fail a write at random. */
 const MIN_ATTEMPTS = 20;
 /** The pause after a failed write grows by this much, so that its rollback can finish. */
 const BACKOFF_US = 10_000;

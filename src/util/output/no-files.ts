@@ -8,7 +8,7 @@ const VARIABLE = 'SPLITBRAIN_INTERNAL_NO_FILES';
 
 const memoryFiles = new Map<string, string>();
 
-/** Stops or resumes writing the files that nobody asked for. */
+/** Stops or resumes writing the files that no option names. */
 export function setNoFiles(isSet: boolean): void {
   memoryFiles.clear();
   if (isSet) process.env[VARIABLE] = '1';

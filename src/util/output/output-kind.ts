@@ -1,4 +1,4 @@
-/** What a file is for. An output replaces only an empty file, or an earlier one of its kind. */
+/** The purpose of a file. An output replaces only an empty file, or an earlier one of its kind. */
 export interface OutputKind {
   /** Completes "it is not ...", as in `a JUnit report of splitbrain`. */
   readonly name: string;
@@ -12,7 +12,7 @@ export interface OutputKind {
   readonly fix?: string;
 }
 
-/** The files that nobody asked for, in `.splitbrain`. Their names are ours, whatever they contain. */
+/** The files that no option names, in `.splitbrain`. Their names are ours, whatever they contain. */
 export const OWN_FILE: OutputKind = { name: 'a file of splitbrain', start: /^/ };
 
 /** A file whose new text the caller has derived from its current text. */

@@ -13,7 +13,7 @@ const PARAMETER = /(?<![\w-])([\w-]+)(?:=([^\s&;#]+)|"\s*:\s*"((?:\\.|[^"\\])*)"
 /** A secret in base64 may start with a slash too, but rarely with the name of a directory. */
 const FILE_PATH = /^(?:\/[a-z\d_./-]+$|\.{1,2}\/|\/[A-Z]?[a-z]{2,12}\/|[A-Z]:\\)/;
 const SWITCH = /^(?:true|false|yes|no|on|off|none)$/i;
-/** What a copy of a services file has in place of a secret. */
+/** Replaces a secret in a copy of a services file. */
 export const SECRET_REFERENCE: RegExp = /^<secret:(\w+):([\da-f]+)>$/;
 const UUID = /[\da-f]{8}(?:-[\da-f]{4}){3}-[\da-f]{12}/i;
 const WORD_OR_NUMBER =

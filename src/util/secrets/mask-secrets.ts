@@ -15,7 +15,7 @@ const MIN_LABELLED_LENGTH = 3;
 /** The text before a password in a URL or a command line. */
 const PREFIX = String.raw`:\/\/[^\s/:@]{0,64}:(?=[^\s/@]*@)|--[a-z-]{0,20}(?:pass(?:word)?|secret|token) `;
 const LABELS = ['pass(?:word|wd)?', 'pwd', 'secret', 'token', 'api[_-]?key'];
-/** What follows a label in a form or JSON. An unquoted JSON value is never masked. */
+/** The text after a label in a form or JSON. An unquoted JSON value is never masked. */
 const SEPARATOR = String.raw`=|\\{0,8}["']?: ?\\{0,8}["']`;
 
 // This state is per thread, like the module cache. Workers and their parent exchange entries.

@@ -5,7 +5,7 @@ import { expect, it, onTestFinished } from 'vitest';
 import { BIN, Workshop } from '../../e2e/cli.ts';
 
 const SEEDS = 300;
-// A pipe would lose the end of so long a text when the process exits.
+// A pipe would lose the end of this long text when the process exits.
 const SAVE_COLLECTIONS = `data:text/javascript,import { GCProfiler } from 'node:v8';
   import { writeFileSync } from 'node:fs';
   const profiler = new GCProfiler();
