@@ -161,8 +161,8 @@ export const PROPERTIES: Readonly<Record<string, string>> = {
     '领导者拥有此前各任期提交的全部条目。',
   'A leader has the votes of a majority, or of both majorities during joint consensus.':
     '领导者获得了多数派的选票；联合共识期间则需同时获得两个多数派的选票。',
-  'A leader is elected within ten election timeouts after the faults are healed.':
-    '故障修复后，十个选举超时之内会选出领导者。',
+  'After the faults are healed, a leader is elected within the liveness bound.':
+    '故障修复后，会在活性时限内选出领导者。',
   "A lock is not granted while a majority's grant to another client is valid, in true time and less the drift margin.":
     '多数派给某个客户端的授权仍有效时（按真实时间计，扣除漂移余量），锁不会授予其他客户端。',
   'A read reflects every write acknowledged before it arrived, unless the configuration allows stale reads.':

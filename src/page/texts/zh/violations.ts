@@ -242,8 +242,6 @@ export const VIOLATIONS: Readonly<Record<string, string>> = {
   'installed a snapshot': '安装快照',
   '{0} saved term {1} after it lost its disk, so its next restart will treat the disk as intact.':
     '{0} 丢失磁盘后保存了任期 {1}，下次重启时会误以为磁盘完好。',
-  'No leader was elected within {0} ms after all faults were healed.':
-    '所有故障恢复后，{0} ms 内没有选出领导者。',
   '{0} rejected index {1} from {2}, leader of term {3}, {4} times: the leader does not backtrack.':
     '{0} 已 {4} 次拒绝任期 {3} 的领导者 {2} 发来的索引 {1}：领导者没有回退。',
   '{0} replied to {1} {2} times that it has {3} records of the snapshot at index {4}: the transfer makes no progress.':

@@ -73,7 +73,7 @@ export const invariants: readonly InvariantDefinition[] = [
   {
     name: 'leader-within-bound',
     from: 'healed',
-    statement: 'A leader is elected within ten election timeouts after the faults are healed.',
+    statement: 'After the faults are healed, a leader is elected within the liveness bound.',
     source: 'Lamport 2001, §2.4',
   },
   {

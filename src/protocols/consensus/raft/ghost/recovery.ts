@@ -2,7 +2,7 @@ import { aboutEntry } from '../../../kit/violation-subject.ts';
 import type { Exemption } from '../../../kit/exemption.ts';
 import type { NodeId } from '../../../../sim/index.ts';
 import { fact } from '../../../../checker/index.ts';
-import { electionBoundUs } from '../../../kit/election-timeout.ts';
+import { createViolation } from '../../../kit/violations.ts';
 import type { InjectedFaults, InvariantViolation, RunPhase } from '../../../kit/protocol.ts';
 import type { RaftConfig } from '../config.ts';
 import type { AppendEntriesReply, InstallSnapshotReply, RaftMessage } from '../messages.ts';
@@ -36,14 +36,10 @@ interface Repetition {
 export class Recovery {
   readonly cluster: Cluster;
   readonly #reporter: ViolationReporter;
-  readonly #config: RaftConfig;
-  readonly #nowUs: () => number;
-  readonly #injected: InjectedFaults | undefined;
   readonly #convergence: Convergence;
   readonly #stability: LeaderStability;
   readonly #disturbance: Disturbance;
-  #healedUs: number | null = null;
-  #electionBoundUs = 0;
+  #isHealed = false;
   #leaderSeen = false;
   readonly #repeated: Repetition[][] = [];
 
@@ -54,9 +50,6 @@ export class Recovery {
     injected?: InjectedFaults,
   ) {
     this.#reporter = reporter;
-    this.#config = config;
-    this.#nowUs = nowUs;
-    this.#injected = injected;
     this.cluster = new Cluster(reporter, injected);
     this.#convergence = new Convergence(reporter, config, this.cluster, nowUs);
     this.#stability = new LeaderStability(reporter, config, this.cluster);
@@ -66,18 +59,15 @@ export class Recovery {
   phase(phase: RunPhase): void {
     if (phase === 'idle') this.#stability.idle();
     else {
-      this.#healedUs = this.#nowUs();
-      // The server with the longest timeout may be the only one that can win.
-      const longestUs = this.#injected?.getExtendedTimerUs?.('election') ?? 0;
-      const factor = Math.max(1, longestUs / this.#config.electionTimeoutMaxUs);
-      this.#electionBoundUs = Math.round(factor * electionBoundUs(this.#config));
+      this.#isHealed = true;
       this.cluster.healed();
     }
   }
 
   /** Returns the conditions that have not converged since the faults were healed. */
   unfinished(): readonly InvariantViolation[] {
-    return this.#healedUs === null ? [] : this.#convergence.unfinished();
+    if (!this.#isHealed) return [];
+    return [...this.#listMissingLeader(), ...this.#convergence.unfinished()];
   }
 
   /** Exempts the stability properties while a removed server disrupts an unprotected cluster. */
@@ -91,9 +81,9 @@ export class Recovery {
   }
 
   sending(node: RaftView, to: NodeId, message: RaftMessage): void {
-    if (this.#healedUs === null) return;
+    if (!this.#isHealed) return;
     this.#disturbance.sending(node, message);
-    if (!this.#leaderSeen) this.#awaitLeader(this.#healedUs);
+    this.#leaderSeen ||= this.cluster.leader() !== null;
     this.#stability.sending(node, message);
     const { type } = message;
     if (type === 'AppendEntries' || type === 'InstallSnapshot')
@@ -108,26 +98,22 @@ export class Recovery {
   }
 
   becameLeader(node: RaftView): void {
-    if (this.#healedUs !== null) this.#stability.becameLeader(node);
+    if (this.#isHealed) this.#stability.becameLeader(node);
   }
 
-  #awaitLeader(healedUs: number): void {
-    if (this.cluster.leader() !== null) {
-      this.#leaderSeen = true;
-      return;
-    }
-    const boundUs = this.#electionBoundUs;
-    if (this.#nowUs() - healedUs <= boundUs) return;
+  /**
+   * Split votes and lost messages can delay an election for any time (Raft §5.2). So a missing
+   * leader is pending work, which the runner waits for and confirms like any other missed bound.
+   */
+  #listMissingLeader(): readonly InvariantViolation[] {
+    if (this.#leaderSeen || this.cluster.leader() !== null) return [];
     const membership = this.cluster.maxCommitted()?.membership;
     // A leader cannot be elected unless a quorum can participate.
-    if (membership === undefined || !quorum(membership, (id) => this.cluster.ready(id))) return;
-    this.#leaderSeen = true;
-    this.#reporter.violated(
-      'leader-within-bound',
-      membership.voters,
-      fact`No leader was elected within ${boundUs / 1_000} ms after all faults were healed.`,
-      this.cluster.states(),
-    );
+    if (membership === undefined || !quorum(membership, (id) => this.cluster.ready(id))) return [];
+    const message = fact`No leader was elected after the faults were healed.`;
+    return [
+      createViolation('leader-within-bound', membership.voters, message, this.cluster.states()),
+    ];
   }
 
   #repetition(node: NodeId, to: NodeId): Repetition {
