@@ -174,7 +174,7 @@ export class RedisNode implements NodeProgram {
       const { command } = message as RedisRequest;
       const reply = this.role === 'replica' ? READ_ONLY : this.#executeCommand(command, from);
       this.whenSafe(() => {
-        this.#observer?.onReply(this.#env.id, command, reply);
+        this.#observer?.onReply(this.#env.id, command, reply, this.#sinceCycleMs());
         this.#env.reply(from, replyTo, { type: 'RedisReply', reply });
       });
     }

@@ -43,6 +43,7 @@ export interface RedisObserver {
   onCommand(node: NodeId, command: readonly string[], by: NodeId): void;
   /**
    * Called when the reply is sent. With `aof: always` the command's changes are durable by then.
+   * @param sinceCycleMs The time since the server last removed its expired keys.
    */
-  onReply(node: NodeId, command: readonly string[], reply: Reply): void;
+  onReply(node: NodeId, command: readonly string[], reply: Reply, sinceCycleMs: number): void;
 }

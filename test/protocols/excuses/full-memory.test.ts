@@ -36,3 +36,10 @@ it('a memory that is only full at times excuses no lock that stays taken', () =>
   const faults = [{ when: { mark: 'acquired' }, kind: 'kill', target: 'c1', for: '10ms' }];
   expect(run(config, faults, { liveness: '3s' })).toEqual({ excused: [], violated: ['liveness'] });
 });
+
+it('a memory that is full of expired keys excuses nothing', () => {
+  expect(run({}, [], { bug: 'expires-when-asked', liveness: '3s' })).toEqual({
+    excused: [],
+    violated: ['liveness'],
+  });
+});

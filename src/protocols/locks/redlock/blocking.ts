@@ -7,7 +7,7 @@ import {
   type Reply,
 } from '../../../redis/index.ts';
 import type { Message, NodeId } from '../../../sim/index.ts';
-import { addToGroup, getOrCreate, omitUndefined } from '../../../util/index.ts';
+import { addToGroup, firstAtLeast, getOrCreate, omitUndefined } from '../../../util/index.ts';
 import type { MessageObserver, MissedBound, MonitorContext } from '../../kit/protocol.ts';
 import { HINDERS_MESSAGES, type Exemption } from '../../kit/exemption.ts';
 import { formatMs } from '../common/index.ts';
@@ -90,11 +90,13 @@ export class Blocking implements MessageObserver {
       );
   }
 
-  replySent(server: NodeId, command: readonly string[], reply: Reply): void {
+  /** @param keepsExpired The server does not remove expired keys, so a full memory is its own fault. */
+  replySent(server: NodeId, command: readonly string[], reply: Reply, keepsExpired: boolean): void {
     if (isNoScript(reply)) this.#findRelease(server, command)?.arrivalsUs.pop();
     if (!isError(reply)) return;
     const nowUs = this.#context.nowUs();
-    if (reply.error.includes(OUT_OF_MEMORY.error)) addToGroup(this.#fullUs, server, nowUs);
+    if (reply.error.includes(OUT_OF_MEMORY.error) && !keepsExpired)
+      addToGroup(this.#fullUs, server, nowUs);
     if (!reply.error.includes(FILE_FAILING.error)) return;
     getOrCreate(this.#refusals, server, () => ({ fromUs: nowUs, untilUs: nowUs })).untilUs = nowUs;
   }
@@ -144,15 +146,13 @@ export class Blocking implements MessageObserver {
     ].filter(({ server }) => !unhealed.includes(server));
     const spare = config.nodes - getQuorum(config.nodes) - unhealed.length;
     const reasons = clients.map((client) => {
-      const denials = this.#attempts
-        .listWaits(client)
-        .flatMap((wait) =>
-          listDenials(
-            { ...wait, fromUs: Math.max(wait.fromUs, nowUs() - boundUs) },
-            blockages,
-            spare,
-          ),
-        );
+      const denials = joinWaits(this.#attempts.listWaits(client)).flatMap((wait) =>
+        listDenials(
+          { ...wait, fromUs: Math.max(wait.fromUs, nowUs() - boundUs) },
+          blockages,
+          spare,
+        ),
+      );
       const deniedUs = denials.reduce((sum, { fromUs, untilUs }) => sum + untilUs - fromUs, 0);
       if (deniedUs <= Math.max(config.ttlUs, boundUs / 2)) return null;
       const { keys, cause } = denials.at(-1)!;
@@ -198,7 +198,9 @@ export class Blocking implements MessageObserver {
       const cause = { reason, setting: 'neighbourWrites' };
       const isVital = config.fence === 'single-node-incr' && server === servers[0];
       return waits
-        .filter(({ fromUs, untilUs }) => timesUs.some((us) => fromUs <= us && us < untilUs))
+        .filter(
+          ({ fromUs, untilUs }) => (timesUs[firstAtLeast(timesUs, fromUs)] ?? Infinity) < untilUs,
+        )
         .map((wait) => ({ ...wait, server, isVital, cause }));
     });
   }
@@ -229,19 +231,39 @@ export class Blocking implements MessageObserver {
   }
 }
 
+/** Joins the retries for the same keys, of which a long wait can have thousands. */
+function joinWaits(waits: readonly KeySpan[]): KeySpan[] {
+  const joined: KeySpan[] = [];
+  for (const wait of waits) {
+    const last = joined.at(-1);
+    if (last?.untilUs === wait.fromUs && last.keys.join() === wait.keys.join())
+      joined[joined.length - 1] = { ...last, untilUs: wait.untilUs };
+    else joined.push(wait);
+  }
+  return joined;
+}
+
 /** Lists the parts of a wait in which its keys were blocked on more than `spare` servers. */
 function listDenials(wait: KeySpan, all: readonly Blockage[], spare: number): Blockage[] {
   const blockages = all.filter(
     ({ keys, fromUs, untilUs }) =>
       fromUs < wait.untilUs && untilUs > wait.fromUs && keys.some((key) => wait.keys.includes(key)),
   );
-  const timesUs = [wait, ...blockages]
-    .flatMap(({ fromUs, untilUs }) => [fromUs, untilUs])
+  const boundsUs = [wait, ...blockages].flatMap(({ fromUs, untilUs }) => [fromUs, untilUs]);
+  const timesUs = [...new Set(boundsUs)]
     .filter((us) => wait.fromUs <= us && us <= wait.untilUs)
     .sort((a, b) => a - b);
+  const activeFrom = timesUs.map((): Blockage[] => []);
+  for (const one of blockages)
+    for (
+      let index = firstAtLeast(timesUs, one.fromUs);
+      (timesUs[index] ?? Infinity) < one.untilUs;
+      index += 1
+    )
+      activeFrom[index]!.push(one);
   return timesUs.slice(1).flatMap((untilUs, index) => {
     const fromUs = timesUs[index]!;
-    const active = blockages.filter((one) => one.fromUs <= fromUs && untilUs <= one.untilUs);
+    const active = activeFrom[index]!;
     const causes = [...new Map(active.map(({ server, cause }) => [server, cause])).values()];
     if (causes.length <= spare && !active.some(({ isVital }) => isVital === true)) return [];
     const cause = {

@@ -52,12 +52,17 @@ export class ExpiryWindow {
     this.#awakeUs.set(node, this.#readClockUs(node));
   }
 
+  /** Whether the server should have run an expiry cycle within the last `elapsedMs`. */
+  isTooLate(node: NodeId, elapsedMs: number): boolean {
+    // The first cycle after an interruption finds the keys that expired during it.
+    const wasAwake = this.#readClockUs(node) - 2 * this.#windowUs >= (this.#awakeUs.get(node) ?? 0);
+    return wasAwake && elapsedMs * 1_000 > this.#windowUs;
+  }
+
   expired(node: NodeId, key: string, overdueMs: number): void {
     const lateUs = overdueMs * 1_000;
     this.lateUs = Math.max(this.lateUs, lateUs);
-    // The first cycle after an interruption finds the keys that expired during it.
-    const wasAwake = this.#readClockUs(node) - 2 * this.#windowUs >= (this.#awakeUs.get(node) ?? 0);
-    if (lateUs <= this.#windowUs || !wasAwake) return;
+    if (!this.isTooLate(node, overdueMs)) return;
     this.#report(
       createViolation(
         'expires-in-time',

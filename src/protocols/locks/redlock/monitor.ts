@@ -536,7 +536,7 @@ export class RedlockMonitor implements RedisObserver {
     this.wakeups?.commandExecuted(node, command, by);
   }
 
-  onReply(node: NodeId, command: readonly string[], reply: Reply): void {
+  onReply(node: NodeId, command: readonly string[], reply: Reply, sinceCycleMs: number): void {
     const promise = this.#promising.get(command)?.[this.#getSlot(node)];
     if (promise !== undefined) {
       const attempt = this.#attempts.get(promise.value);
@@ -544,7 +544,8 @@ export class RedlockMonitor implements RedisObserver {
     }
     this.fairOrder.replySent(command, reply);
     this.renewals?.replySent(node, reply);
-    this.#blocking.replySent(node, command, reply);
+    const keepsExpired = this.expiryWindow.isTooLate(node, sinceCycleMs);
+    this.#blocking.replySent(node, command, reply, keepsExpired);
     this.#goals.replySent(reply);
     this.wakeups?.replySent(node, command);
     this.#lockSets?.commandExecuted(node, command);
