@@ -2,6 +2,7 @@ import { aboutEntry } from '../../../kit/violation-subject.ts';
 import type { Exemption } from '../../../kit/exemption.ts';
 import type { NodeId } from '../../../../sim/index.ts';
 import { fact } from '../../../../checker/index.ts';
+import { electionBoundUs } from '../../../kit/election-timeout.ts';
 import { createViolation } from '../../../kit/violations.ts';
 import type { InjectedFaults, InvariantViolation, RunPhase } from '../../../kit/protocol.ts';
 import type { RaftConfig } from '../config.ts';
@@ -36,10 +37,12 @@ interface Repetition {
 export class Recovery {
   readonly cluster: Cluster;
   readonly #reporter: ViolationReporter;
+  readonly #config: RaftConfig;
+  readonly #nowUs: () => number;
   readonly #convergence: Convergence;
   readonly #stability: LeaderStability;
   readonly #disturbance: Disturbance;
-  #isHealed = false;
+  #healedUs: number | null = null;
   #leaderSeen = false;
   readonly #repeated: Repetition[][] = [];
 
@@ -50,6 +53,8 @@ export class Recovery {
     injected?: InjectedFaults,
   ) {
     this.#reporter = reporter;
+    this.#config = config;
+    this.#nowUs = nowUs;
     this.cluster = new Cluster(reporter, injected);
     this.#convergence = new Convergence(reporter, config, this.cluster, nowUs);
     this.#stability = new LeaderStability(reporter, config, this.cluster);
@@ -59,15 +64,15 @@ export class Recovery {
   phase(phase: RunPhase): void {
     if (phase === 'idle') this.#stability.idle();
     else {
-      this.#isHealed = true;
+      this.#healedUs = this.#nowUs();
       this.cluster.healed();
     }
   }
 
   /** Returns the conditions that have not converged since the faults were healed. */
   unfinished(): readonly InvariantViolation[] {
-    if (!this.#isHealed) return [];
-    return [...this.#listMissingLeader(), ...this.#convergence.unfinished()];
+    if (this.#healedUs === null) return [];
+    return [...this.#listMissingLeader(this.#healedUs), ...this.#convergence.unfinished()];
   }
 
   /** Exempts the stability properties while a removed server disrupts an unprotected cluster. */
@@ -81,7 +86,7 @@ export class Recovery {
   }
 
   sending(node: RaftView, to: NodeId, message: RaftMessage): void {
-    if (!this.#isHealed) return;
+    if (this.#healedUs === null) return;
     this.#disturbance.sending(node, message);
     this.#leaderSeen ||= this.cluster.leader() !== null;
     this.#stability.sending(node, message);
@@ -98,15 +103,17 @@ export class Recovery {
   }
 
   becameLeader(node: RaftView): void {
-    if (this.#isHealed) this.#stability.becameLeader(node);
+    if (this.#healedUs !== null) this.#stability.becameLeader(node);
   }
 
   /**
    * Split votes and lost messages can delay an election for any time (Raft §5.2). So a missing
    * leader is pending work, which the runner waits for and confirms like any other missed bound.
    */
-  #listMissingLeader(): readonly InvariantViolation[] {
+  #listMissingLeader(healedUs: number): readonly InvariantViolation[] {
     if (this.#leaderSeen || this.cluster.leader() !== null) return [];
+    // Until then, `logs-converge` alone reports it.
+    if (this.#nowUs() - healedUs <= electionBoundUs(this.#config)) return [];
     const membership = this.cluster.maxCommitted()?.membership;
     // A leader cannot be elected unless a quorum can participate.
     if (membership === undefined || !quorum(membership, (id) => this.cluster.ready(id))) return [];
