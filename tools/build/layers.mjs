@@ -1,6 +1,7 @@
 /** The folders of `src` that simulate, check, search and report, lowest first. */
 export const CORE = [
   'util',
+  'upgrade',
   'sim/host',
   'sim',
   'history',
