@@ -1,41 +1,25 @@
 import { existsSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, describe, expect, it } from 'vitest';
-import { fieldsOf, flagsOf, verdictsOf } from '../../tools/compat/surface.mjs';
+import { verdictsOf } from '../../tools/compat/surface.mjs';
 import { findCorrection, listDifferences } from './changed-results.ts';
 import { CliProcess } from '../e2e/cli-process.ts';
 import { cliIn, requireBuild, withoutThreads, type CliResult } from '../e2e/cli.ts';
 import {
   listStoredRuns,
-  readPacked,
-  readPrograms,
   readRecorded,
   RELEASES,
   createProject,
 } from '../../tools/compat/records.mjs';
 
-interface CommandLine {
-  readonly flags: Readonly<Record<string, readonly string[]>>;
-  readonly json: readonly {
-    readonly args: readonly string[];
-    readonly fields: Readonly<Record<string, string>>;
-  }[];
-}
-
 /** Exit codes from this one up mean invalid input or an internal error. */
 const MIN_ERROR_EXIT_CODE = 64;
-
-/** These commands read the stored files, so they run for each release. */
-const STORED = /^(?:replay|check|merge|corpus (?:list|verify))\b/;
 
 /** These commands load a user's modules or services, which a process keeps. */
 const LOADS_MODULES = /with-servers|lobby|runs.(?:my|own)-|adapters|\.sim\.| examples/;
 
 /** These are short, so starting their threads would take most of their time. */
-const STARTS_THREADS = /^(?:fuzz|shrink|corpus|zoo) /;
-
-/** The fields that each command printed. The other commands run once for all releases. */
-const printedFields = new Map<string, Record<string, string>>();
+const STARTS_THREADS = /^(?:fuzz|shrink|corpus) /;
 
 requireBuild();
 
@@ -66,14 +50,14 @@ describe.each(RELEASES)('files stored by %s', (release) => {
     const output = JSON.parse(stdout);
     const now = { exitCode: code, verdicts: verdictsOf(output) };
     expect(listDifferences(recorded[command], now)).toEqual(findCorrection(release, command));
-    printedFields.set(`${release} ${command} --json`, withoutData(fieldsOf(output)));
     return output;
   };
 
-  it.each(Object.keys(recorded).filter((command) => /^(?:check |run \.splitbrain)/.test(command)))(
-    'gives the same verdict for %s',
-    expectSameResult,
-  );
+  it.each(
+    Object.keys(recorded).filter((command) =>
+      /^(?:check |run (?:\.splitbrain|with-servers))/.test(command),
+    ),
+  )('gives the same verdict for %s', expectSameResult);
 
   it.each(listStoredRuns(folder))('replays %s with its seed, faults and verdicts', async (run) => {
     const [now] = (await expectSameResult(`replay ${run}`)).runs;
@@ -83,7 +67,7 @@ describe.each(RELEASES)('files stored by %s', (release) => {
   });
 
   it('finds the last failed run', async () => {
-    expect((await cli(['show', 'last-failed', '--story', '--no-color'])).stdout).toContain('n1');
+    expect((await cli(['show', 'last-failed', '--timeline', '--no-color'])).stdout).toContain('n1');
   });
 
   it('merges the shards of a campaign', async () => {
@@ -115,22 +99,6 @@ describe.each(RELEASES)('files stored by %s', (release) => {
     );
   });
 
-  it.each(Object.entries(readPrograms(release).scenarios))('runs %s', async (file, names) => {
-    const { runs } = await expectSameResult(`run ${file} --no-files`);
-    const checked = runs.filter(({ properties }) => properties.some(({ judged }) => judged));
-    expect(checked.map(({ scenario }) => scenario)).toEqual(names);
-  });
-
-  const { flags, json } = readPacked<CommandLine>(release, 'command-line');
-
-  it('accepts every option of every command', async () => {
-    const now = flagsOf((await cli(['completion', 'fish'])).stdout);
-    const gone = Object.entries(flags).flatMap(([command, names]) =>
-      names.filter((name) => now[command]?.includes(name) !== true).map((f) => `${command} ${f}`),
-    );
-    expect(gone).toEqual([]);
-  });
-
   const hasAccepted = existsSync(join(folder, 'accepted.yaml'));
   if (hasAccepted)
     it('still accepts the failures that --accept saved', async () => {
@@ -139,29 +107,4 @@ describe.each(RELEASES)('files stored by %s', (release) => {
       expect(code).toBe(0);
       expect(JSON.parse(stdout).known).not.toEqual([]);
     });
-
-  it.each(json)('prints every field that a program may read: $args', async ({ args, fields }) => {
-    const key = [STORED.test(args.join(' ')) ? release : '', ...args].join(' ');
-    const now =
-      printedFields.get(key) ?? withoutData(fieldsOf(JSON.parse((await cli(args)).stdout)));
-    printedFields.set(key, now);
-    const lost = Object.entries(withoutData(fields)).filter(([path, types]) => {
-      const kinds = now[path]?.split('|');
-      // A field that was null in every sample must still exist, but its other type is unknown.
-      if (types === 'null') return kinds === undefined;
-      return !types.split('|').some((type) => kinds?.includes(type));
-    });
-    expect(lost).toEqual([]);
-  });
 });
-
-/**
- * Leaves out the keys that change with the runs: numeric ones, as in `tally.pairs`, the settings
- * and words that a shrunk scenario happens to need, and a source line, which is null if no node
- * code ran.
- */
-function withoutData(fields: Readonly<Record<string, string>>): Record<string, string> {
-  const isData =
-    /\.\d+$|document\.(?:disk|network|script|topology\.|faults\[\]\.)|twin\.source$|text\.words/;
-  return Object.fromEntries(Object.entries(fields).filter(([path]) => !isData.test(path)));
-}

@@ -8,7 +8,13 @@ import { existsSync, rmSync, writeFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 
 import { HISTORY_CHECKS } from './histories.mjs';
-import { createProject, listStoredRuns, locateRecord, readPrograms } from './records.mjs';
+import {
+  createProject,
+  listReleasesWith,
+  listStoredRuns,
+  locateRecord,
+  readPrograms,
+} from './records.mjs';
 import { verdictsOf } from './surface.mjs';
 
 const SMALL_RUN = '.splitbrain/resolved/2pc-1.s1-17.yaml';
@@ -18,10 +24,13 @@ if (checkout === undefined)
   throw new Error('usage: node tools/compat/record-verdicts.mjs <release> <built checkout>');
 const bin = resolve(checkout, 'bin', 'splitbrain.js');
 const cwd = createProject(release);
+const programs = listReleasesWith('programs.json.gz').includes(release)
+  ? Object.keys(readPrograms(release).scenarios)
+  : ['with-servers.yaml'];
 const commands = [
   ...HISTORY_CHECKS.map((args) => ['check', ...args]),
   ...listStoredRuns(cwd).map((run) => ['replay', run]),
-  ...Object.keys(readPrograms(release).scenarios).map((file) => ['run', file, '--no-files']),
+  ...programs.map((file) => ['run', file, '--no-files']),
   ...(existsSync(join(cwd, SMALL_RUN)) ? [['run', SMALL_RUN, '--no-files']] : []),
   ['merge', 'shard-1.json', 'shard-2.json'],
   ['corpus', 'verify'],

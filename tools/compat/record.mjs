@@ -1,4 +1,4 @@
-// Records the API and the file formats of a released version:
+// Records the documented API and the file formats of a released version:
 //
 //   node tools/compat/record.mjs <release> <built checkout of that release>
 //
@@ -7,13 +7,18 @@ import { execFileSync, spawnSync } from 'node:child_process';
 import { cpSync, existsSync, mkdirSync, mkdtempSync, readFileSync, readdirSync } from 'node:fs';
 import { rmSync, statSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { dirname, join, relative, resolve } from 'node:path';
+import { join, resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { gzipSync } from 'node:zlib';
 
 import { parse } from 'yaml';
 
-import { fieldsOf, flagsOf, listExports } from './surface.mjs';
+import {
+  listDocumentedExports,
+  selectDocumentedFields,
+  selectDocumentedFlags,
+} from './documented.mjs';
+import { fieldsOf, flagsOf } from './surface.mjs';
 
 const [release, path = ''] = process.argv.slice(2);
 const checkout = resolve(path);
@@ -135,18 +140,29 @@ const JSON_COMMANDS = [
   ['list', '--bugs', 'raft', '--json'],
   ['list', '--properties', 'raft', '--json'],
   ['list', '--nemesis', '--json'],
-  ['list', '--figures', 'raft', '--json'],
+  ['list', '--metrics', 'raft', '--json'],
   ['list', '--presets', '--json'],
   ['run', 'with-servers.yaml', '--json'],
-  'sweep inconsistency-window --over config.shipEvery=0s,20ms --figure window-max --seeds 1 --json'.split(
+  'sweep inconsistency-window --over config.shipEvery=0s,20ms --metric window-max --seeds 1 --json'.split(
     ' ',
   ),
   ['bench', 'engine', '--quick', '--json'],
   ['corpus', 'prune', '--json'],
   ['doctor', '--json'],
   ['explore', 'smallest.yaml', '--bounds', 'timeouts=1,requests=1', '--json'],
-  ['likelihood', 'last-failed', '--cuts', '2', '--runs', '2', '--json'],
-  ['zoo', 'raft', '--bug', 'double-vote', '--budget', '3', '--no-black-box', '-j', '1', '--json'],
+  ['likelihood', 'last-failed', '--points', '2', '--runs', '2', '--json'],
+  [
+    'mutants',
+    'raft',
+    '--bug',
+    'double-vote',
+    '--budget',
+    '3',
+    '--no-black-box',
+    '-j',
+    '1',
+    '--json',
+  ],
 ];
 // Copies the stored files before the commands below add more runs.
 for (const name of readdirSync(workshop).filter((name) => !SOURCE_FOLDERS.includes(name)))
@@ -160,8 +176,11 @@ for (const name of readdirSync(workshop).filter((name) => !SOURCE_FOLDERS.includ
 // A stored run names its bundled scenario by an absolute path, which only exists on this machine.
 for (const [file, text] of Object.entries(textsOf(join(target, 'files'), 'run.json')))
   writeFileSync(join(target, 'files', file), text.replaceAll(checkout, 'node_modules/splitbrain'));
-const json = JSON_COMMANDS.map((args) => ({ args, fields: fieldsOf(JSON.parse(run(...args))) }));
-const flags = flagsOf(run('completion', 'fish'));
+const json = JSON_COMMANDS.map((args) => ({
+  args,
+  fields: selectDocumentedFields(checkout, fieldsOf(JSON.parse(run(...args)))),
+}));
+const flags = selectDocumentedFlags(checkout, flagsOf(run('completion', 'fish')));
 pack('command-line', { flags, json });
 pack('programs', {
   files: Object.fromEntries(
@@ -187,10 +206,7 @@ const { bugs } = JSON.parse(run('list', '--bugs', '--json'));
 const { builtIn, invariants } = JSON.parse(run('list', '--properties', '--json'));
 const files = textsOf(join(checkout, 'scenarios'), '.yaml');
 pack('scenarios', { schema, protocols, bugs, builtIn, invariants, files });
-// Records the exports and type declarations.
-const dist = join(checkout, 'dist');
-const { import: values, require: required } = listExports(checkout);
-pack('library', { values, required, files: textsOf(dist, '.d.ts', reachable(dist)) });
+pack('library', listDocumentedExports(checkout));
 
 // Records the link of each lesson.
 pack(
@@ -223,26 +239,12 @@ function pack(name, data) {
   writeFileSync(join(target, `${name}.json.gz`), gzipSync(JSON.stringify(data), { level: 9 }));
 }
 
-function textsOf(folder, ending, only = null) {
+function textsOf(folder, ending) {
   const texts = {};
   for (const entry of readdirSync(folder, { recursive: true }).map(String).sort())
-    if (entry.endsWith(ending) && (only?.has(entry) ?? statSync(join(folder, entry)).isFile()))
+    if (entry.endsWith(ending) && statSync(join(folder, entry)).isFile())
       texts[entry] = readFileSync(join(folder, entry), 'utf8');
   return texts;
-}
-
-/** Returns the declaration files that are reachable from the entry points. */
-function reachable(folder) {
-  const found = new Set();
-  const todo = Object.keys(values).map((entry) => `${entry}.d.ts`);
-  for (let file = todo.pop(); file !== undefined; file = todo.pop()) {
-    if (found.has(file)) continue;
-    found.add(file);
-    const text = readFileSync(join(folder, file), 'utf8');
-    for (const [, path] of text.matchAll(/(?:from |import\()['"](\.[^'"]+)['"]/g))
-      todo.push(relative(folder, join(folder, dirname(file), path.replace(/\.[jt]s$/, '.d.ts'))));
-  }
-  return found;
 }
 
 /** Releases before 0.3.0 have no `claims` folder. Their claims are the rows of the scenario index. */

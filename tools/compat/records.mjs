@@ -15,6 +15,9 @@ export const RELEASES = readdirSync(HERE, { withFileTypes: true })
   .filter((entry) => entry.isDirectory())
   .map(({ name }) => name);
 
+/** The release whose documented programs, exports, flags and JSON fields keep working. */
+export const DOCUMENTED_RELEASE = 'cb1be1c68';
+
 export const locateRecord = (release) => join(HERE, release);
 
 /** Lists the releases whose record has this file. Earlier ones lack the feature. */
@@ -32,12 +35,12 @@ export function readRecorded(release, file) {
 
 /**
  * Returns the examples and templates of a release (`files`), and the names of the scenarios that
- * `splitbrain run` ran for some of them (`scenarios`). The first release has none.
+ * `splitbrain run` ran for some of them (`scenarios`). A release without a record of its programs
+ * gets those of {@link DOCUMENTED_RELEASE}, because its stored runs name them.
  */
-export function readPrograms(release) {
-  return existsSync(join(HERE, release, 'programs.json.gz'))
-    ? readPacked(release, 'programs')
-    : { files: {}, scenarios: {} };
+export function readPrograms(release = DOCUMENTED_RELEASE) {
+  const hasOwn = existsSync(join(HERE, release, 'programs.json.gz'));
+  return readPacked(hasOwn ? release : DOCUMENTED_RELEASE, 'programs');
 }
 
 /** Writes texts under their relative paths and returns the full paths. */
