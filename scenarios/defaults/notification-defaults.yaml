@@ -9,4 +9,4 @@ protocol: notification
 topology: { servers: 3, clients: 3 }
 duration: 5s
 workload: { mix: { change: 2, transfer: 3, order: 1, audit: 1, read: 1 }, keys: 2 }
-nemesis: default
+faults: default

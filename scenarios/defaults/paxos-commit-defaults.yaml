@@ -9,4 +9,4 @@ protocol: paxos-commit
 topology: { servers: 5, clients: 3 }
 duration: 5s
 workload: { mix: { transfer: 3, order: 1, audit: 1, read: 1 }, keys: 2 }
-nemesis: default
+faults: default

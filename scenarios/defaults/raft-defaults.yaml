@@ -9,4 +9,4 @@ protocol: raft
 topology: { servers: 4, clients: 3 }
 duration: 5s
 workload: { mix: { read: 2, write: 2, cas: 1, append: 1, delete: 1 }, keys: 2 }
-nemesis: default
+faults: default

@@ -10,4 +10,4 @@ protocol: replication
 topology: { servers: 3, clients: 3 }
 duration: 5s
 workload: { mix: { read: 4, write: 2, cas: 1, append: 1, delete: 1 }, keys: 2 }
-nemesis: default
+faults: default

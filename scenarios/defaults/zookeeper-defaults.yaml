@@ -9,4 +9,4 @@ protocol: zookeeper
 topology: { servers: 4, clients: 3 }
 duration: 5s
 workload: { mix: { increment: 2, read: 1 }, keys: 2 }
-nemesis: default
+faults: default

@@ -14,4 +14,4 @@ config:
 network: { latency: [1ms, 5ms], duplicate: 5% }
 duration: 4s
 workload: { mix: { read: 2, write: 1 }, keys: 12, think: [1ms, 20ms] }
-nemesis: default
+faults: default

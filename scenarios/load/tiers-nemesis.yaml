@@ -11,4 +11,4 @@ config: { tiers: { shop: { asks: { db: { attempts: 3, timeout: 100ms } } } } }
 network: { latency: [1ms, 5ms], duplicate: 5% }
 duration: 4s
 workload: { mix: { read: 2, write: 1 }, keys: 2, think: [1ms, 20ms] }
-nemesis: default
+faults: default

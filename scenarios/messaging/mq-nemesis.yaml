@@ -14,4 +14,4 @@ disk: { sync: [1ms, 8ms], unsynced: prefix, torn: 30% }
 duration: 4s
 liveness: 40s
 workload: { mix: { transfer: 5, read: 1 }, keys: 3, think: [1ms, 20ms] }
-nemesis: default
+faults: default

@@ -14,4 +14,4 @@ liveness: 10s
 workload:
   mix: { read: 4, write: 4, cas: 2 }
   keys: 3
-nemesis: default
+faults: default

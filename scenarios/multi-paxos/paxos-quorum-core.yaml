@@ -12,4 +12,4 @@ network: { latency: [1ms, 10ms], loss: 1% }
 duration: 2s
 liveness: { within: 10s, heal: quorum-core }
 workload: { mix: { read: 2, write: 2 }, keys: 2 }
-nemesis: default
+faults: default

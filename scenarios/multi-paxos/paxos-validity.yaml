@@ -11,6 +11,6 @@ topology: { servers: 5, clients: 4 }
 network: { latency: [1ms, 10ms], loss: 2%, duplicate: 5%, reorder: 10%, reorderBy: 20ms }
 duration: 3s
 workload: { mix: { read: 2, write: 2 }, keys: 2, think: [1ms, 10ms] }
-nemesis: network
+faults: network
 properties:
   { validity: holds, answered-when-chosen: holds, exactly-once: holds, linearizable: holds }

@@ -14,4 +14,4 @@ disk: { sync: [1ms, 8ms], unsynced: prefix, torn: 30% }
 duration: 4s
 liveness: 40s
 workload: { mix: { change: 2, transfer: 1, order: 1, read: 1 }, keys: 3, think: [10ms, 100ms] }
-nemesis: default
+faults: default

@@ -13,17 +13,18 @@ duration: 4s
 liveness: 20s
 workload: { mix: { transfer: 5, order: 2, audit: 2, read: 1 }, keys: 4, think: [1ms, 20ms] }
 faults:
-  - { id: dies, at: 1s, kind: kill, target: c1, for: 300ms, mayMiss: true }
-  - { id: sleeps, at: 2s, kind: pause, target: c2, for: 1500ms, mayMiss: true }
-  - {
-      id: late,
-      at: 100ms,
-      for: 3s,
-      kind: messages,
-      from: clients,
-      to: servers,
-      duplicate: 10%,
-      delay: [0ms, 60ms],
-      mayMiss: true,
-    }
-nemesis: default
+  profile: default
+  scheduled:
+    - { id: dies, at: 1s, kind: kill, target: c1, for: 300ms, mayMiss: true }
+    - { id: sleeps, at: 2s, kind: pause, target: c2, for: 1500ms, mayMiss: true }
+    - {
+        id: late,
+        at: 100ms,
+        for: 3s,
+        kind: messages,
+        from: clients,
+        to: servers,
+        duplicate: 10%,
+        delay: [0ms, 60ms],
+        mayMiss: true,
+      }

@@ -17,7 +17,7 @@ idle: 6s
 workload:
   mix: { read: 3, write: 4, cas: 1 }
   keys: 2
-nemesis: default
+faults: default
 properties:
   {
     state-machine-safety: holds,

@@ -13,7 +13,7 @@ network: { latency: [1ms, 10ms] }
 disk: { sync: [1ms, 5ms], unsynced: subset, torn: 30% }
 duration: 3s
 workload: { mix: { read: 1, write: 2, cas: 1 }, keys: 2 }
-nemesis: crashes
+faults: crashes
 require:
   metrics:
     committed-entries: {}

@@ -14,5 +14,5 @@ network: { latency: [1ms, 10ms], loss: 1% }
 duration: 3s
 liveness: 5s
 workload: { mix: { read: 1, write: 1, cas: 1 }, keys: 2 }
-nemesis: { profile: default, from: 300ms }
+faults: { profile: default, from: 300ms }
 properties: { liveness: holds }

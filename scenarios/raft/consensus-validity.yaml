@@ -11,5 +11,5 @@ config: { reads: readIndex }
 network: { latency: [1ms, 10ms], loss: 2%, duplicate: 5%, reorder: 10%, reorderBy: 20ms }
 duration: 3s
 workload: { mix: { read: 2, write: 2 }, keys: 2, think: [1ms, 10ms] }
-nemesis: network
+faults: network
 properties: { answers-are-committed: holds, exactly-once: holds, linearizable: holds }

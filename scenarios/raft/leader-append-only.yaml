@@ -12,5 +12,5 @@ config: { reads: readIndex, snapshotEvery: 30, reconfigureEvery: 400ms }
 network: { latency: [1ms, 10ms] }
 duration: 3s
 workload: { mix: { write: 2, read: 1 }, keys: 2 }
-nemesis: default
+faults: default
 properties: { leader-append-only: holds, leader-completeness: holds }

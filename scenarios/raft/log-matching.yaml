@@ -13,5 +13,5 @@ config: { reads: readIndex, entriesPerAppend: 3, inflightEntries: 6 }
 network: { latency: [1ms, 15ms], loss: 3%, reorder: 10%, reorderBy: 30ms }
 duration: 3s
 workload: { mix: { write: 3, read: 1 }, keys: 2, think: [1ms, 5ms] }
-nemesis: default
+faults: default
 properties: { log-matching: holds }

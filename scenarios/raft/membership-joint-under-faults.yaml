@@ -21,7 +21,7 @@ network: { latency: [1ms, 10ms] }
 duration: 3s
 liveness: 10s
 workload: { mix: { write: 2, read: 1 }, keys: 2 }
-nemesis: default
+faults: default
 require:
   events:
     - { mark: append, where: { joint: true, role: leader }, atLeast: 1, print: each }

@@ -16,7 +16,7 @@ disk: { sync: 1ms }
 duration: 20s
 liveness: { within: 10s, duringFaults: true }
 workload: { mix: { read: 2, write: 2 }, keys: 2, think: [5ms, 20ms] }
-nemesis:
+faults:
   weights:
     {
       isolate-leader: 4,

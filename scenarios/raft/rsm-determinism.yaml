@@ -12,7 +12,7 @@ config: { reads: readIndex, sessionExpiry: 500ms, snapshotEvery: 30 }
 network: { latency: [1ms, 10ms] }
 duration: 3s
 workload: { mix: { write: 2, cas: 1, read: 1 }, keys: 2 }
-nemesis: clocks
+faults: clocks
 require:
   metrics:
     committed-entries: {}

@@ -15,7 +15,7 @@ network: { latency: [1ms, 10ms], loss: 1% }
 duration: 3s
 liveness: 10s
 workload: { mix: { read: 2, write: 4 }, keys: 2 }
-nemesis: default
+faults: default
 properties:
   election-safety: holds
   one-vote-a-term: holds

@@ -31,50 +31,50 @@ duration: 8s
 liveness: 20s
 workload: { mix: { increment: 3, read: 1 }, keys: 2, think: [5ms, 50ms] }
 faults:
-  - {
-      id: lossy,
-      at: 500ms,
-      kind: messages,
-      from: clients,
-      to: redis,
-      drop: 20%,
-      for: 1500ms,
-      mayMiss: true,
-    }
-  - { id: gc-1, at: 2s, kind: pause, target: c1, for: 1500ms, mayMiss: true }
-  - { id: gc-4, at: 4s, kind: pause, target: c4, for: 2s, mayMiss: true }
-  - { id: ahead, at: 1s, kind: clock-step, target: c5, by: 30s, mayMiss: true }
-  - { id: back, at: 3s, kind: clock-step, target: c5, by: -60s, mayMiss: true }
-  - {
-      id: silent,
-      at: 2500ms,
-      kind: messages,
-      from: redis,
-      to: c3,
-      drop: 100%,
-      for: 400ms,
-      mayMiss: true,
-    }
-  - {
-      id: late,
-      at: 3500ms,
-      kind: messages,
-      from: c2,
-      to: redis,
-      delay: 700ms,
-      for: 500ms,
-      mayMiss: true,
-    }
-  - { id: dies, at: 5s, kind: kill, target: c2, for: 1s, mayMiss: true }
-  - {
-      id: lossy-again,
-      at: 6s,
-      kind: messages,
-      from: redis,
-      to: clients,
-      drop: 30%,
-      for: 1s,
-      mayMiss: true,
-    }
-nemesis:
   weights: { kill-one: 3, power-loss-one: 3, pause-one: 2, slow-disk: 1, stalled-disk: 1 }
+  scheduled:
+    - {
+        id: lossy,
+        at: 500ms,
+        kind: messages,
+        from: clients,
+        to: redis,
+        drop: 20%,
+        for: 1500ms,
+        mayMiss: true,
+      }
+    - { id: gc-1, at: 2s, kind: pause, target: c1, for: 1500ms, mayMiss: true }
+    - { id: gc-4, at: 4s, kind: pause, target: c4, for: 2s, mayMiss: true }
+    - { id: ahead, at: 1s, kind: clock-step, target: c5, by: 30s, mayMiss: true }
+    - { id: back, at: 3s, kind: clock-step, target: c5, by: -60s, mayMiss: true }
+    - {
+        id: silent,
+        at: 2500ms,
+        kind: messages,
+        from: redis,
+        to: c3,
+        drop: 100%,
+        for: 400ms,
+        mayMiss: true,
+      }
+    - {
+        id: late,
+        at: 3500ms,
+        kind: messages,
+        from: c2,
+        to: redis,
+        delay: 700ms,
+        for: 500ms,
+        mayMiss: true,
+      }
+    - { id: dies, at: 5s, kind: kill, target: c2, for: 1s, mayMiss: true }
+    - {
+        id: lossy-again,
+        at: 6s,
+        kind: messages,
+        from: redis,
+        to: clients,
+        drop: 30%,
+        for: 1s,
+        mayMiss: true,
+      }

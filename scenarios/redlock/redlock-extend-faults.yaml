@@ -28,9 +28,6 @@ duration: 8s
 liveness: 20s
 workload: { mix: { increment: 3, read: 1 }, keys: 2, think: [5ms, 50ms] }
 faults:
-  - { id: gc-1, at: 2s, kind: pause, target: c1, for: 1500ms, mayMiss: true }
-  - { id: gc-2, at: 4s, kind: pause, target: c2, for: 2s, mayMiss: true }
-nemesis:
   weights:
     {
       isolate-client: 2,
@@ -48,3 +45,6 @@ nemesis:
       slow-disk: 1,
       clock-drift: 0,
     }
+  scheduled:
+    - { id: gc-1, at: 2s, kind: pause, target: c1, for: 1500ms, mayMiss: true }
+    - { id: gc-2, at: 4s, kind: pause, target: c2, for: 2s, mayMiss: true }

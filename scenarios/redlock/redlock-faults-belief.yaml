@@ -31,7 +31,7 @@ clocks:
 duration: 8s
 liveness: 20s
 workload: { mix: { increment: 3, read: 1 }, keys: 2, think: [5ms, 50ms] }
-nemesis:
+faults:
   weights:
     {
       isolate-client: 2,

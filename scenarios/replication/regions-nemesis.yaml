@@ -10,4 +10,4 @@ topology: { servers: 3, clients: 4 }
 config: { writes: regions, merge: counters }
 duration: 5s
 workload: { mix: { read: 2, add: 3 }, keys: 2, think: [1ms, 20ms] }
-nemesis: default
+faults: default

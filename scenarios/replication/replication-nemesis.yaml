@@ -12,4 +12,4 @@ topology: { servers: 3, clients: 4 }
 config: { acknowledge: majority, primaryShows: acknowledged }
 duration: 5s
 workload: { mix: { read: 5, write: 3, delete: 1 }, keys: 3, think: [1ms, 20ms] }
-nemesis: default
+faults: default

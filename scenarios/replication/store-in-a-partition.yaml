@@ -10,7 +10,7 @@ network: { latency: [1ms, 20ms] }
 disk: { sync: [1ms, 3ms] }
 duration: 4s
 workload: { mix: { read: 3, write: 2 }, keys: 2, think: [1ms, 20ms] }
-nemesis:
+faults:
   weights: { halves: 2, isolate-one: 2, isolate-leader: 2 }
   gap: [100ms, 500ms]
   for: [700ms, 1500ms]

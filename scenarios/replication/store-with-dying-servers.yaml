@@ -11,7 +11,7 @@ network: { latency: [1ms, 20ms] }
 disk: { sync: [1ms, 3ms] }
 duration: 4s
 workload: { mix: { read: 3, write: 2 }, keys: 2, think: [1ms, 20ms] }
-nemesis:
+faults:
   weights: { kill-leader: 3, kill-one: 1, power-loss-one: 1, power-loss-majority: 1 }
   gap: [100ms, 500ms]
   for: [100ms, 1200ms]

@@ -12,4 +12,4 @@ disk: { sync: [1ms, 8ms], unsynced: prefix, torn: 30% }
 duration: 4s
 liveness: 20s
 workload: { mix: { transfer: 5, order: 2, audit: 1, read: 1 }, keys: 4, think: [1ms, 20ms] }
-nemesis: default
+faults: default

@@ -13,7 +13,7 @@ disk: { sync: [1ms, 4ms], unsynced: prefix, torn: 30% }
 duration: 6s
 liveness: 20s
 workload: { mix: { transfer: 5, order: 2, audit: 1, read: 1 }, keys: 4, think: [1ms, 20ms] }
-nemesis:
+faults:
   {
     weights: { kill-one: 2, power-loss-one: 2, kill-minority: 1 },
     gap: [300ms, 900ms],

@@ -26,10 +26,6 @@ duration: 10s
 liveness: 20s
 workload: { mix: { increment: 1, read: 2 }, keys: 2, think: [5ms, 50ms], from: 1s }
 faults:
-  - { id: gc-1, at: 3s, kind: pause, target: c1, for: 300ms, mayMiss: true }
-  - { id: cut-2, at: 4s, kind: isolate, target: c2, for: 2s, mayMiss: true }
-  - { id: dies-3, at: 6s, kind: kill, target: c3, for: 500ms, mayMiss: true }
-nemesis:
   weights:
     {
       isolate-leader: 2,
@@ -66,3 +62,7 @@ nemesis:
       clock-drift-client: 1,
       clock-step-client: 1,
     }
+  scheduled:
+    - { id: gc-1, at: 3s, kind: pause, target: c1, for: 300ms, mayMiss: true }
+    - { id: cut-2, at: 4s, kind: isolate, target: c2, for: 2s, mayMiss: true }
+    - { id: dies-3, at: 6s, kind: kill, target: c3, for: 500ms, mayMiss: true }

@@ -24,10 +24,6 @@ duration: 10s
 liveness: 20s
 workload: { mix: { read: 1 }, keys: 2, think: [5ms, 50ms], from: 1s }
 faults:
-  - { id: gc-1, at: 3s, kind: pause, target: c1, for: 2s, mayMiss: true }
-  - { id: cut-2, at: 4s, kind: isolate, target: c2, for: 2s, mayMiss: true }
-  - { id: dies-3, at: 6s, kind: kill, target: c3, for: 500ms, mayMiss: true }
-nemesis:
   weights:
     {
       isolate-leader: 3,
@@ -43,3 +39,7 @@ nemesis:
       pause-leader: 2,
       slow-disk: 1,
     }
+  scheduled:
+    - { id: gc-1, at: 3s, kind: pause, target: c1, for: 2s, mayMiss: true }
+    - { id: cut-2, at: 4s, kind: isolate, target: c2, for: 2s, mayMiss: true }
+    - { id: dies-3, at: 6s, kind: kill, target: c3, for: 500ms, mayMiss: true }

@@ -24,7 +24,7 @@ disk: { sync: [500us, 3ms], unsynced: prefix, torn: 30% }
 duration: 10s
 liveness: 20s
 workload: { mix: { increment: 3, read: 1 }, keys: 2, think: [5ms, 50ms], from: 1s }
-nemesis:
+faults:
   weights:
     {
       isolate-leader: 2,

@@ -29,7 +29,6 @@ import {
   type SmtpOptions,
   type ZookeeperServerOptions,
 } from '../services/servers/index.ts';
-import { SERVER_ALIASES, toStoredOptions } from '../util/index.ts';
 import { createServerBuilder, registerServer, withTopology } from '../services/index.ts';
 
 export type {
@@ -147,7 +146,7 @@ export function etcd(options: EtcdServerOptions = {}): NodeBuilder {
  */
 export function gateway(options: GatewayOptions): NodeBuilder {
   checkServerOptions('gateway', options);
-  return createServerBuilder('gateway', toStoredOptions('gateway()', options, SERVER_ALIASES));
+  return createServerBuilder('gateway', options);
 }
 
 /**
@@ -210,7 +209,7 @@ export function http(routes: HttpRoutes, options: HttpOptions = {}): HttpService
   const problem = checkSafeRoutes(Object.keys(routes), options.safeToRepeat);
   if (problem !== null)
     throw new TypeError(`http(): ${problem.key}: ${problem.message}: ${problem.fix}`);
-  const server = httpServer(routes, toStoredOptions('http()', options, SERVER_ALIASES));
+  const server = httpServer(routes, options);
   const { requests, done, listSideEffects } = server;
   const builder = toServerBuilder(server, 'http', options);
   return Object.assign(builder, { requests, done, listSideEffects });

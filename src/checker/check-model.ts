@@ -1,5 +1,4 @@
 import type { History } from '../history/index.ts';
-import { toStoredCasFail } from '../util/index.ts';
 import { CheckError } from './check-error.ts';
 import { checkLinearizable } from './linearizability/check-linearizable.ts';
 import type { CheckOptions } from './check-options.ts';
@@ -140,6 +139,6 @@ function applyDialectOptions(history: History, options: CheckOptions): History {
   return history.withDialect({
     ...('initial' in options ? { initial: options.initial } : {}),
     ...(options.nilRead === undefined ? {} : { nilRead: options.nilRead }),
-    ...(options.casFail === undefined ? {} : { casFail: toStoredCasFail(options.casFail) }),
+    ...(options.casFail === undefined ? {} : { casFail: options.casFail }),
   });
 }

@@ -23,7 +23,7 @@ export interface CheckOptions {
    */
   readonly nilRead?: 'value' | 'unknown';
   /** The meaning of a failed compare-and-set. The default depends on the history's format. */
-  readonly casFail?: 'no-effect' | 'compare-failed' | 'compare-if-reported' | 'compare-if-said';
+  readonly casFail?: 'no-effect' | 'compare-failed' | 'compare-if-reported';
   /**
    * Whether values are `[key, value]` pairs of independent objects. By default this is detected
    * from the values.

@@ -1,5 +1,4 @@
 import { canonicalJson, isNumeric, type History } from '../history/index.ts';
-import { toStoredCasFail } from '../util/index.ts';
 import { CheckError } from './check-error.ts';
 import type { CheckOptions } from './check-options.ts';
 import { findModelEntry } from './model-table.ts';
@@ -13,7 +12,7 @@ import type { InitialState } from './workloads/workload.ts';
 
 const CHOICES: Readonly<Record<string, readonly unknown[]>> = {
   nilRead: ['value', 'unknown'],
-  casFail: ['no-effect', 'compare-failed', 'compare-if-reported', 'compare-if-said'],
+  casFail: ['no-effect', 'compare-failed', 'compare-if-reported'],
   independent: [true, false],
   allowNegative: [true, false],
   witness: [true, false],
@@ -113,7 +112,7 @@ export function validateOptions(
 /**
  * Adds a warning for each option that makes no difference to the model. These are not errors,
  * because one set of options often serves many histories. `nilRead: 'value'` and
- * `casFail: 'compare-if-said'` describe what every model does anyway.
+ * `casFail: 'compare-if-reported'` describe what every model does anyway.
  */
 export function warnOfUnusedOptions<T extends { readonly notes?: readonly string[] }>(
   verdict: T,
@@ -128,8 +127,7 @@ export function warnOfUnusedOptions<T extends { readonly notes?: readonly string
   const isUnused = {
     '--nil-read':
       nilRead === 'unknown' && !(custom?.hasPureCalls ?? functions.some((f) => READS.includes(f))),
-    '--cas-fail':
-      casFail !== undefined && toStoredCasFail(casFail) !== 'compare-if-said' && !hasCas,
+    '--cas-fail': casFail !== undefined && casFail !== 'compare-if-reported' && !hasCas,
     '--allow-negative': allowNegative === true && name !== 'bank',
     '--witness': witness === true && dataType === undefined,
   };

@@ -206,8 +206,8 @@ const MODEL_ROWS = MODEL_TABLE.map(({ name, rule }) => [name, rule]);
 function casFailOption(): Option {
   return new Option(
     '--cas-fail <meaning>',
-    'what a failed compare-and-set implies; compare-if-reported (formerly compare-if-said) assumes a mismatch only if the error mentions "compare"',
-  ).choices(['no-effect', 'compare-failed', 'compare-if-reported', 'compare-if-said']);
+    'what a failed compare-and-set implies; compare-if-reported assumes a mismatch only if the error mentions "compare"',
+  ).choices(['no-effect', 'compare-failed', 'compare-if-reported']);
 }
 
 function addCheck(program: Command, setExit: SetExit): void {

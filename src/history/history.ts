@@ -146,16 +146,16 @@ export interface Dialect {
   /** Whether a successful read of null observed null, or has an unknown result. */
   readonly nilRead: 'value' | 'unknown';
   /**
-   * Whether a failed cas never ran, or ran and found another value. `compare-if-said` assumes the
+   * Whether a failed cas never ran, or ran and found another value. `compare-if-reported` assumes the
    * latter only if the error mentions "compare".
    */
-  readonly casFail: 'no-effect' | 'compare-failed' | 'compare-if-said';
+  readonly casFail: 'no-effect' | 'compare-failed' | 'compare-if-reported';
 }
 
 export const DEFAULT_DIALECT: Dialect = {
   initial: null,
   nilRead: 'value',
-  casFail: 'compare-if-said',
+  casFail: 'compare-if-reported',
 };
 
 /**

@@ -181,7 +181,12 @@ export type {
 export type { SimulationSpec } from './spec/simulation-spec.ts';
 export { findStandardWord, SYNONYMS } from './spec/spelling/synonyms.ts';
 export { prepareStoredChange } from './spec/stored-change.ts';
-export { prepareChange, takeFaultId } from './spec/split-faults.ts';
+export {
+  joinFaults,
+  prepareChange,
+  resolveDefaultProfile,
+  takeFaultId,
+} from './spec/split-faults.ts';
 export {
   formatDuration,
   parseDurationUs,

@@ -118,7 +118,7 @@ export {
   matchPartialName,
   type ScenarioEntry,
 } from './documents/scenario-names.ts';
-export { writeScenario, type ScenarioNotes } from './documents/write-scenario.ts';
+export { keepClientsIdle, writeScenario, type ScenarioNotes } from './documents/write-scenario.ts';
 export { listYamlFiles, PROJECT_SCENARIOS } from './documents/yaml-files.ts';
 export { describeBounds, parseBounds } from './explore/bounds.ts';
 export { buildCounterexample } from './explore/counterexample.ts';

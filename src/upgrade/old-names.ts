@@ -37,3 +37,8 @@ export function upgradeName(text: string): string {
       `${scenario ?? ''}${OLD_NAMES.get(name) ?? name}`,
   );
 }
+
+/** Returns today's name of the meaning of a failed compare-and-set in an exported history. */
+export function upgradeCasFail(name: string | undefined): string | undefined {
+  return name === 'compare-if-said' ? 'compare-if-reported' : name;
+}

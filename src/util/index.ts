@@ -1,24 +1,5 @@
 // Text decoding, escaping, masking of secrets, tables, package paths and the writer of files.
 
-export {
-  ALL_ALIASES,
-  CHECK_ALIASES,
-  CONFIG_ALIASES,
-  displayConfigKeys,
-  displayName,
-  FAULT_ALIASES,
-  METRIC_ALIASES,
-  omitOldNames,
-  PROPERTY_ALIASES,
-  REQUIRE_ALIASES,
-  SERVER_ALIASES,
-  toCurrentName,
-  toStoredCasFail,
-  toStoredKeys,
-  toStoredName,
-  toStoredOptions,
-  type Aliases,
-} from './aliases.ts';
 export { listAncestors } from './ancestors.ts';
 export { checkKeys, describeValue, type KeySet } from './check-keys.ts';
 export { copyBytes } from './copy-bytes.ts';

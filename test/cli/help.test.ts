@@ -94,24 +94,6 @@ describe('old spellings', () => {
     expect(current.helpInformation()).not.toContain(spelling);
   });
 
-  it.each(['compare-if-said', 'compare-if-reported'])(
-    'check accepts --cas-fail %s',
-    async (casFail) => {
-      expect((await parse(`check --cas-fail ${casFail}`)).opts()).toMatchObject({ casFail });
-    },
-  );
-
-  it.each([
-    ['--properties', 'faults-bite', 'faults-took-effect'],
-    ['--metrics', 'under-way-max', 'in-flight-max'],
-    ['--nemesis', 'failing-names', 'dns-failure'],
-  ])('list %s finds %s and prints it as %s', async (flag, old, current) => {
-    const { stdout } = await runInProcess(['list', flag, old]);
-    expect(stdout).toContain(current);
-    expect(stdout).not.toContain(old);
-    expect((await runInProcess(['list', flag, current])).stdout).toBe(stdout);
-  });
-
   it('are rejected in the same flag combinations as the current ones', async () => {
     await expect(parse('show showcase --story --why violation')).rejects.toThrow('--timeline');
   });

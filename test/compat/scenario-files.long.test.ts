@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { compileScenario, PROTOCOLS } from '../../src/api/index.ts';
 import { createScenarioJsonSchema } from '../../src/services/spec/json-schema.ts';
+import { upgradeName, upgradeScenario } from '../../src/upgrade/index.ts';
 import { readPacked, RELEASES } from '../../tools/compat/records.mjs';
 
 interface Stored {
@@ -16,6 +17,10 @@ interface Stored {
   readonly bugs: readonly { readonly protocol: string; readonly id: string }[];
   readonly invariants: readonly { readonly protocol: string; readonly name: string }[];
 }
+
+/** The old names that the schema no longer offers. `test/upgrade` shows that they are read. */
+const UPGRADED =
+  /\b(atATime|warmUpAtATime|judgeBelief|lookEvery|lostAnswerRate|failing-names|promises|figures)\b/;
 
 /** Most scenarios are the same in several releases, and are compiled only once. */
 const compiled = new Set<string>();
@@ -39,14 +44,17 @@ describe.each(RELEASES)('scenario files written for %s', (release) => {
 
   it('every schema key and enum value still exists', () => {
     const now = listSchemaTerms(JSON.parse(JSON.stringify(createScenarioJsonSchema())) as object);
-    expect([...listSchemaTerms(stored.schema)].filter((term) => !now.has(term))).toEqual([]);
+    const gone = [...listSchemaTerms(stored.schema)].filter((term) => !now.has(term));
+    expect(gone.filter((term) => !UPGRADED.test(term))).toEqual([]);
   });
 
   it.each(stored.protocols)(
     '$name still has its config keys, operations, message types and marks',
     (old) => {
       const { configKeys, operations, messageTypes, marks } = PROTOCOLS[old.name]!;
-      expect(Object.keys(configKeys)).toEqual(expect.arrayContaining(Object.keys(old.configKeys)));
+      const own = { configKeys: Object.keys(configKeys), checksAndMetrics: [] };
+      const { config } = upgradeScenario({ config: old.configKeys }, own);
+      expect(own.configKeys).toEqual(expect.arrayContaining(Object.keys(config)));
       expect(operations).toEqual(expect.arrayContaining([...old.operations]));
       expect(messageTypes).toEqual(expect.arrayContaining([...old.messageTypes]));
       expect(marks).toEqual(expect.arrayContaining([...old.marks]));
@@ -62,7 +70,8 @@ describe.each(RELEASES)('scenario files written for %s', (release) => {
 
   it('every invariant still exists', () => {
     const gone = stored.invariants.filter(
-      ({ protocol, name }) => !PROTOCOLS[protocol]!.invariants.some((one) => one.name === name),
+      ({ protocol, name }) =>
+        !PROTOCOLS[protocol]!.invariants.some((one) => one.name === upgradeName(name)),
     );
     expect(gone).toEqual([]);
   });

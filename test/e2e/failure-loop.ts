@@ -2,7 +2,6 @@ import { mkdirSync, readFileSync, symlinkSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, onTestFinished } from 'vitest';
 
-import { displayName } from '../../src/util/index.ts';
 import type { CliProcess } from './cli-process.ts';
 import { Workshop } from './cli.ts';
 import { SYSTEMS } from './loop-systems.ts';
@@ -20,8 +19,7 @@ export function createProject(): Workshop {
   return shop;
 }
 
-const listNames = (failures) =>
-  [...new Set(failures.map(({ property }) => displayName(property)))].sort();
+const listNames = (failures) => [...new Set(failures.map(({ property }) => property))].sort();
 
 /** Runs a campaign for its text and again for its JSON, and compares both with its JUnit file. */
 async function fuzz(cli, shop, code, flags = []) {
@@ -44,8 +42,7 @@ async function fuzz(cli, shop, code, flags = []) {
   expect(xml.includes('<failure')).toBe(code !== 0);
   for (const name of [...failed, ...known]) expect(text.stdout).toContain(`mine: ${name}`);
   for (const [key, { violated, inconclusive }] of Object.entries(json.properties))
-    if (violated || inconclusive)
-      expect(listCases('</')).not.toContain(displayName(key.split('/')[1]));
+    if (violated || inconclusive) expect(listCases('</')).not.toContain(key.split('/')[1]);
   for (const { entry } of json.knownNotSeen ?? [])
     for (const output of [text.stdout, xml]) expect(output).toContain(entry);
   return { failed, known, unseen: json.knownNotSeen };

@@ -7,13 +7,12 @@ import { compileScenario } from '../../src/scenario/compile/compile.ts';
 import { listCheckedLevels } from '../../src/scenario/model/consistency-levels.ts';
 import { PROTOCOLS } from '../../src/scenario/model/registry.ts';
 import { SERVICE_INVARIANTS } from '../../src/services/checks/service-monitor.ts';
-import { displayName } from '../../src/util/index.ts';
 
 const ROOT = new URL('../../', import.meta.url);
 const read = (path: string): string => readFileSync(new URL(path, ROOT), 'utf8');
 const lines = read('docs/reference/what-a-pass-means.md').split('\n');
 const listNames = (invariants: readonly { name: string }[]): string[] =>
-  invariants.map(({ name }) => displayName(name));
+  invariants.map(({ name }) => name);
 
 /** Returns the properties in the column "Checked" of a subject's row that are not in `checked`. */
 function listFalseClaims(subject: string, checked: readonly string[]): string[] {

@@ -4,7 +4,6 @@ import { expect, it } from 'vitest';
 import { EXPERIMENT_CHECKS } from '../../src/scenario/model/experiment-checks.ts';
 import { CHECK_NAMES } from '../../src/scenario/model/resilience-checks.ts';
 import { SERVICE_INVARIANTS } from '../../src/services/checks/service-monitor.ts';
-import { displayName } from '../../src/util/index.ts';
 
 const page = readFileSync(
   new URL('../../docs/reference/service-checks.md', import.meta.url),
@@ -12,7 +11,7 @@ const page = readFileSync(
 );
 
 it.each([
-  ['Always on', ['no-exceptions', ...SERVICE_INVARIANTS.map(({ name }) => displayName(name))]],
+  ['Always on', ['no-exceptions', ...SERVICE_INVARIANTS.map(({ name }) => name)]],
   ['`checks: true`', CHECK_NAMES],
   ['Only its name', EXPERIMENT_CHECKS],
 ])('the table of checks has the right rows for "%s"', (rule, names) => {

@@ -117,7 +117,7 @@ describe('a retry after the reply to a message is lost', () => {
   ])('delivers it twice after %s, which the built-in check reports', async (_, change) => {
     const { mail, violations } = await send({ ...retry, ...change });
     expect(mail).toMatchObject([{ subject: 'Hi' }, { subject: 'Hi' }]);
-    expect(violations).toMatchObject([{ name: 'done-once' }]);
+    expect(violations).toMatchObject([{ name: 'no-duplicate-side-effects' }]);
   });
 
   test.each<[string, Sending]>([

@@ -17,12 +17,12 @@ test.for<[string, string, string[]]>([
   ['late-key-race', 'requests-linearizable', FIRST_EXPERIMENT],
   ['late-key-race-check-out', 'requests-linearizable', FIRST_EXPERIMENT],
   ['late-key-race-error-field', 'requests-linearizable', FIRST_EXPERIMENT],
-  ['blind-retry', 'done-once', THREE_SEEDS],
-  ['blind-retry-request-id', 'done-once', THREE_SEEDS],
+  ['blind-retry', 'no-duplicate-side-effects', THREE_SEEDS],
+  ['blind-retry-request-id', 'no-duplicate-side-effects', THREE_SEEDS],
   ['lasting-outage', 'requests-recover', THREE_SEEDS],
   ['lasting-outage-unique', 'requests-recover', THREE_SEEDS],
-  ['missing-response', 'requests-end', THREE_SEEDS],
-  ['missing-response-http2', 'requests-end', THREE_SEEDS],
+  ['missing-response', 'no-hung-requests', THREE_SEEDS],
+  ['missing-response-http2', 'no-hung-requests', THREE_SEEDS],
 ])('%s fails %s', async ([name, property, search]) => {
   const { exitCode, violated } = await fuzz(`${FILE}:${name}`, search);
   expect(violated).toContain(property);

@@ -30,7 +30,7 @@ describe('formatFailureName', () => {
     ['no-exceptions: Error in check', '', 'assertion failed'],
     ['expectations: AssertionError at line 7', ' at line 7', 'assertion failed at line 7'],
     ['no-exceptions', undefined, 'no-exceptions'],
-    ['requests-end', undefined, 'no-hung-requests'],
+    ['no-hung-requests', undefined, 'no-hung-requests'],
   ])('formats the signature "%s"', (signature, assertionSite, expected) => {
     expect(formatFailureName(signature, { assertionSite })).toBe(expected);
   });

@@ -24,7 +24,7 @@ describe('named workload keys', () => {
   it('fail a bound on a key that was never requested', () => {
     const require = 'require: { metrics: { rare-availability: { atLeast: 1% } } }';
     const result = run('keys: [a, b, c, rare], skew: 10, operations: 2', require);
-    expect(violatedOf(result)).toEqual(['as-told']);
+    expect(violatedOf(result)).toEqual(['expectations-met']);
   });
 
   it.each([

@@ -22,7 +22,8 @@ export function toyScenario(...lines: readonly string[]): Scenario {
   const defaults = Object.entries(HEAD).filter(
     ([key]) => !lines.some((line) => line.startsWith(`${key}:`)),
   );
-  const text = [...defaults.map(([, line]) => line), ...lines].join('\n');
+  const idle = /^(workload|script):/m.test(lines.join('\n')) ? [] : ['script: []'];
+  const text = [...defaults.map(([, line]) => line), ...lines, ...idle].join('\n');
   return compileScenario(text, 'toy-run.yaml', { toy });
 }
 

@@ -132,7 +132,6 @@ entry points for jest, Node.js and Bun export the same \`simTest\` and \`campaig
 
 - **Stable:** the exports listed under each entry point, with their options and results. A later
   release may add options, members and values of a union, but does not remove any.
-- **Deprecated:** the exports listed in [Aliases](aliases.md). They keep working, but get no new features.
 - **Internal:** members that have the type \`any\`, such as \`result.world.drivers\`, and the files in
   \`dist\`. They can change in any release.
 

@@ -8,7 +8,7 @@ import { code, renderProtocolSections } from './markdown.mjs';
 import { writePage } from './pages.mjs';
 
 const root = join(dirname(fileURLToPath(import.meta.url)), '..', '..');
-const { describeRow, displayConfigKeys, PROTOCOLS } = await importSource(
+const { describeRow, PROTOCOLS } = await importSource(
   root,
   join(root, 'tools', 'docs', 'config-tables.ts'),
 );
@@ -61,9 +61,7 @@ const sections = Object.values(PROTOCOLS).map(({ name, configTable }) => ({
         return [[code(key), row.preset, allowed, describeRow(row)], ...nested];
       })
       .map(([key, preset, allowed, description]) =>
-        [key, allowed === '' ? preset : `${preset} (${allowed})`, description].map(
-          displayConfigKeys,
-        ),
+        [key, allowed === '' ? preset : `${preset} (${allowed})`, description],
       ),
   ),
 }));

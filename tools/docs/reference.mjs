@@ -12,7 +12,6 @@ import { renderScenarioPage } from './scenario-page.mjs';
 
 const root = join(dirname(fileURLToPath(import.meta.url)), '..', '..');
 const source = await importSource(root, join(root, 'tools', 'docs', 'reference-parts.ts'));
-const { displayConfigKeys, displayName } = source;
 
 /** An option that this many commands share is described once. */
 const MIN_SHARED_COMMANDS = 2;
@@ -32,7 +31,7 @@ const shortenSource = (cited) =>
   Object.entries(WORKS).reduce((text, [name, work]) => text.replace(work, name), cited);
 
 function renderPropertiesPage() {
-  const toRow = (name, ...cells) => [code(displayName(name)), ...cells];
+  const toRow = (name, ...cells) => [code(name), ...cells];
   const sections = Object.values(source.PROTOCOLS).map(({ name, invariants }) => ({
     name,
     rows: invariants.map((one) => toRow(one.name, one.statement, shortenSource(one.source))),
@@ -78,7 +77,7 @@ function renderPresetGroup({ title, where, presets }) {
     // Markdown would treat the placeholder as an HTML tag.
     description.replaceAll(/<(?:its )?name>/g, 'NAME'),
     ...(hasSources ? [cited] : []),
-    displayConfigKeys(lacks),
+    lacks,
   ]);
   const abbreviated = rows.map((row, index) =>
     row.map((cell, column) =>
@@ -91,10 +90,7 @@ function renderPresetGroup({ title, where, presets }) {
 
 /** The library page describes the servers, so this table has only their limits. */
 function renderServers({ title, where, presets }) {
-  const rows = presets.map(({ name, lacks }) => [
-    `[${code(name)}](library.md#${name})`,
-    displayConfigKeys(lacks),
-  ]);
+  const rows = presets.map(({ name, lacks }) => [`[${code(name)}](library.md#${name})`, lacks]);
   return `## ${title}\n\nUsage: ${where}.\n\n${renderTable(['name', 'not simulated'], rows)}`;
 }
 
@@ -166,7 +162,7 @@ function renderCommandsPage() {
   return `# Command-line reference
 
 This page lists every command and option. \`npx splitbrain <command> --help\` also shows examples. [Output](output.md) describes the JSON,
-the files and the exit codes, and [Aliases](aliases.md) lists older spellings.
+the files and the exit codes.
 
 A _scenario_ describes a system and its faults. A _run_ is one simulation of it, and a _seed_ decides the run's random choices.
 Unless a command says otherwise, \`<run>\` is \`last\`, \`last-failed\`, the folder of a saved run, or a scenario. The [glossary](glossary.md) explains the other terms.

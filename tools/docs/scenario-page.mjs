@@ -70,7 +70,7 @@ function listKeys(schema) {
 export function renderScenarioPage(
   root,
   { then: services, else: scenario },
-  { omitOldNames, SYNONYMS },
+  { SYNONYMS },
 ) {
   const examples = collectExamples(join(root, 'scenarios'));
   const { experiment, faults, network } = scenario.properties;
@@ -123,7 +123,7 @@ export function renderScenarioPage(
   const serverRows = servers.flatMap(({ properties = {} }) =>
     Object.entries(properties).map(([name, { properties: options }]) => [
       code(name),
-      omitOldNames(Object.keys(options))
+      Object.keys(options)
         .map((key) => code(key) + (options[key].enum ? ` (${options[key].enum.join(', ')})` : ''))
         .join(', '),
     ]),
@@ -134,7 +134,7 @@ export function renderScenarioPage(
   return `# Scenario file reference
 
 Every key of a scenario file. [Test a protocol](../guides/scenarios.md) explains how to write one, and
-[Aliases](aliases.md) lists older spellings. Editors complete the keys from \`scenarios/scenario.schema.json\`.
+Editors complete the keys from \`scenarios/scenario.schema.json\`.
 
 ## Top-level keys
 

@@ -5,5 +5,5 @@ topology: { servers: 3, clients: 5 }
 config: { reads: readIndex }
 network: { latency: [1ms, 10ms], loss: 2% }
 duration: 2s
-nemesis: default
+faults: default
 workload: { mix: { read: 4, write: 4, cas: 2 }, keys: 1, operations: 15, think: [1ms, 100ms] }

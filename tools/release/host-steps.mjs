@@ -15,7 +15,7 @@ bug: double-vote
 topology: { servers: 5, clients: 1 }
 duration: 2s
 workload: { mix: { write: 1 } }
-nemesis: default
+faults: default
 `;
 
 function requireProgram(program, packages) {

@@ -1,5 +1,4 @@
 import type { MutantResult, MutationTestResult, SearchSummary } from '../../search/index.ts';
-import { displayName } from '../../util/index.ts';
 
 interface SearchSettings {
   readonly budget: number;
@@ -55,5 +54,5 @@ function formatBugRow({ definition, hunts: searches }: MutantResult): string {
     const share = foundIn === repeats ? '' : ` (${foundIn}/${repeats})`;
     return `${seeds}${share}`;
   });
-  return `| ${definition.id} | ${cells.join(' | ')} | ${displayName(by)} |`;
+  return `| ${definition.id} | ${cells.join(' | ')} | ${by} |`;
 }

@@ -41,7 +41,7 @@ export interface CheckCommandOptions {
   readonly field?: readonly string[];
   readonly initial?: string;
   readonly nilRead?: 'value' | 'unknown';
-  readonly casFail?: 'no-effect' | 'compare-failed' | 'compare-if-reported' | 'compare-if-said';
+  readonly casFail?: 'no-effect' | 'compare-failed' | 'compare-if-reported';
   readonly independent?: boolean;
   readonly allowNegative?: boolean;
   readonly order: 'line' | 'time';

@@ -27,7 +27,7 @@ import { listProtocolOverrides } from '../inputs/protocol-option.ts';
 import { readEach } from '../inputs/read-each.ts';
 import { catchSignals } from '../io/signals.ts';
 import { openFailure } from './shrink.ts';
-import { checkOutput, displayName, isInput, NEW_FILE } from '../../util/index.ts';
+import { checkOutput, isInput, NEW_FILE } from '../../util/index.ts';
 import { CORPUS_FILE } from '../io/output-kinds.ts';
 
 export interface CorpusOptions {
@@ -99,12 +99,10 @@ function addEntry(
     text: keepsText ? readText(arg) : null,
   });
   if (options.json !== true)
-    print(
-      `added ${scenarioFile}: ${displayName(expectation.signature)}, expected ${expectation.expected}`,
-    );
+    print(`added ${scenarioFile}: ${expectation.signature}, expected ${expectation.expected}`);
   if (before !== null && before.signature !== expectation.signature)
     printStderr(
-      `replaced the entry ${scenarioFile}, which recorded ${displayName(before.signature)}, seed ${before.seed}. To keep both, restore it from git and add the new one with --name`,
+      `replaced the entry ${scenarioFile}, which recorded ${before.signature}, seed ${before.seed}. To keep both, restore it from git and add the new one with --name`,
     );
   return { added: scenarioFile, ...expectation };
 }
@@ -120,7 +118,7 @@ export function listCorpus(options: CorpusOptions): number {
     return unreadCode;
   }
   for (const { name, expected, signature, seed } of rows)
-    printLines([`${name}  ${expected}  ${displayName(signature)}  seed ${seed}`]);
+    printLines([`${name}  ${expected}  ${signature}  seed ${seed}`]);
   return unreadCode;
 }
 

@@ -23,7 +23,7 @@ import {
   replayStory,
   toFailedRun,
 } from '../../report/index.ts';
-import { addInputs, checkOutput, displayName, OWN_FILE, slugify } from '../../util/index.ts';
+import { addInputs, checkOutput, OWN_FILE, slugify } from '../../util/index.ts';
 import { onNextMacrotask } from '../../sim/index.ts';
 import { CommandError, exitFor } from '../io/exit-codes.ts';
 import { withChanges } from '../inputs/changed-scenarios.ts';
@@ -218,7 +218,7 @@ function writeCounterexample(
   const document = {
     ...buildCounterexample(subject.document, exploration, path),
     name,
-    title: `${displayName(property)} violated in ${path.length} steps`,
+    title: `${property} violated in ${path.length} steps`,
   };
   writeScenarioFile(
     file,

@@ -3,7 +3,7 @@ import { existsSync } from 'node:fs';
 import { compileNamePattern } from '../../search/index.ts';
 import { CONSISTENCIES } from '../../checker/index.ts';
 import { getModelName } from '../../protocols/index.ts';
-import { alignLeft, displayName, formatTable, measureWidest, suggest } from '../../util/index.ts';
+import { alignLeft, formatTable, measureWidest, suggest } from '../../util/index.ts';
 import {
   BUILT_IN_DESCRIPTIONS,
   BUILT_IN_PROPERTIES,
@@ -65,11 +65,10 @@ function createFilter(
   what: string,
   known: readonly string[],
 ): <T>(listed: Listed<T>) => T[] {
-  const isMatch = pattern === undefined ? () => true : compileNamePattern(pattern);
-  const matches = (name: string): boolean => isMatch(name) || isMatch(displayName(name));
+  const matches = pattern === undefined ? () => true : compileNamePattern(pattern);
   if (pattern !== undefined && !known.some(matches))
     throw new CommandError(
-      `no ${what} matches "${pattern}": ${suggest(pattern, [...new Set(known.map(displayName))])}`,
+      `no ${what} matches "${pattern}": ${suggest(pattern, [...new Set(known)])}`,
       EXIT.nothingSelected,
     );
   return (listed) => listed.flatMap(([item, names]) => (names.some(matches) ? [item] : []));
@@ -131,7 +130,7 @@ function listBugs(pattern: string | undefined, json: boolean): void {
     protocol,
     id,
     rarity,
-    `${mutation} [${caughtBy.map(displayName).join(', ')}]`,
+    `${mutation} [${caughtBy.join(', ')}]`,
   ]);
   printLines(formatTable(rows, { minWidths: [0, 0, 6] }));
 }
@@ -178,11 +177,10 @@ function listProperties(pattern: string | undefined, json: boolean): void {
     print(JSON.stringify({ builtIn, meanings, levels, invariants }, null, 2));
     return;
   }
-  for (const name of builtIn)
-    print(`every run  ${displayName(name)}: ${BUILT_IN_DESCRIPTIONS[name]}`);
+  for (const name of builtIn) print(`every run  ${name}: ${BUILT_IN_DESCRIPTIONS[name]}`);
   if (levels.length > 0) print(`consistency levels: ${levels.join(', ')}`);
   for (const { protocol, name, statement, source } of invariants)
-    print(`${protocol}  ${displayName(name)}: ${statement} (${source})`);
+    print(`${protocol}  ${name}: ${statement} (${source})`);
 }
 
 /**
@@ -220,7 +218,7 @@ function listMetrics(pattern: string | undefined, json: boolean): void {
     );
   const rows = metrics.map(({ protocol, name, unit, sentence }) => [
     protocol,
-    displayName(name),
+    name,
     formatMetricUnit(unit),
     sentence,
   ]);
@@ -247,20 +245,17 @@ function listNemesis(pattern: string | undefined, json: boolean): void {
     print(JSON.stringify({ ...data, ...Object.fromEntries(auto) }, null, 2));
     return;
   }
-  const width = measureWidest(allTypes.map(displayName));
+  const width = measureWidest(allTypes);
   if (profiles.length + auto.length > 0)
     print(
       'Fault profiles, for `faults: default` or `faults: { profile: default, gap: [50ms, 200ms] }`',
     );
   for (const [name, meaning] of auto) print(`  ${alignLeft(name, width)}  ${meaning}`);
   for (const [name, { weights }] of profiles) {
-    const weighted = Object.entries(weights).map(
-      ([type, weight]) => `${displayName(type)} ${weight}`,
-    );
+    const weighted = Object.entries(weights).map(([type, weight]) => `${type} ${weight}`);
     print(`  ${alignLeft(name, width)}  ${weighted.join(', ')}`);
   }
   if (types.length > 0)
     print('Fault types, for `faults: { weights: { kill-one: 2, drop-clients: 1 } }`');
-  for (const [type, meaning] of types)
-    print(`  ${alignLeft(displayName(type), width)}  ${meaning}`);
+  for (const [type, meaning] of types) print(`  ${alignLeft(type, width)}  ${meaning}`);
 }

@@ -22,7 +22,7 @@ import { printStderr } from '../io/output.ts';
 import type { ProgressPrinter } from '../io/progress.ts';
 import { findRunOrigin } from '../runs/run-source.ts';
 import { writeShrunk } from './shrink.ts';
-import { displayName, readTextFile } from '../../util/index.ts';
+import { readTextFile } from '../../util/index.ts';
 import { toSubjectData } from '../background/jobs.ts';
 
 /**
@@ -52,7 +52,7 @@ export async function explainBucket(
     const end = await background.run('explainSeed', { ...bucket, subject, plan }, { timeMs: null });
     return end.ended === 'done' ? end.value : null;
   } catch (error) {
-    printStderr(`note: ${displayName(bucket.signature)} has no steps: ${(error as Error).message}`);
+    printStderr(`note: ${bucket.signature} has no steps: ${(error as Error).message}`);
     return null;
   }
 }
@@ -101,12 +101,12 @@ async function tryShrink(
     );
     if (shrunk === null && abortedBy === 'time')
       printStderr(
-        `note: ${displayName(signature)} was not shrunk, because no run finished in time. Raise --shrink-time.`,
+        `note: ${signature} was not shrunk, because no run finished in time. Raise --shrink-time.`,
       );
     return shrunk;
   } catch (error) {
     // The campaign's result is valid without shrinking.
-    printStderr(`note: ${displayName(signature)} was not shrunk: ${(error as Error).message}`);
+    printStderr(`note: ${signature} was not shrunk: ${(error as Error).message}`);
     return null;
   }
 }

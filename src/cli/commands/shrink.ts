@@ -41,7 +41,7 @@ import { withChanges } from '../inputs/changed-scenarios.ts';
 import { selectScenarios, readSource } from '../inputs/find-scenarios.ts';
 import { openRun } from '../runs/open-run.ts';
 import { print, printLines, getStdoutStyle, printStderr } from '../io/output.ts';
-import { addInputs, checkOutput, displayName, omit, OWN_FILE, slugify } from '../../util/index.ts';
+import { addInputs, checkOutput, omit, OWN_FILE, slugify } from '../../util/index.ts';
 import { ProgressPrinter } from '../io/progress.ts';
 import { readRunFolder, resolveRunFolder } from '../runs/run-folder.ts';
 import { writeScenarioFile } from '../runs/scenario-files.ts';
@@ -166,7 +166,7 @@ function createShrunkDocument(
       original: origin.original ?? original,
       ...(Object.keys(secrets).length > 0 && { secrets }),
     },
-    title: `${experiment === undefined ? 'Shrunk from' : 'Experiment for'} a violation of ${displayName(failure.property)}`,
+    title: `${experiment === undefined ? 'Shrunk from' : 'Experiment for'} a violation of ${failure.property}`,
   };
 }
 

@@ -6,7 +6,7 @@ import { CommandError, EXIT } from '../io/exit-codes.ts';
 import { loadScenario, printWarnings, selectScenarios } from '../inputs/find-scenarios.ts';
 import { print, printStderr } from '../io/output.ts';
 import { ProgressPrinter } from '../io/progress.ts';
-import { displayName, formatTable, toStoredName } from '../../util/index.ts';
+import { formatTable } from '../../util/index.ts';
 
 export interface SweepOptions {
   /** The key and its values, such as `network.latency=1ms,10ms,100ms`. */
@@ -31,8 +31,7 @@ interface Step {
  * Implements `splitbrain sweep`, which runs a scenario with several values of one key and shows
  * where each metric changes most.
  */
-export function sweep(name: string, flags: SweepOptions): number {
-  const options = { ...flags, metric: flags.metric.map((metric) => toStoredName(metric)) };
+export function sweep(name: string, options: SweepOptions): number {
   const { key, values } = parseSweep(options.over);
   if (options.set?.some((change) => change.startsWith(`${key}=`)) === true)
     printStderr(`warning: --set ${key} has no effect together with --over ${key}: remove it`);
@@ -50,7 +49,7 @@ export function sweep(name: string, flags: SweepOptions): number {
   const unknown = options.metric.find((figure) => steps.every((step) => !step.figures.has(figure)));
   if (unknown !== undefined)
     throw new CommandError(
-      `--metric ${displayName(unknown)}: no run measured it. \`splitbrain list --metrics\` lists the names`,
+      `--metric ${unknown}: no run measured it. \`splitbrain list --metrics\` lists the names`,
     );
   if (options.json === true) {
     const plain = steps.map(({ value, figures: metrics, notPassed, properties }) => ({
@@ -75,7 +74,7 @@ function formatVerdicts(properties: Step['properties']): string {
       const parts = Object.entries(counts).map(
         ([verdict, runs]) => `${runs} ${formatVerdict(verdict)}`,
       );
-      return `\n  ${displayName(name)}: ${parts.join(', ')}`;
+      return `\n  ${name}: ${parts.join(', ')}`;
     })
     .join('');
 }
@@ -128,7 +127,7 @@ function formatSweep(key: string, steps: readonly Step[], metrics: readonly stri
   const formatCell = (figure: Figure | undefined): string =>
     figure === undefined ? '-' : formatMetric(figure);
   const rows = [
-    [key, ...metrics.map(displayName)],
+    [key, ...metrics],
     ...steps.map((step) => [
       step.value,
       ...metrics.map((name) => formatCell(step.figures.get(name))),
@@ -152,7 +151,7 @@ function describeLargestChange(key: string, steps: readonly Step[], name: string
     if (Math.abs(getValue(next) - getValue(step)) > Math.abs(getValue(to) - getValue(from)))
       [from, to] = [step, next];
   }
-  if (getValue(from) === getValue(to)) return `${displayName(name)} is the same for all values.`;
+  if (getValue(from) === getValue(to)) return `${name} is the same for all values.`;
   const [before, after] = [from, to].map((step) => formatMetric(step.figures.get(name)!));
-  return `${displayName(name)} changes the most between ${key} ${from.value} and ${to.value}: from ${before!} to ${after!}.`;
+  return `${name} changes the most between ${key} ${from.value} and ${to.value}: from ${before!} to ${after!}.`;
 }

@@ -17,6 +17,7 @@ import {
   MAX_CLIENTS,
 } from '../../scenario/index.ts';
 import { isMapping, maskSecrets, readTextFile } from '../../util/index.ts';
+import { upgradeScenario } from '../../upgrade/index.ts';
 import { recordOrigin } from '../../report/index.ts';
 import { CommandError } from '../io/exit-codes.ts';
 import { isBundled, loadScenario, readSource, type ScenarioEntry } from './find-scenarios.ts';
@@ -103,7 +104,7 @@ export function writeChanged(file: string, set: readonly string[], swarm = false
   const written = hasServicesKey ? set.map(hideSecrets) : set;
   const document = (
     hasServicesKey
-      ? parse(readTextFile(file))
+      ? upgradeScenario(parse(readTextFile(file)))
       : readCompletedDocument(readSource(file), file, PROTOCOLS)
   ) as ScenarioDocument;
   const isStored =
@@ -202,7 +203,6 @@ export const PROGRAM_KEYS: readonly string[] = [
   'clients',
   'model',
   'consistency',
-  'promises',
 ];
 
 /**

@@ -1,6 +1,6 @@
 import { closeSync, openSync, readSync, statSync } from 'node:fs';
 
-import { displayName, readTextFile, TextStream } from '../../util/index.ts';
+import { readTextFile, TextStream } from '../../util/index.ts';
 import { CommandError } from '../io/exit-codes.ts';
 
 /**
@@ -70,7 +70,7 @@ export function rejectResultFile(file: string, command: 'replay' | 'report' = 'r
 
 function formatRunCommands(runs: readonly PrintedRun[], command: 'replay' | 'report'): string {
   const shown = runs.slice(0, MAX_LISTED_RUNS).map(({ scenario, seed, signature, reproduce }) => {
-    const failure = signature === undefined ? '' : `: ${displayName(signature)}`;
+    const failure = signature === undefined ? '' : `: ${signature}`;
     return `\n  ${adaptCommand(command, reproduce)}\n    ${scenario} seed ${seed}${failure}`;
   });
   const more = runs.length - shown.length;

@@ -11,7 +11,6 @@ import {
 } from '../../search/index.ts';
 import { visible } from '../../report/index.ts';
 import { onNextMacrotask } from '../../sim/index.ts';
-import { displayName } from '../../util/index.ts';
 import { readKnownFailures } from '../inputs/corpus-files.ts';
 import { saveCampaignRun, type SavedEntry } from './save-entry.ts';
 
@@ -52,7 +51,7 @@ function saveIfNew(
   if (isAccepted({ ...bucket, ...getIdentity(bucket) }, saved)) return null;
   return saveCampaignRun(subject, seed, plan, {
     dir,
-    name: `${scenario}-${displayName(property)}`,
+    name: `${scenario}-${property}`,
     expected: 'violated',
     isKnown: (failure) => isKnown(known, scenario, failure),
   });

@@ -25,7 +25,6 @@ import { Kind } from '../../sim/index.ts';
 import { omitFaults } from '../runs/schedule-without.ts';
 import { inspectNode } from './inspect-node.ts';
 import { flatten, diffStates } from './state-diff.ts';
-import { displayName } from '../../util/index.ts';
 
 const MAX_CHANGES = 40;
 
@@ -266,7 +265,7 @@ export class Stepper {
     yield `  before: ${this.#describeRow(this.#run, difference.a)}`;
     yield `  now:    ${this.#describeRow(other, difference.b)}`;
     for (const { property, a, b } of verdicts)
-      yield `  ${displayName(property)}: ${formatVerdict(a)} before, ${formatVerdict(b)} now`;
+      yield `  ${property}: ${formatVerdict(a)} before, ${formatVerdict(b)} now`;
     if (!stays) this.#event = Math.min(equalEvents + 1, other.result.events);
     yield stays
       ? 'You are at the same event in the new run (`undo` goes back):'

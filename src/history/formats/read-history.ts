@@ -8,7 +8,8 @@ import { statSync } from 'node:fs';
 import { open } from 'node:fs/promises';
 import { pipeline, Readable } from 'node:stream';
 import { createGunzip, gunzipSync } from 'node:zlib';
-import { EncodingError, isGzip, TextStream, toStoredCasFail } from '../../util/index.ts';
+import { EncodingError, isGzip, TextStream } from '../../util/index.ts';
+import { upgradeCasFail } from '../../upgrade/index.ts';
 import { detectFormat, type HistoryFormat } from './detect-format.ts';
 import { EdnReader } from './edn/edn-reader.ts';
 import type { ReaderOptions } from './event-record.ts';
@@ -29,16 +30,16 @@ const COMMAND = /^;+ *splitbrain check((?: --[\w-]+(?: [\w-]+)?)*)/m;
 /**
  * Parses the options that splitbrain writes into a leading comment of its EDN files, because EDN
  * cannot express what a nil read or a failed cas means: `; splitbrain check --nil-read value
- * --cas-fail compare-if-said`
+ * --cas-fail compare-if-reported`
  */
 function parseDeclaredDialect(head: string): Partial<Dialect> {
   const options = COMMAND.exec(head)?.[1] ?? '';
   const readOption = (name: string): string | undefined =>
     new RegExp(`--${name} ([\\w-]+)`).exec(options)?.[1];
-  const [nilRead, casFail] = [readOption('nil-read'), toStoredCasFail(readOption('cas-fail'))];
+  const [nilRead, casFail] = [readOption('nil-read'), upgradeCasFail(readOption('cas-fail'))];
   return {
     ...(nilRead === 'value' || nilRead === 'unknown' ? { nilRead } : {}),
-    ...(casFail === 'no-effect' || casFail === 'compare-failed' || casFail === 'compare-if-said'
+    ...(casFail === 'no-effect' || casFail === 'compare-failed' || casFail === 'compare-if-reported'
       ? { casFail }
       : {}),
   };
@@ -79,12 +80,12 @@ export interface ReadResult {
 }
 
 const DIALECTS: Readonly<Record<HistoryFormat, Dialect>> = {
-  jsonl: { initial: null, nilRead: 'value', casFail: 'compare-if-said' },
-  json: { initial: null, nilRead: 'value', casFail: 'compare-if-said' },
+  jsonl: { initial: null, nilRead: 'value', casFail: 'compare-if-reported' },
+  json: { initial: null, nilRead: 'value', casFail: 'compare-if-reported' },
   edn: { initial: null, nilRead: 'unknown', casFail: 'no-effect' },
   'jepsen-text': { initial: null, nilRead: 'unknown', casFail: 'no-effect' },
   porcupine: { initial: null, nilRead: 'value', casFail: 'compare-failed' },
-  'porcupine-json': { initial: null, nilRead: 'value', casFail: 'compare-if-said' },
+  'porcupine-json': { initial: null, nilRead: 'value', casFail: 'compare-if-reported' },
   kv: { initial: '', nilRead: 'value', casFail: 'compare-failed' },
 };
 

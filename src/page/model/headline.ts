@@ -1,5 +1,5 @@
 import { t, translate } from '../texts/translate.ts';
-import { capitalizeUnlessName, displayName } from '../../util/index.ts';
+import { capitalizeUnlessName } from '../../util/index.ts';
 import type { PropertyData, RunHead } from '../../report/html/report-data.ts';
 import { formatVerdict } from '../../report/text/verdict-text.ts';
 
@@ -43,7 +43,7 @@ export function buildHeadline(head: RunHead): Headline {
   const excused = head.properties.find((property) => property.excused);
   if (excused !== undefined) {
     const summary = t('{property} was violated and excused: {reason}.', {
-      property: translate(displayName(excused.checked ?? excused.name)),
+      property: translate(excused.checked ?? excused.name),
       reason: translate(excused.notJudged!),
     });
     return { status: 'holds', sign: '✓', badge: 'excused', summary };
@@ -54,11 +54,11 @@ export function buildHeadline(head: RunHead): Headline {
 function describeResult(reported: PropertyData, head: RunHead): string {
   if (reported.declared === 'violated' && reported.verdict === 'holds')
     return t('{property} was expected to fail, but passed in this run.', {
-      property: translate(displayName(reported.checked ?? reported.name)),
+      property: translate(reported.checked ?? reported.name),
     });
   const text = reported.sentence.trim();
   if (text === '')
-    return `${displayName(reported.checked ?? reported.name)}: ${formatVerdict(reported.verdict)}.`;
+    return `${reported.checked ?? reported.name}: ${formatVerdict(reported.verdict)}.`;
   return capitalizeUnlessName(text, [
     ...head.nodes.map(({ name }) => name),
     ...head.faults.map(({ id }) => id),
@@ -72,6 +72,6 @@ function describePassingRun({ title, properties }: RunHead): string {
     ({ verdict, notJudged }) => verdict === 'holds' && notJudged === undefined,
   );
   return checked.length === 1
-    ? `${displayName(checked[0]!.checked ?? checked[0]!.name)} passed.`
+    ? `${checked[0]!.checked ?? checked[0]!.name} passed.`
     : `All ${checked.length} properties passed.`;
 }

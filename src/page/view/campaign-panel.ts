@@ -3,7 +3,6 @@ import type { Store } from '../app/store.ts';
 import { describeTotalEffect } from '../../report/text/describe-fault.ts';
 import { formatCount } from '../../report/text/format.ts';
 import { formatFailureName, formatVerdict } from '../../report/text/verdict-text.ts';
-import { displayName } from '../../util/index.ts';
 import { byId, clip, h, replace, escapeControls } from './dom.ts';
 
 const MAX_TEXT_LENGTH = 400;
@@ -64,7 +63,7 @@ export function mountCampaign(
         'Faults and their effects',
         ['fault', 'scheduled', 'injected', 'effective', 'total effect'],
         campaign.faults.map(([kind, scheduled, injected, effective, effect]) => [
-          displayName(kind),
+          kind,
           ...[scheduled, injected, effective].map(String),
           describeTotalEffect(kind, effect),
         ]),

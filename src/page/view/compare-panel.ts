@@ -1,7 +1,6 @@
 import type { ReportData } from '../../report/html/report-data.ts';
 import type { Store } from '../app/store.ts';
 import { alignRuns, type Pairing } from '../model/align-runs.ts';
-import { displayName } from '../../util/index.ts';
 import { byId, isolateText, h, replace, escapeControls } from './dom.ts';
 
 const BEFORE = 6;
@@ -129,13 +128,7 @@ function renderMetricDiff({ runs }: ReportData): HTMLElement | null {
         'tbody',
         {},
         ...rows.map(([name, inA, inB]) =>
-          h(
-            'tr',
-            {},
-            h('th', { scope: 'row' }, displayName(name)),
-            h('td', {}, inA),
-            h('td', {}, inB),
-          ),
+          h('tr', {}, h('th', { scope: 'row' }, name), h('td', {}, inA), h('td', {}, inB)),
         ),
       ),
     ),

@@ -9,7 +9,6 @@ import { getCause, listProvenFaults } from '../model/stated-cause.ts';
 import type { RunModel } from '../model/run-model.ts';
 import { formatOperation } from '../model/operation-index.ts';
 import { formatUnchecked, formatVerdict } from '../../report/text/verdict-text.ts';
-import { displayName } from '../../util/index.ts';
 import { findTriggeringFault } from '../model/triggering-fault.ts';
 import { byId, clip, isolateText, h, replace, escapeControls } from './dom.ts';
 
@@ -100,13 +99,13 @@ function renderChecks(model: RunModel): HTMLElement[] {
             ? h(
                 'li',
                 { class: verdict === 'holds' ? '' : cutShort ? 'not-judged' : 'bad' },
-                `${signs[verdict]} ${displayName(checked ?? name)}${verdict === 'holds' ? '' : `: ${formatVerdict(verdict, cutShort)}`}${declared === 'violated' ? ' (expected to fail)' : ''}`,
+                `${signs[verdict]} ${checked ?? name}${verdict === 'holds' ? '' : `: ${formatVerdict(verdict, cutShort)}`}${declared === 'violated' ? ' (expected to fail)' : ''}`,
               )
             : h(
                 'li',
                 { class: 'not-judged' },
                 escapeControls(
-                  `– ${displayName(checked ?? name)} ${formatUnchecked({ procedure, excused })}: ${notJudged}`,
+                  `– ${checked ?? name} ${formatUnchecked({ procedure, excused })}: ${notJudged}`,
                 ),
               ),
       ),

@@ -7,7 +7,6 @@ import { OKABE_ITO, readPalette } from '../draw/palette.ts';
 import { measureNameColumn } from '../draw/scene.ts';
 import { computeMetrics, type Metrics } from '../model/metrics.ts';
 import type { MetricData } from '../../report/html/report-data.ts';
-import { displayName } from '../../util/index.ts';
 import { byId, h, replace } from './dom.ts';
 
 const CHART_HEIGHT = 132;
@@ -42,13 +41,7 @@ function renderMetricTable(runMetrics: readonly MetricData[]): HTMLElement {
         'tbody',
         {},
         ...runMetrics.map(({ name, value, sentence }) =>
-          h(
-            'tr',
-            {},
-            h('th', { scope: 'row' }, displayName(name)),
-            h('td', {}, value),
-            h('td', {}, sentence),
-          ),
+          h('tr', {}, h('th', { scope: 'row' }, name), h('td', {}, value), h('td', {}, sentence)),
         ),
       ),
     ),

@@ -99,7 +99,7 @@ export class CacheAside implements Source {
    * `then`.
    */
   #readFirst(keys: number, then: (found: ReadonlyMap<string, TierResponse>) => void): void {
-    const concurrency = Math.min(keys, this.#use.warmUpAtATime);
+    const concurrency = Math.min(keys, this.#use.warmUpConcurrency);
     const found = new Map<string, TierResponse>();
     const readFrom = function* (this: CacheAside, first: number): Task {
       for (let index = first; index < keys; index += concurrency) {

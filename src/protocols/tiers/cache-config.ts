@@ -62,7 +62,9 @@ export const cacheTable = {
     0,
     'Number of workload keys that a service preloads into the cache when it starts.',
   ),
-  warmUpAtATime: count(20, 'Maximum number of concurrent warm-up reads.', [1], { needs: 'warmUp' }),
+  warmUpConcurrency: count(20, 'Maximum number of concurrent warm-up reads.', [1], {
+    needs: 'warmUp',
+  }),
   absent: duration(
     '0s',
     'TTL of negative entries for keys without a row; 0s disables negative caching.',

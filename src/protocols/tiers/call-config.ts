@@ -22,7 +22,7 @@ export const callTable = {
     ['none', ...breakers],
     'Circuit breaker, with the default settings of the named library.',
   ),
-  atATime: count(
+  maxConcurrency: count(
     0,
     'Bulkhead: maximum number of concurrent requests, above which calls are rejected; 0 means no limit.',
   ),

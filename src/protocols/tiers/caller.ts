@@ -172,14 +172,14 @@ export class Caller {
    */
   #attempt(request: Request): Task<TierResponse> {
     const breaker = this.#breaker;
-    return breaker === null && this.#config.atATime === 0
+    return breaker === null && this.#config.maxConcurrency === 0
       ? this.#dispatch(request)
       : this.#guarded(request, breaker);
   }
 
   *#guarded(request: Request, breaker: CircuitBreaker | null): Task<TierResponse> {
-    const { atATime } = this.#config;
-    if (atATime > 0 && this.#active >= atATime) return createRejection('bulkhead');
+    const { maxConcurrency } = this.#config;
+    if (maxConcurrency > 0 && this.#active >= maxConcurrency) return createRejection('bulkhead');
     const permit = breaker?.begin() ?? null;
     if (breaker !== null && permit === null) return createRejection('breaker');
     this.#active += 1;

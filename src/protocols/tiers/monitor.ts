@@ -1,6 +1,6 @@
 import { SequenceMap, type NodeId } from '../../sim/index.ts';
 import { fact, phrase } from '../../checker/index.ts';
-import { getOrCreate, METRIC_ALIASES } from '../../util/index.ts';
+import { getOrCreate } from '../../util/index.ts';
 import { ViolationReporter } from '../kit/violations.ts';
 import type {
   FigureSeries,
@@ -27,7 +27,7 @@ export const METRICS = {
     unit: 'percent',
     description: 'percentage of reads whose first cache lookup was a hit',
   },
-  [METRIC_ALIASES['in-flight-max']]: {
+  'in-flight-max': {
     unit: 'count',
     description: 'maximum number of requests in progress in one service',
   },
@@ -36,7 +36,7 @@ export const METRICS = {
     unit: 'us',
     description: 'longest time from the acknowledgement by a queue or cache to the database write',
   },
-  [METRIC_ALIASES['dead-lettered']]: {
+  'dead-lettered': {
     unit: 'count',
     description: 'writes that a queue dead-lettered',
   },
@@ -224,10 +224,10 @@ export class TiersMonitor {
       'data-reads': this.#reads,
       'data-reads-peak': this.#readsPerSecond.peak,
       'cache-hits': percent(this.#hits, this.#lookUps),
-      [METRIC_ALIASES['in-flight-max']]: this.#inProgress.peak,
+      'in-flight-max': this.#inProgress.peak,
       'queued-max': this.#queued.peak,
       'queued-longest': this.writes.longestUs,
-      [METRIC_ALIASES['dead-lettered']]: this.writes.deadLetters,
+      'dead-lettered': this.writes.deadLetters,
       'keys-moved': this.#moved,
       'breaker-openings': this.#openings,
       'best-key-answered': rates.reduce((best, one) => Math.max(best, one), 0),

@@ -65,7 +65,7 @@ export const smallRunVariants: CampaignHints['variants'] = [
     ),
     connect(
       { optional: ['y'], levels: { essential: ['x'], minCalls: 1 } },
-      { ...CALL, atATime: 1 },
+      { ...CALL, maxConcurrency: 1 },
     ),
     connect({}, RETRIED, { table: {}, threads: 1, exists: 0, poisoned: ['y'] }),
     connect(

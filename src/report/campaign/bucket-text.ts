@@ -18,7 +18,7 @@ import {
   type RunPlan,
   type ShrunkRun,
 } from '../../search/index.ts';
-import { displayName, omit } from '../../util/index.ts';
+import { omit } from '../../util/index.ts';
 import { formatCommand, formatReplayCommand, type RunSelector } from '../replay-command.ts';
 import { projectPath, selectScenario, type PathFormatter } from '../reproduce.ts';
 import {
@@ -112,7 +112,7 @@ function withoutAcceptance(shrunk: ShrunkRun): ShrunkRun {
 function relateToKnown({ plan: { known = [] } }: CampaignResult, bucket: Bucket): string[] {
   if (bucket.afterKnown !== undefined)
     return [
-      `  The run also has the known failure of ${displayName(bucket.afterKnown)}, which may have caused this.`,
+      `  The run also has the known failure of ${bucket.afterKnown}, which may have caused this.`,
     ];
   const saved = known.flatMap(({ violations = [] }) => violations);
   return isAccepted({ ...getIdentity(bucket), isSecondary: true }, saved)
@@ -136,16 +136,12 @@ export function formatAlsoViolated({ tally }: CampaignResult, isVerbose: boolean
 
 /** Names the identity of a failure, or its signature if an earlier release stored it. */
 export function nameBucket(bucket: Bucket): string {
-  return bucket.kind === undefined
-    ? displayName(bucket.signature)
-    : formatIdentity(getIdentity(bucket));
+  return bucket.kind === undefined ? bucket.signature : formatIdentity(getIdentity(bucket));
 }
 
 /** Starts the signature with the name of what was checked. */
 export function formatSignature({ signature, property, checked }: Bucket): string {
-  return checked === undefined
-    ? displayName(signature)
-    : checked + signature.slice(property.length);
+  return checked === undefined ? signature : checked + signature.slice(property.length);
 }
 
 type RunSource = Pick<CampaignResult, 'subjects' | 'plan'>;
@@ -183,9 +179,7 @@ function formatNextCommand(result: CampaignResult, bucket: Bucket): string {
   // A run that violates several invariants is in several buckets.
   const isAmbiguous = Object.values(buckets).reduce((sum, { count }) => sum + count, 0) > failed;
   const signature =
-    bucket.afterKnown === undefined
-      ? isAmbiguous && displayName(bucket.signature)
-      : nameBucket(bucket);
+    bucket.afterKnown === undefined ? isAmbiguous && bucket.signature : nameBucket(bucket);
   return `  Shrink      ${formatCommand('shrink', selectBucket(result, bucket), { signature })}`;
 }
 

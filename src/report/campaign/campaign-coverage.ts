@@ -24,7 +24,7 @@ import {
   type Subject,
   type VerdictCounts,
 } from '../../search/index.ts';
-import { displayName, groupBy } from '../../util/index.ts';
+import { groupBy } from '../../util/index.ts';
 import { formatCount, visible, wrapAfterLabel } from '../text/format.ts';
 import { describeUncalledRoutes } from '../text/route-lines.ts';
 
@@ -88,7 +88,7 @@ function describeCutShort(result: CampaignResult, isVerbose: boolean): string[] 
   const rows = listRows(result).filter(({ counts }) => counts.cutShort !== undefined);
   // The reason of an inconclusive run already says why it ended early.
   if (rows.length === 0 || (!isVerbose && result.tally.inconclusive > 0)) return [];
-  const names = [...new Set(rows.map(({ property }) => displayName(property)))];
+  const names = [...new Set(rows.map(({ property }) => property))];
   const runs = Math.max(...rows.map(({ counts }) => counts.cutShort!));
   const never = rows.filter(({ counts }) => countChecked(counts) === 0);
   const total = `${names.length > MAX_NAMED_PROPERTIES ? `${names.length} properties` : names.join(', ')}: not decided in up to ${formatCount(runs, 'run')}, which ended early`;
@@ -241,7 +241,7 @@ function describeRows(
 ): string[] {
   if (rows.length === 0) return [];
   const places = [...groupBy(rows, ({ property }) => property)].map(([property, own]) => ({
-    property: displayName(property),
+    property: property,
     place:
       own.length === subjects.length ? '' : ` in ${own.map(({ scenario }) => scenario).join(', ')}`,
   }));
@@ -282,7 +282,7 @@ function describeExemptions(
   return [...groups.values()].map((own) => {
     const { scenario, seed, reason } = own[0]!;
     const runs = formatCount(countRuns(tally, scenario), 'run');
-    const properties = own.map((one) => `${displayName(one.property)} (${one.runs} of ${runs})`);
+    const properties = own.map((one) => `${one.property} (${one.runs} of ${runs})`);
     const place = subjects.length === 1 ? '' : ` in ${scenario}`;
     return `${properties.join(', ')}${place}: violated and excused. Seed ${seed}: ${reason}`;
   });

@@ -7,7 +7,6 @@ import {
   findRunSubject,
 } from '../../search/index.ts';
 import { UNCHECKED_HISTORY, UNTESTED_HISTORY } from '../../scenario/index.ts';
-import { displayName } from '../../util/index.ts';
 import { listCampaignNotes } from '../text/note-lines.ts';
 import { runsBuiltIn } from './campaign-coverage.ts';
 
@@ -92,8 +91,7 @@ export function describeUnchecked(tally: CampaignResult['tally']): string[] {
   return [
     ...describeMissedFaults(tally, Object.keys(tally.scenarios ?? {}).length > 1),
     ...listUnchecked(tally).map(
-      ({ scenario, property, reason }) =>
-        `No run of ${scenario} checked ${displayName(property)}: ${reason}.`,
+      ({ scenario, property, reason }) => `No run of ${scenario} checked ${property}: ${reason}.`,
     ),
   ];
 }

@@ -8,7 +8,6 @@ import {
   type Tally,
 } from '../../search/index.ts';
 import { formatCount, formatDuration } from '../text/format.ts';
-import { displayName } from '../../util/index.ts';
 
 const BAR = 14;
 const MAX_KINDS = 6;
@@ -83,11 +82,11 @@ function operations({ tally }: CampaignProgress): string {
 function faults({ tally }: CampaignProgress): string {
   const kinds = Object.entries(tally.faults).sort(([, a], [, b]) => b.bit - a.bit);
   if (kinds.length === 0) return 'none';
-  const never = kinds.filter(([, { bit }]) => bit === 0).map(([kind]) => displayName(kind));
+  const never = kinds.filter(([, { bit }]) => bit === 0).map(([kind]) => kind);
   const shown = kinds
     .filter(([, { bit }]) => bit > 0)
     .slice(0, MAX_KINDS)
-    .map(([kind, { bit }]) => `${displayName(kind)} ${abbreviate(bit)}`);
+    .map(([kind, { bit }]) => `${kind} ${abbreviate(bit)}`);
   const more = kinds.length - never.length - shown.length;
   return [
     ...shown,
@@ -112,10 +111,7 @@ function formatFailures({ tally }: CampaignProgress): string {
   if (buckets.length === 0) return 'none';
   const shown = buckets
     .slice(0, 2)
-    .map(
-      ({ signature, count, seed }) =>
-        `${displayName(signature)} (${count}x, shortest seed ${seed})`,
-    );
+    .map(({ signature, count, seed }) => `${signature} (${count}x, shortest seed ${seed})`);
   return `${buckets.length} distinct in ${tally.failed} runs   ${shown.join('   ')}`;
 }
 

@@ -4,7 +4,7 @@ import {
   type CampaignComparison,
   type CampaignResult,
 } from '../../search/index.ts';
-import { alignLeft, displayName, formatTable } from '../../util/index.ts';
+import { alignLeft, formatTable } from '../../util/index.ts';
 import { describeTotalEffect } from '../text/describe-fault.ts';
 import { formatCount, formatDuration, formatNumber, paint, type Style } from '../text/format.ts';
 import { formatRoutes } from '../text/route-lines.ts';
@@ -50,7 +50,7 @@ export function formatCampaignTables(result: CampaignResult, style: Style): stri
   if (faults.length > 0) {
     const warning = paint(style, 'yellow', '  <- never had an effect');
     const rows = faults.map(([kind, { drawn, began, bit, effect }]) => [
-      displayName(kind),
+      kind,
       drawn,
       began,
       bit,
@@ -79,7 +79,7 @@ function formatPropertyCounts({ tally, subjects }: CampaignResult): string[] {
   if (rows.length === 0) return [];
   const listed = rows.filter(([, counts]) => Object.keys(counts).some((key) => key !== 'holds'));
   const names = listed.map(([name]) =>
-    displayName(subjects.length === 1 ? name.slice(name.indexOf('/') + 1) : name),
+    subjects.length === 1 ? name.slice(name.indexOf('/') + 1) : name,
   );
   const others = rows.length - listed.length;
   const hasUnchecked = listed.some(([, { notJudged = 0 }]) => notJudged > 0);
@@ -100,7 +100,7 @@ function formatPropertyCounts({ tally, subjects }: CampaignResult): string[] {
 
 export function formatComparison({ appeared, ongoing, gone }: CampaignComparison): string[] {
   const kinds = (names: readonly string[], word: string): string[] =>
-    names.map((name) => `    ${alignLeft(word, 8)} ${displayName(name)}`);
+    names.map((name) => `    ${alignLeft(word, 8)} ${name}`);
   const all = [...kinds(appeared, 'new'), ...kinds(ongoing, 'ongoing'), ...kinds(gone, 'gone')];
   return all.length === 0 ? [] : ['', '  compared with the previous campaign', ...all];
 }

@@ -16,7 +16,6 @@ import {
 } from '../text/format.ts';
 import { selectScenario } from '../reproduce.ts';
 import { formatCommand } from '../replay-command.ts';
-import { displayName } from '../../util/index.ts';
 import type { Explanation } from '../explanation.ts';
 import { createCommands, createSection, formatScreen, type Section } from '../text/screen.ts';
 import { listViolationSections } from '../text/violation-sections.ts';
@@ -90,7 +89,7 @@ export function formatExploration(
     `  ${rate(report)} steps/s; ${formatReplayRatio(reached)} steps replayed per new step to restore states`,
   ];
   const verdicts = Object.keys(world.exploration.declared).flatMap((name) =>
-    wrapMessage(`${displayName(name)}: ${VERDICT_TEXTS[decideDeclared(report, name)]}`, width),
+    wrapMessage(`${name}: ${VERDICT_TEXTS[decideDeclared(report, name)]}`, width),
   );
   const screens = reached.violations.map((_, index) => listSections(report, index, style));
   screens[0]?.unshift(createSection('headline', head));
@@ -115,7 +114,7 @@ function listSections(
   const { name, protocol } = world.subject.document;
   const isExpected = world.exploration.declared[property] === 'violated';
   const run = `${formatCommand('run', selectScenario(name, file, protocol))} -v`;
-  const head = `${getVerdictSign(style, isExpected ? 'expected failure' : 'violated')} ${displayName(property)} violated in ${formatCount(path.length, 'step')}${isExpected ? ', as expected' : ''}`;
+  const head = `${getVerdictSign(style, isExpected ? 'expected failure' : 'violated')} ${property} violated in ${formatCount(path.length, 'step')}${isExpected ? ', as expected' : ''}`;
   return [
     createSection('headline', [paint(style, isExpected ? 'cyan' : 'red', head)], ['']),
     ...listViolationSections({ sentence, because: [] }, stories?.[index] ?? null, style),
@@ -216,7 +215,7 @@ export function serializeExploration(report: ExplorationReport): Record<string, 
 export function createViolationNotes(violation: ExploredViolation, bounds: string): ScenarioNotes {
   return {
     head: [
-      `Violates ${displayName(violation.property)} in ${violation.path.length} steps.`,
+      `Violates ${violation.property} in ${violation.path.length} steps.`,
       ...wrapMessage(violation.sentence, WIDTH),
       `Found by exploring every order of steps within ${bounds}.`,
       'Steps are 20us apart. Messages that are not listed stay in flight, and only the listed timers fire.',

@@ -1,7 +1,7 @@
 import type { MutantResult, MutationTestResult, SearchSummary } from '../../search/index.ts';
 import type { RunOutcome } from '../../scenario/index.ts';
 import { paint, wrapEntries, getVerdictSign, type Style } from '../text/format.ts';
-import { measureWidest, displayName, formatTable } from '../../util/index.ts';
+import { measureWidest, formatTable } from '../../util/index.ts';
 
 /** Returns whether a search or the bug's dedicated scenario detected it. */
 function isFound(bug: MutantResult): boolean {
@@ -58,7 +58,7 @@ export function formatKillTable(result: MutationTestResult, style: Style): strin
   lines.push(
     `correct code: ${correct.falseAlarms} false alarms in ${correct.seeds} seeds`,
     ...Object.entries(correct.alarmSeeds).map(
-      ([signature, seed]) => `  ${displayName(signature)}   seed ${seed}`,
+      ([signature, seed]) => `  ${signature}   seed ${seed}`,
     ),
     ...correct.errors.slice(0, 10).map((error) => `  not checked: ${error}`),
   );
@@ -88,11 +88,11 @@ function formatBugRow(bug: MutantResult, style: Style): string[] {
     definition.id,
     definition.rarity,
     ...searches.map(formatSearchCell),
-    `${displayName(by)}${expected}`,
+    `${by}${expected}`,
     blackBox === null
       ? ''
-      : `${formatSearchCell(blackBox)}${blackBox.by === null ? '' : ` ${displayName(blackBox.by)}`}`,
-    scripted === null ? '' : `${scripted.scenario}: ${displayName(scripted.by ?? 'not caught')}`,
+      : `${formatSearchCell(blackBox)}${blackBox.by === null ? '' : ` ${blackBox.by}`}`,
+    scripted === null ? '' : `${scripted.scenario}: ${scripted.by ?? 'not caught'}`,
   ];
 }
 

@@ -7,7 +7,6 @@ import {
   type CampaignResult,
   type UnseenFailure,
 } from '../../search/index.ts';
-import { displayName } from '../../util/index.ts';
 import { visible } from '../text/format.ts';
 import { nameBucket } from './bucket-text.ts';
 
@@ -38,7 +37,7 @@ export function formatKnownFailures(result: CampaignResult): string[] {
 }
 
 export function nameUnseenFailure({ entry, signature, violation }: UnseenFailure): string {
-  const name = violation === undefined ? displayName(signature) : formatIdentity(violation);
+  const name = violation === undefined ? signature : formatIdentity(violation);
   return entry === undefined ? name : `${entry}: ${name}`;
 }
 

@@ -2,7 +2,6 @@ import type { Likelihood, LikelihoodPoint } from '../../search/index.ts';
 import { describeRow } from '../text/describe-row.ts';
 import { formatNumber, paint, visible, type Style } from '../text/format.ts';
 import type { RecordedRun } from '../trace/recorded-run.ts';
-import { displayName } from '../../util/index.ts';
 import { isOurs } from '../text/node-fields.ts';
 
 const BAR = 40;
@@ -16,7 +15,7 @@ export function* formatLikelihood(
   finished = true,
 ): Generator<string> {
   const { result, names } = run;
-  yield `${result.scenario.name}: how often ${displayName(property)} is still violated when the run is reseeded after an event`;
+  yield `${result.scenario.name}: how often ${property} is still violated when the run is reseeded after an event`;
   yield `${'after'.padStart(8)}  ${'time'.padStart(11)}  ${'fails'.padStart(6)}`;
   for (const point of points) {
     const { event } = point;

@@ -2,7 +2,7 @@ import { getPercentile, type CampaignResult, type MetricTally } from '../../sear
 import { formatMetric, listMetricDefinitions } from '../../scenario/index.ts';
 import { formatCount, wrap } from '../text/format.ts';
 import { formatOutages } from './outage-summary.ts';
-import { displayName, formatTable } from '../../util/index.ts';
+import { formatTable } from '../../util/index.ts';
 
 const WIDTH = 100;
 const HEAD = ['metrics', 'median', 'p99', 'worst', 'seed'] as const;
@@ -58,7 +58,7 @@ function formatMetrics(result: CampaignResult): string[] {
   const all = summarizeMetrics(result);
   if (all.length === 0) return [];
   const getName = ({ scenario, name }: MetricSummary): string =>
-    result.subjects.length === 1 ? displayName(name) : `${scenario}/${displayName(name)}`;
+    result.subjects.length === 1 ? name : `${scenario}/${name}`;
   const isZero = ({ median, worst }: MetricSummary): boolean => median === 0 && worst === 0;
   const zeros = all.filter(isZero).map(getName);
   const rows = all

@@ -19,7 +19,7 @@ import {
   wrapAfterLabel,
   type Style,
 } from '../text/format.ts';
-import { displayName, measureWidest } from '../../util/index.ts';
+import { measureWidest } from '../../util/index.ts';
 import { formatFailureName } from '../text/verdict-text.ts';
 import { formatFaultReport } from '../text/fault-lines.ts';
 import { splitExplanation, type Explanation } from '../explanation.ts';
@@ -77,7 +77,7 @@ export function listShrunkSections(
     createSection(story === null ? 'cause' : 'details', label('  Injected    ', injected), ['']),
     ...listFindings(shrunk, style, isVerbose, flagPrefix, splitExplanation(story).past?.steps),
     createSection('details', [describeEffort(shrunk, flagPrefix)], ['']),
-    createSection('verdicts', label('  Also violated: ', alsoViolated.map(displayName).join(', '))),
+    createSection('verdicts', label('  Also violated: ', alsoViolated.join(', '))),
   ];
 }
 
@@ -261,14 +261,14 @@ export function createShrinkNotes(shrunk: ShrunkRun): ScenarioNotes {
   if (experiment !== undefined)
     return {
       head: [
-        `An experiment that fails with: ${displayName(failure.signature)}`,
+        `An experiment that fails with: ${failure.signature}`,
         ...wrapMessage(failure.sentence, WIDTH),
         `Written from ${subject.document.name} seed ${runName}.`,
       ],
     };
   return {
     head: [
-      `The smallest run found that fails with: ${displayName(failure.signature)}`,
+      `The smallest run found that fails with: ${failure.signature}`,
       ...wrapMessage(failure.sentence, WIDTH),
       `Shrunk from ${subject.document.name} seed ${runName}: faults ${before.faults} to ${after.faults}, operations ${before.operations} to ${after.operations},`,
       `clients ${before.clients} to ${after.clients}, servers ${before.servers} to ${after.servers}.`,

@@ -6,7 +6,7 @@ import {
   getVerdictLabel,
   type RunResult,
 } from '../../scenario/index.ts';
-import { displayName, formatTable, isMapping, measureWidest } from '../../util/index.ts';
+import { formatTable, isMapping, measureWidest } from '../../util/index.ts';
 import type { SettingDifference } from '../../search/index.ts';
 import { wrapStrictly, formatNumber, getTextWidth, visible, type Style } from '../text/format.ts';
 import { formatVerdict } from '../text/verdict-text.ts';
@@ -129,7 +129,7 @@ function listVerdictRows(results: readonly RunResult[]): Row[] {
       .map(({ name }) => name),
   );
   return [...new Set(names)].map((name) => [
-    visible(displayName(name)),
+    visible(name),
     ...results.map(({ properties }) => {
       const property = properties.find((one) => one.name === name);
       return property === undefined
@@ -156,7 +156,7 @@ function listMetricRows(results: readonly RunResult[]): readonly [Row[], Row[]] 
   );
   const measured = new Set(results.flatMap(({ figures }) => figures.map(({ name }) => name)));
   const createRow = (name: string): Row => [
-    visible(displayName(name)),
+    visible(name),
     ...results.map(({ figures }) => {
       const metric = figures.find((one) => one.name === name);
       return metric === undefined ? MISSING : formatMetric(metric);
@@ -165,7 +165,7 @@ function listMetricRows(results: readonly RunResult[]): readonly [Row[], Row[]] 
   // In runs without faults, the latencies before the first fault repeat the overall ones.
   const hasFaults = results.some(({ faults }) => faults.length > 0);
   const others = [...measured].filter(
-    (name) => !required.has(name) && (hasFaults || !displayName(name).endsWith('-fault-free')),
+    (name) => !required.has(name) && (hasFaults || !name.endsWith('-fault-free')),
   );
   return [[...required].map(createRow), others.map(createRow)];
 }

@@ -1,6 +1,6 @@
 import { formatMetric, getVerdictLabel, type RunResult } from '../../scenario/index.ts';
 import type { Figure } from '../../protocols/index.ts';
-import { capitalizeUnlessName, displayName } from '../../util/index.ts';
+import { capitalizeUnlessName } from '../../util/index.ts';
 import { diffMetrics } from './metric-diff.ts';
 import { formatUnchecked } from '../text/verdict-text.ts';
 
@@ -32,10 +32,10 @@ export function summarizeDiff(a: RunResult, b: RunResult): string {
       const names = [...a.scenario.servers, ...a.scenario.clients];
       const message = capitalizeUnlessName(property.sentence.replace(/\.$/, ''), names);
       const contrast = describeContrast(property.name, run === 'A' ? [a, b] : [b, a], other);
-      return `${displayName(property.name)} is violated in ${run} but ${contrast}. ${message}.`;
+      return `${property.name} is violated in ${run} but ${contrast}. ${message}.`;
     }
   const differences = findNotableMetrics(a, b).map(
-    ({ name, a: inA, b: inB }) => `${displayName(name)} is ${inA} in A and ${inB} in B`,
+    ({ name, a: inA, b: inB }) => `${name} is ${inA} in A and ${inB} in B`,
   );
   return differences.length === 0
     ? 'No property passes in one run and fails in the other, and the main metrics are similar.'

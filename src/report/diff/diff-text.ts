@@ -1,4 +1,4 @@
-import { alignLeft, displayName, getOrCreate } from '../../util/index.ts';
+import { alignLeft, getOrCreate } from '../../util/index.ts';
 import { describeRow } from '../text/describe-row.ts';
 import {
   wrapStrictly,
@@ -82,11 +82,7 @@ function* formatVerdictDiff({ verdicts }: RunDiff, style: Style): Generator<stri
   }
   yield 'Verdicts:';
   for (const { property, a, b } of verdicts)
-    yield paint(
-      style,
-      'bold',
-      `  ${displayName(property)}   A ${formatVerdict(a)}, B ${formatVerdict(b)}`,
-    );
+    yield paint(style, 'bold', `  ${property}   A ${formatVerdict(a)}, B ${formatVerdict(b)}`);
 }
 
 function* formatOperationDiff(diff: RunDiff, style: Style): Generator<string> {

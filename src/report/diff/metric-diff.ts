@@ -1,6 +1,6 @@
 import type { Figure } from '../../protocols/index.ts';
 import { formatMetric } from '../../scenario/index.ts';
-import { displayName, formatTable } from '../../util/index.ts';
+import { formatTable } from '../../util/index.ts';
 
 /**
  * A metric that differs between two runs, formatted as text. A side is null if that run did not
@@ -34,7 +34,7 @@ export function formatMetricDiff(a: readonly Figure[], b: readonly Figure[]): re
   if (rows.length === 0) return ['The metrics are the same.'];
   const cells = [
     ['', 'A', 'B'],
-    ...rows.map((row) => [displayName(row.name), row.a ?? 'not measured', row.b ?? 'not measured']),
+    ...rows.map((row) => [row.name, row.a ?? 'not measured', row.b ?? 'not measured']),
   ];
   return ['Metrics:', ...formatTable(cells, { indent: 2 })];
 }

@@ -2,7 +2,7 @@
 // trace row and the differences in faults, verdicts and operations. `align.ts` realigns the
 // remaining rows with patience diff, and `diff-text.ts` formats the result.
 
-import type { PropertyVerdict } from '../../scenario/index.ts';
+import { getVerdictLabel } from '../../scenario/index.ts';
 import { firstDivergence, Kind, type Fault, type TraceRow } from '../../sim/index.ts';
 import { describeFaultExactly } from '../text/describe-fault.ts';
 import { formatOutcome, formatRequest } from '../../history/index.ts';
@@ -18,8 +18,9 @@ export interface RowPair {
 
 interface VerdictDifference {
   readonly property: string;
-  readonly a: PropertyVerdict | 'absent';
-  readonly b: PropertyVerdict | 'absent';
+  /** The verdict in each run, or `absent`. */
+  readonly a: string;
+  readonly b: string;
 }
 
 /**
@@ -148,7 +149,7 @@ function diffSchedules(
 
 function diffVerdicts(a: RecordedRun, b: RecordedRun): VerdictDifference[] {
   const [left, right] = [a, b].map(
-    ({ result }) => new Map(result.properties.map(({ name, verdict }) => [name, verdict])),
+    ({ result }) => new Map(result.properties.map((one) => [one.name, getVerdictLabel(one)])),
   );
   const names = new Set([...left!.keys(), ...right!.keys()]);
   return [...names].flatMap((property) => {

@@ -25,7 +25,7 @@ export function* exportEdn(run: RecordedRun): Generator<string> {
   const { history } = run.result;
   const { keys } = history.columns;
   const tupled = keys.length > 1 || (keys.length === 1 && needsKeys(history.columns.functions));
-  yield '; splitbrain check --nil-read value --cas-fail compare-if-said\n';
+  yield '; splitbrain check --nil-read value --cas-fail compare-if-reported\n';
   if (keys.length === 1 && !tupled) yield `; one key: ${writeEdn(keys[0])}\n`;
   if (tupled) yield '; values are the [key value] tuples of jepsen.independent\n';
   let index = 0;

@@ -13,7 +13,6 @@ import { formatBucketCommand, formatSignature } from '../campaign/bucket-text.ts
 import { nameUnseenFailure } from '../campaign/known-text.ts';
 import { listCampaignNotes } from '../text/note-lines.ts';
 import { sharedPath } from '../reproduce.ts';
-import { displayName } from '../../util/index.ts';
 
 interface TestCase extends PropertyOutcome {
   /** The body of a failure. */
@@ -55,7 +54,7 @@ export function formatJunitXml(result: CampaignResult, requireCoverage: boolean)
 }
 
 function toSkippedCase({ kind, name, scenario, reason }: Omission): TestCase {
-  const label = scenario === undefined ? name : `${scenario}/${displayName(name)}`;
+  const label = scenario === undefined ? name : `${scenario}/${name}`;
   return { name: `${kind} ${label}`, outcome: 'skipped', reason };
 }
 
@@ -65,9 +64,7 @@ function formatScenario(result: CampaignResult, scenario: ScenarioResult): strin
   const buckets = listNewFailures(tally).filter((bucket) => bucket.scenario === name);
   const cases = properties.map((property): TestCase => ({
     ...property,
-    name:
-      buckets.find((bucket) => bucket.property === property.name)?.checked ??
-      displayName(property.name),
+    name: buckets.find((bucket) => bucket.property === property.name)?.checked ?? property.name,
     details: buckets
       .filter((bucket) => bucket.property === property.name)
       .map(

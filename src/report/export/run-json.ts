@@ -28,9 +28,7 @@ export function serializeRun(
     properties: result.properties.map(drawEvidence).map((property) => ({
       name: property.name,
       ...(property.checked !== undefined && { checked: property.checked }),
-      // For compatibility, a skipped property keeps the verdict `holds`. Its `judged` field is
-      // false.
-      verdict: property.procedure === 'none' ? getVerdictLabel(property) : property.verdict,
+      verdict: getVerdictLabel(property),
       judged: property.notJudged === undefined && property.cutShort !== true,
       ...(property.cutShort && { cutShort: true }),
       ...(property.notJudged === undefined ? {} : { notJudged: property.notJudged }),

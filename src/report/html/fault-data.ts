@@ -16,7 +16,7 @@ import {
   describeOutcome,
   describeTotalEffect,
 } from '../text/describe-fault.ts';
-import { displayName, factText } from '../../util/index.ts';
+import { factText } from '../../util/index.ts';
 import type { FaultData } from './report-data.ts';
 
 /** A fault's label in the diagram names its targets if there are at most this many. */
@@ -82,7 +82,7 @@ function describeEffect({ action }: Fault, report: FaultReport): string {
 
 function formatLabel({ id, action }: Fault, targets: readonly string[]): string {
   const names = targets.length <= MAX_LABELED_TARGETS ? targets.join(', ') : '';
-  return `${id} (${`${displayName(action.kind)} ${names}`.trimEnd()})`;
+  return `${id} (${`${action.kind} ${names}`.trimEnd()})`;
 }
 
 interface Edges {

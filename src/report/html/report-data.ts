@@ -217,7 +217,7 @@ export interface ModelData {
   readonly name: string;
   readonly initial: unknown;
   readonly nilRead: 'value' | 'unknown';
-  readonly casFail: 'no-effect' | 'compare-failed' | 'compare-if-said';
+  readonly casFail: 'no-effect' | 'compare-failed' | 'compare-if-reported';
 }
 
 export interface CycleData {

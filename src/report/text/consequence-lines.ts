@@ -1,13 +1,12 @@
 import { runToEnd, type PropertyResult, type RunResult } from '../../scenario/index.ts';
-import { displayName, PROPERTY_ALIASES } from '../../util/index.ts';
 import { wrapAfterLabel } from './format.ts';
 
 /** A declared violation never excuses these, because they report a fault of the test or its code. */
 const NO_CONSEQUENCES = [
-  PROPERTY_ALIASES['expectations-met'],
+  'expectations-met',
   'no-exceptions',
   'checkers-agree',
-  PROPERTY_ALIASES['faults-took-effect'],
+  'faults-took-effect',
   'bug-acts',
 ];
 
@@ -41,10 +40,10 @@ export function formatConsequences(result: RunResult, width: number): string[] {
   return [
     '',
     ...occurred.flatMap(({ name, sentence }) =>
-      wrapAfterLabel('  ', `As declared, ${displayName(name)} was violated: ${sentence}`, width),
+      wrapAfterLabel('  ', `As declared, ${name} was violated: ${sentence}`, width),
     ),
     `  ${advice}`,
-    ...further.map(({ name }) => `    ${displayName(name)}: violated`),
+    ...further.map(({ name }) => `    ${name}: violated`),
   ];
 }
 

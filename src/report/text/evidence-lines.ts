@@ -15,7 +15,6 @@ import {
   wrapAfterLabel,
   type Style,
 } from './format.ts';
-import { displayName } from '../../util/index.ts';
 
 const WIDTH = 100;
 /** With more faults than this, they are counted by kind instead of named. */
@@ -110,7 +109,7 @@ function summarizeFaults({ faults, schedule }: RunResult): string {
   const names =
     effective.length <= MAX_NAMED_FAULTS
       ? effective.map((report) => `${report.id} (${describeBriefly(report, schedule)})`)
-      : [...kinds].map(([kind, count]) => `${count} ${displayName(kind)}`);
+      : [...kinds].map(([kind, count]) => `${count} ${kind}`);
   const of = effective.length === faults.length ? '' : `${effective.length} of `;
   return `${of}${formatCount(faults.length, 'fault')} had an effect: ${names.join(', ')}`;
 }
@@ -129,7 +128,7 @@ export function describeBriefly(report: FaultReport, schedule: RunResult['schedu
   const action = schedule.find(({ id }) => id === report.id)?.action;
   return action?.kind === 'partition' || action?.kind === 'messages'
     ? describeAction(action, { resolved: report })
-    : [displayName(report.kind), ...report.targets].join(' ');
+    : [report.kind, ...report.targets].join(' ');
 }
 
 function summarizeRequirements(

@@ -1,5 +1,4 @@
 import { BUILT_IN_DESCRIPTIONS, getVerdictLabel, type RunResult } from '../../scenario/index.ts';
-import { displayName } from '../../util/index.ts';
 import {
   formatSeconds,
   getTextWidth,
@@ -56,7 +55,7 @@ export function formatDeclaredProperties(
         scenario.subject.invariants.find((one) => one.name === name)?.statement ??
         BUILT_IN_DESCRIPTIONS[name] ??
         name;
-      const text = `${displayName(name)} holds${statement === name ? '' : `: ${statement}`}`;
+      const text = `${name} holds${statement === name ? '' : `: ${statement}`}`;
       const label = `${indent}${getVerdictSign(style, 'holds')} `;
       return wrapAfterLabel(label, visible(text), getTextWidth(style, WIDTH));
     });

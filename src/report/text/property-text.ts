@@ -4,7 +4,7 @@ import {
   type PropertyResult,
   type RunResult,
 } from '../../scenario/index.ts';
-import { capitalizeUnlessName, displayName } from '../../util/index.ts';
+import { capitalizeUnlessName } from '../../util/index.ts';
 import { fact, factText, formatReason } from '../../checker/index.ts';
 import { getTextWidth, getVerdictSign, wrap, wrapMessage, type Style } from './format.ts';
 import { formatOperations } from './operation-lines.ts';
@@ -58,8 +58,8 @@ function getMessage(
   return capitalizeUnlessName(message, [...scenario.servers, ...scenario.clients, ...faults]);
 }
 
-function formatLabel({ verdict, name: storedName, checked, declared }: PropertyResult): string {
-  const name = checked ?? displayName(storedName);
+function formatLabel({ verdict, name: ownName, checked, declared }: PropertyResult): string {
+  const name = checked ?? ownName;
   if (verdict === 'holds')
     return `The scenario expects ${name} to be violated, but it passed in this run. `;
   if (verdict === 'vacuous') return `NOT EXERCISED ${name}: `;

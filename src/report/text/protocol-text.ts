@@ -5,13 +5,7 @@ import {
   type ProtocolDefinition,
 } from '../../protocols/index.ts';
 import { listMetricDefinitions, type RunSubject } from '../../scenario/index.ts';
-import {
-  formatTable,
-  alignLeft,
-  displayConfigKeys,
-  displayName,
-  measureWidest,
-} from '../../util/index.ts';
+import { formatTable, alignLeft, measureWidest } from '../../util/index.ts';
 import { wrap, wrapAfterLabel } from './format.ts';
 
 const WIDTH = 80;
@@ -50,14 +44,9 @@ export function formatProtocol(protocol: RunSubject): readonly string[] {
     ...formatLabelled('message types', messageTypes.join(', ')),
     ...formatLabelled('config', 'key: default (allowed values)'),
     ...(options === undefined
-      ? Object.entries(configKeys).flatMap(([key, meaning]) =>
-          formatEntry(displayConfigKeys(key), displayConfigKeys(meaning)),
-        )
+      ? Object.entries(configKeys).flatMap(([key, meaning]) => formatEntry(key, meaning))
       : Object.entries(options).flatMap(([key, row]) =>
-          formatEntry(
-            displayConfigKeys(`${key}: ${row.preset} (${row.type})`),
-            displayConfigKeys(describeRow(row)),
-          ),
+          formatEntry(`${key}: ${row.preset} (${row.type})`, describeRow(row)),
         )),
     ...formatMetricRows(protocol),
   ];
@@ -73,7 +62,7 @@ function formatMetricRows(protocol: ProtocolDefinition): readonly string[] {
       '`run -v` prints them, and `require: metrics:` sets limits on them',
     ),
     ...table.flatMap(({ name, unit, sentence }) =>
-      formatEntry(`${displayName(name)} (${formatMetricUnit(unit)})`, sentence),
+      formatEntry(`${name} (${formatMetricUnit(unit)})`, sentence),
     ),
   ];
 }

@@ -45,7 +45,7 @@ import { splitExplanation, type Explanation } from '../explanation.ts';
 import { formatConsequences } from './consequence-lines.ts';
 import { formatBeliefOutcome, formatImpact } from './impact-lines.ts';
 import { projectPath, reproduceCommand, sharedPath, type PathFormatter } from '../reproduce.ts';
-import { alignLeft, displayName, formatTable, measureWidest } from '../../util/index.ts';
+import { alignLeft, formatTable, measureWidest } from '../../util/index.ts';
 import {
   formatFailureName,
   formatPropertyName,
@@ -238,9 +238,7 @@ function formatOpenVerdicts(
   style: Style,
 ): string[] {
   const repeated = reported.flatMap(({ name, further = [] }) =>
-    further.length === 0
-      ? []
-      : `${displayName(name)} in ${formatCount(further.length, 'other place')}`,
+    further.length === 0 ? [] : `${name} in ${formatCount(further.length, 'other place')}`,
   );
   const open =
     getOutcome(result.properties) === 'failed'
@@ -326,7 +324,7 @@ function describeOutcome({ properties, unsupported }: RunResult, outcome: RunOut
       .map((one) =>
         one.declared === 'holds'
           ? formatFailureName(one.checked ?? one.name, one)
-          : `${displayName(one.name)} passed unexpectedly`,
+          : `${one.name} passed unexpectedly`,
       )
       .join(', ');
   if (unsupported.length > 0)
@@ -334,7 +332,7 @@ function describeOutcome({ properties, unsupported }: RunResult, outcome: RunOut
   if (outcome === 'inconclusive')
     return properties
       .filter(isUndecided)
-      .map(({ name, verdict }) => `${displayName(name)} ${formatVerdict(verdict)}`)
+      .map(({ name, verdict }) => `${name} ${formatVerdict(verdict)}`)
       .join(', ');
   const violated = properties.filter(({ verdict }) => verdict === 'violated');
   return violated.length === 0
@@ -393,7 +391,7 @@ function formatUncheckedProperties(properties: readonly PropertyResult[], style:
     notJudged === undefined || procedure !== 'none'
       ? []
       : wrap(
-          `${NOUNS[name] ?? displayName(name)} ${formatUnchecked({ procedure, excused })}: ${notJudged}`,
+          `${NOUNS[name] ?? name} ${formatUnchecked({ procedure, excused })}: ${notJudged}`,
           getTextWidth(style, WIDTH) - 4,
           '',
         ).map((line) => `    ${line}`),
@@ -423,7 +421,7 @@ function findCutoff({ history }: RunResult, reported: readonly PropertyResult[])
 function formatMetrics({ figures, scenario }: RunResult, style: Style, all: boolean): string[] {
   const required = Object.keys(scenario.required.figures);
   const shown = figures.filter(({ name }) => all || required.includes(name));
-  const rows = shown.map((metric) => [displayName(metric.name), formatMetric(metric)]);
+  const rows = shown.map((metric) => [metric.name, formatMetric(metric)]);
   const lines = formatTable(rows, { indent: 4 });
   const { subject, servers, workload } = scenario;
   const definitions = listMetricDefinitions(subject, servers, workload?.keyNames).filter(

@@ -1,9 +1,8 @@
-import { displayName } from '../../util/index.ts';
-
 /** Returns a stored verdict as text output shows it. JSON keeps the stored values. */
 export function formatVerdict(verdict: string, isCutShort = false): string {
   if (isCutShort) return 'cut short';
   if (verdict === 'holds') return 'passed';
+  if (verdict === 'not judged') return 'not checked';
   return verdict === 'vacuous' ? 'not exercised' : verdict;
 }
 
@@ -15,7 +14,7 @@ export function formatFailureName(
   signature: string,
   { assertionSite }: { readonly assertionSite?: string },
 ): string {
-  return assertionSite === undefined ? displayName(signature) : `assertion failed${assertionSite}`;
+  return assertionSite === undefined ? signature : `assertion failed${assertionSite}`;
 }
 
 /** Returns the name of what a property checked. */
@@ -26,7 +25,7 @@ export function formatPropertyName({
   readonly name: string;
   readonly checked?: string;
 }): string {
-  return checked ?? displayName(name);
+  return checked ?? name;
 }
 
 /** `skipped` means that the property does not apply, `not checked` that this run could not test it. */

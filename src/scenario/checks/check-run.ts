@@ -44,7 +44,7 @@ import { measureRun } from '../run/run-metrics.ts';
 import type { PropertyResult } from '../run/run-result.ts';
 import { formatDuration } from '../spec/units.ts';
 import type { LocatedViolation, World } from '../run/world.ts';
-import { displayName, groupBy } from '../../util/index.ts';
+import { groupBy } from '../../util/index.ts';
 import { listMetricDefinitions } from '../metrics/metric-definitions.ts';
 import { findServiceChecks } from './service-checks.ts';
 import { hasUnexpectedViolation, markUnfinished } from './unfinished-checks.ts';
@@ -248,7 +248,7 @@ function reportDifference({ exemptions, simulation }: World, name: string): Chec
   if (difference === undefined) return null;
   simulation.limits.note({
     kind: 'mechanism-differs',
-    message: `${displayName(name)} differs: it checks the built-in mechanism, so the safety checks decide. To enforce it, set \`properties: { ${displayName(name)}: holds }\``,
+    message: `${name} differs: it checks the built-in mechanism, so the safety checks decide. To enforce it, set \`properties: { ${name}: holds }\``,
   });
   return { verdict: 'holds', notJudged: difference, procedure: 'mechanism' };
 }

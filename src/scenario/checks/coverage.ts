@@ -54,12 +54,6 @@ function checkOperations(
       sentence:
         'the scenario has no requests, faults or requirements, so nothing was tested. Add topology.clients and a workload or a script.',
     };
-  if (world.scenario.hasIdleClients === true && world.required.idle && !hasViolation)
-    return {
-      verdict: 'vacuous',
-      sentence: 'the clients performed no operation during the fault phase.',
-      because: ['Add `workload: default`, or `script: []` if this is intended.'],
-    };
   const invoked = countInvocations(history, world.scenario.durationUs);
   if (requireOkDuringFaults.length === 0 && invoked.size === 0) return null;
   const missing = requireOkDuringFaults.filter(

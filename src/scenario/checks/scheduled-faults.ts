@@ -1,7 +1,6 @@
 // Checks `faults-took-effect`.
 
 import type { FaultEngine, FaultReport } from '../../sim/index.ts';
-import { displayName } from '../../util/index.ts';
 import type { Scenario } from '../model/scenario.ts';
 import type { CheckResult } from './check-result.ts';
 
@@ -34,7 +33,7 @@ export function checkFaultEffects(scenario: Scenario, engine: FaultEngine): Chec
 /** Says why a fault had no effect. */
 export function explainMissedFault(report: FaultReport): string {
   const { id, kind, state, targets, awaitedRole, obstacle } = report;
-  const fault = `${id} (${displayName(kind)})`;
+  const fault = `${id} (${kind})`;
   if (state === 'waiting') return `${fault} was never injected: ${describeWait(awaitedRole)}.`;
   if (obstacle !== undefined) return `${fault} was dropped: ${obstacle}.`;
   return targets.length === 0

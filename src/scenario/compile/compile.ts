@@ -24,12 +24,11 @@ import { compileRequire } from './require.ts';
 import { checkWorkloadValues, compileWorkload, getKeyNames } from './workload.ts';
 import type { Names } from './target.ts';
 import { completeDocument, findProtocol, needsProtocol, openDraft } from './complete-document.ts';
-import { checkIdleClients } from './defaults.ts';
 import { checkNodeNames, checkRoleNames, expandNames } from './node-names.ts';
 import { repairDocument } from './repair-document.ts';
 import { PROTOCOLS } from '../model/registry.ts';
 import type { Draft } from '../spec/spelling/draft.ts';
-import { displayName, suggest, type Path, withFields } from '../../util/index.ts';
+import { suggest, type Path, withFields } from '../../util/index.ts';
 import { PARSE_OPTIONS, type Problems } from '../spec/problems.ts';
 import { DECLARABLE_PROPERTIES, resolvePropertyName } from '../model/property-names.ts';
 import { computeRecoveryBound, createRecoveryContext } from './recovery-bound.ts';
@@ -48,7 +47,6 @@ import {
 } from '../spec/schema.ts';
 import { listKeysAt } from '../spec/schema-keys.ts';
 import { parseDurationUs } from '../spec/units.ts';
-import { toStoredNames } from '../spec/stored-names.ts';
 import {
   omitSetupNodes,
   toRunSubject,
@@ -115,7 +113,6 @@ export function compileSource(
 ): CompiledSource {
   const { draft, problems } = openDraft(source, file, hasLines);
   const subject = completeDocument(draft, file, protocols, problems);
-  if (subject !== null && hasLines) checkIdleClients(draft, subject, problems);
   return compileDraft(draft, subject, file, problems);
 }
 
@@ -147,8 +144,8 @@ function toStoredForm(
   subject: RunSubject,
   problems: Problems,
 ): ScenarioFile {
-  const stored = splitFaults(toStoredNames(written, problems, subject), problems);
-  // Stored files with `nemesis: default` keep the profile that they were run with.
+  const stored = splitFaults(written, problems);
+  // Under `nemesis`, a profile is named literally.
   if (written.nemesis !== undefined || subject.defaultProfile === undefined) return stored;
   return resolveDefaultProfile(stored, subject.defaultProfile);
 }
@@ -330,9 +327,6 @@ class Compilation {
       maxEvents,
       workload: compileWorkload(file.workload, clients, durationUs, this.#problems),
       script: steps,
-      ...(!subject.selfDriven &&
-        clients.length > 0 &&
-        (file.workload ?? file.script) === undefined && { hasIdleClients: true }),
       faults,
       mayMiss: new Set(entries.filter((fault) => fault.mayMiss).map((fault) => fault.id)),
       nemesis: compileNemesis(
@@ -367,12 +361,12 @@ class Compilation {
       const problem = !known.includes(name)
         ? {
             message: `unknown property "${written}"`,
-            fix: suggest(written, known.map(displayName)),
+            fix: suggest(written, known),
           }
         : Object.hasOwn(declared, name)
           ? {
               message: `"${written}" is declared twice`,
-              fix: `keep one line for ${displayName(name)}`,
+              fix: `keep one line for ${name}`,
             }
           : null;
       if (problem !== null)

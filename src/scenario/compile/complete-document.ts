@@ -1,4 +1,6 @@
 import { findNearest, getValueAt, isMapping, suggest, type Path } from '../../util/index.ts';
+import type { OwnNames } from '../../upgrade/index.ts';
+import { listMetricNames } from '../metrics/metric-definitions.ts';
 import type { Problems } from '../spec/problems.ts';
 import type { Draft } from '../spec/spelling/draft.ts';
 import { respellConfig } from '../spec/spelling/respell-config.ts';
@@ -12,7 +14,6 @@ import {
   addName,
   addServers,
   addTick,
-  isFullyWritten,
   listNodeNames,
   tryParseConfig,
 } from './defaults.ts';
@@ -69,12 +70,12 @@ export function completeDocument(
   problems: Problems,
 ): RunSubject | null {
   respellSections(draft);
-  const wasComplete = isFullyWritten(draft);
   addName(draft, file);
   respellFaults(draft, problems);
   respellBySchema(draft, problems);
   const written = String(draft.get(['protocol']));
   const subject = findProtocol(draft, protocols, problems);
+  draft.upgrade(subject === null ? undefined : listOwnNames(subject));
   if (subject === null) return null;
   if (subject.name === 'tiers' && /cach/i.test(written)) addCacheTiers(draft, problems);
   for (const key of draft.listKeys([]))
@@ -84,7 +85,7 @@ export function completeDocument(
   respellProtocolNames(draft, subject, problems);
   addTick(draft, subject);
   addServers(draft, subject);
-  addLoad(draft, subject, wasComplete);
+  addLoad(draft, subject);
   // A word such as `replica` may name a service, and thereby select all its instances.
   const hasTargets = listFaultPaths(draft).length > 0 || draft.has(['require', 'events']);
   if (hasTargets && subject.planner === undefined)
@@ -129,6 +130,16 @@ export function findProtocol(
         : suggest(written, known)),
   );
   return nearest === null ? null : toRunSubject(protocols[nearest]!);
+}
+
+function listOwnNames(subject: RunSubject): OwnNames {
+  return {
+    configKeys: Object.keys(subject.configKeys),
+    checksAndMetrics: [
+      ...subject.invariants.map(({ name }) => name),
+      ...listMetricNames(subject, [], []),
+    ],
+  };
 }
 
 function listTargetWords(draft: Draft, subject: RunSubject): string[] {

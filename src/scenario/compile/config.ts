@@ -1,4 +1,4 @@
-import { displayConfigKeys, findNearest, suggest } from '../../util/index.ts';
+import { findNearest, suggest } from '../../util/index.ts';
 import { ConfigError, type ConfigInput } from '../../protocols/index.ts';
 import type { Names } from './target.ts';
 import type { Problems } from '../spec/problems.ts';
@@ -63,9 +63,8 @@ function parseSection(
     const words = `${message} ${fix}`.split(/\W+/);
     const isOwnError = isWritten && !removed.some((one) => words.includes(one));
     const isUnknown = !Object.hasOwn(subject.configKeys, key);
-    const display = subject.isBuiltIn || subject.basedOn !== undefined ? displayConfigKeys : String;
     if (removed.length === 0 || isOwnError || (isWritten && isUnknown))
-      problems.add(['config'], display(message), display(fix), isWritten ? key : undefined);
+      problems.add(['config'], message, fix, isWritten ? key : undefined);
     if (!isWritten) return null;
     const meant = isUnknown ? (findNearest(key, Object.keys(subject.configKeys)) ?? key) : key;
     const rest = Object.fromEntries(Object.entries(section).filter(([one]) => one !== key));

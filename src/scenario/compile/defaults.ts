@@ -3,10 +3,8 @@
 
 import { ConfigError } from '../../protocols/index.ts';
 import { compareText, isMapping, slugify, type Path } from '../../util/index.ts';
-import type { Problems } from '../spec/problems.ts';
 import type { Draft } from '../spec/spelling/draft.ts';
 import { listFaultPaths } from '../spec/spelling/respell-faults.ts';
-import { toStoredNames } from '../spec/stored-names.ts';
 import { DURATION_PATTERN, parseDurationUs, writeDuration } from '../spec/units.ts';
 import { expandNames } from './node-names.ts';
 import { listProtocolRoles } from './protocol-roles.ts';
@@ -37,14 +35,6 @@ const MAX_DEFAULT_SERVERS = 16;
 const MAX_NODES = 512;
 const SERVERS: Path = ['topology', 'servers'];
 const CLIENTS: Path = ['topology', 'clients'];
-
-/**
- * Returns whether a document sets every key that earlier versions required. Without a workload and
- * a script, its clients stay idle, as they always have. Shrinking relies on that too.
- */
-export function isFullyWritten(draft: Draft): boolean {
-  return ['name', 'title', 'topology', 'duration'].every((key) => draft.has([key]));
-}
 
 /** Names the scenario after its file. A name that reads like a title becomes the title. */
 export function addName(draft: Draft, file: string): void {
@@ -107,11 +97,11 @@ function addCoordinator(draft: Draft, subject: RunSubject): void {
 }
 
 /** Adds the clients, their workload and the duration. */
-export function addLoad(draft: Draft, subject: RunSubject, wasComplete: boolean): void {
+export function addLoad(draft: Draft, subject: RunSubject): void {
   if (draft.isFree(['duration'])) draft.set(['duration'], chooseDuration(draft, subject));
   if (subject.selfDriven) return;
   const hasClients = !draft.has(CLIENTS) || listNodeNames(draft, 'clients').length > 0;
-  if (!wasComplete && hasClients && !draft.has(['script'])) draft.setDefault(['workload'], {});
+  if (hasClients && !draft.has(['script'])) draft.setDefault(['workload'], {});
   const scripted = draft
     .listItems(['script'])
     .map((step) => draft.get([...step, 'client']))
@@ -155,17 +145,6 @@ function chooseDuration(draft: Draft, subject: RunSubject): string {
   return writeDuration(endsUs.reduce((a, b) => Math.max(a, b), fromUs) + leaseUs + MARGIN_US);
 }
 
-/** Warns if a file has clients but gives them nothing to do. */
-export function checkIdleClients(draft: Draft, subject: RunSubject, problems: Problems): void {
-  if (subject.selfDriven || draft.has(['workload']) || draft.has(['script'])) return;
-  if (listNodeNames(draft, 'clients').length > 0)
-    problems.warn(
-      CLIENTS,
-      'the clients perform no operation during the fault phase',
-      'add `workload: default`, or `script: []` if this is intended',
-    );
-}
-
 /** Returns no names if the topology's entry is invalid. */
 export function listNodeNames(draft: Draft, key: 'servers' | 'clients'): readonly string[] {
   const entry = draft.get(['topology', key]);
@@ -190,8 +169,7 @@ function parseConfig(
   servers: number,
 ): { readonly value: unknown } | ConfigError {
   const written = draft.get(['config']);
-  const document = { config: isMapping(written) ? written : {} };
-  const { config } = toStoredNames(document, { add: () => undefined }, subject);
+  const config = isMapping(written) ? written : {};
   try {
     return { value: subject.parseConfig(config, servers) };
   } catch (error) {

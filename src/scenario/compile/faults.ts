@@ -11,7 +11,7 @@ import { readValue } from './read-values.ts';
 import { adviseAdding, type Names } from './target.ts';
 import type { Problems } from '../spec/problems.ts';
 import type { FaultEntry } from '../spec/schema.ts';
-import { displayName, type Path } from '../../util/index.ts';
+import { type Path } from '../../util/index.ts';
 import { parseDurationUs } from '../spec/units.ts';
 
 const COMMON_KEYS = new Set(['id', 'at', 'when', 'after', 'for', 'until', 'kind', 'mayMiss']);
@@ -78,18 +78,13 @@ export class FaultCompiler {
       if (!COMMON_KEYS.has(key) && !allowed.includes(key))
         this.#problems.add(
           path,
-          `a ${displayName(entry.kind)} fault has no key "${key}"`,
+          `a ${entry.kind} fault has no key "${key}"`,
           allowed.length === 0 ? 'remove it' : `its keys are: ${allowed.join(', ')}`,
           key,
         );
     for (const [name, { fallback, isOmittable }] of Object.entries(keys))
       if (fallback === undefined && isOmittable !== true && !(name in entry))
-        this.#problems.add(
-          path,
-          `a ${displayName(entry.kind)} fault needs "${name}"`,
-          'add this key',
-          'kind',
-        );
+        this.#problems.add(path, `a ${entry.kind} fault needs "${name}"`, 'add this key', 'kind');
     if (entry.onRequest === true && entry.duplicate === undefined)
       this.#problems.add(
         path,
@@ -103,14 +98,14 @@ export class FaultCompiler {
     if (linked.length < leastServers && entry.mayMiss !== true)
       this.#problems.add(
         path,
-        `a ${displayName(entry.kind)} partition needs at least ${leastServers} servers, and there are ${linked.length}`,
+        `a ${entry.kind} partition needs at least ${leastServers} servers, and there are ${linked.length}`,
         `choose another kind, or ${adviseAdding('servers')}`,
         'kind',
       );
     if (oneOf !== undefined && !oneOf.some((key) => key in entry))
       this.#problems.add(
         path,
-        `this ${displayName(entry.kind)} fault has no effect`,
+        `this ${entry.kind} fault has no effect`,
         `add one of ${oneOf.join(', ')}`,
         'kind',
       );

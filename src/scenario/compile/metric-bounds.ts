@@ -1,5 +1,4 @@
 import type { Figure } from '../../protocols/index.ts';
-import { displayName } from '../../util/index.ts';
 import type { RequiredMetric } from '../model/requirements.ts';
 import type { Problems } from '../spec/problems.ts';
 import type { RequiredMetricEntry } from '../spec/schema.ts';
@@ -26,7 +25,7 @@ export function compileMetricBounds(
   unit: Unit | undefined,
   problems: Problems,
 ): RequiredMetric {
-  const path = ['require', 'figures', name];
+  const path = ['require', 'metrics', name];
   let writtenUnit: Unit | undefined;
   let hasWrongUnit = false;
   for (const key of ['atLeast', 'atMost'] as const) {
@@ -34,7 +33,7 @@ export function compileMetricBounds(
     if (typeof bound === 'number' && unit === 'us' && bound > 1 && bound < MIN_PLAIN_US)
       problems.warn(
         [...path, key],
-        `${displayName(name)} is a duration, so ${bound} means ${bound} microseconds`,
+        `${name} is a duration, so ${bound} means ${bound} microseconds`,
         `add the unit, as in ${bound}ms`,
       );
     if (typeof bound !== 'string') continue;
@@ -45,7 +44,7 @@ export function compileMetricBounds(
     hasWrongUnit = true;
     problems.add(
       [...path, key],
-      `${displayName(name)} is ${UNITS[expected].noun}, but ${bound} is ${UNITS[boundUnit].noun}`,
+      `${name} is ${UNITS[expected].noun}, but ${bound} is ${UNITS[boundUnit].noun}`,
       `write ${UNITS[expected].noun}, such as ${UNITS[expected].example}`,
     );
   }

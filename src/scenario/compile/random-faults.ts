@@ -26,7 +26,6 @@ import { confineDataLoss } from './data-loss.ts';
 import { drawHolderOutage } from './holder-outage.ts';
 import { listProtocolRoles, type ProtocolRoles } from './protocol-roles.ts';
 import { getSystemTimes } from './system-times.ts';
-import { displayName } from '../../util/index.ts';
 import { omitSetupNodes, listLinkedNodes } from '../model/subject.ts';
 
 /** The faults that are known before a run, and how it draws further ones. */
@@ -182,7 +181,7 @@ function omitImpossibleKinds(
   const impossible = kinds.filter((kind) => findMissing(kind) !== null);
   const hasNoOther = impossible.length === kinds.length;
   if (impossible.length > 0 && (hasNoOther || hasOwnWeights === true)) {
-    const needs = impossible.map((kind) => `${displayName(kind)} needs ${findMissing(kind)!}`);
+    const needs = impossible.map((kind) => `${kind} needs ${findMissing(kind)!}`);
     limits.note({
       kind: 'fault-cannot-act',
       message: `${hasNoOther ? 'None of the random faults can act on this topology' : 'Random faults that cannot act on this topology were skipped'}: ${needs.join(', ')}.`,

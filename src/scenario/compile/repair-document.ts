@@ -115,7 +115,7 @@ function followsFromReplacement(path: Path, key: string | undefined, replaced: P
 
 /** A rule between keys, such as "`slots` needs `service`", is reported on one of the keys. */
 function isSibling(replaced: Path, path: Path, key: string | undefined): boolean {
-  const isNameList = ['properties', 'mix', 'figures'].includes(String(path.at(-1)));
+  const isNameList = ['properties', 'mix', 'metrics'].includes(String(path.at(-1)));
   return key !== undefined && !isNameList && path.length > 0 && startsWith(replaced, path);
 }
 

@@ -1,5 +1,5 @@
 import { toNodeName, type Names } from './target.ts';
-import { displayName, suggest, type Path } from '../../util/index.ts';
+import { suggest, type Path } from '../../util/index.ts';
 import { acceptsName } from '../../protocols/index.ts';
 import type { Problems } from '../spec/problems.ts';
 import type {
@@ -28,12 +28,7 @@ export function compileRequire(
     key?: string,
   ): void => {
     if (!acceptsName(candidates, value))
-      problems.add(
-        path,
-        `unknown ${noun} "${value}"`,
-        suggest(value, candidates.map(displayName)),
-        key,
-      );
+      problems.add(path, `unknown ${noun} "${value}"`, suggest(value, candidates), key);
   };
   const outcomes: Record<string, RequiredOutcome> = {};
   for (const [id, outcome] of Object.entries(entry.outcomes ?? {})) {
@@ -66,8 +61,8 @@ export function compileRequire(
   for (const name of Object.keys(entry.states ?? {}))
     checkName(['require', 'states'], 'server', name, names.servers, name);
   const figures: Record<string, RequiredMetric> = {};
-  for (const [name, metric] of Object.entries(entry.figures ?? {})) {
-    checkName(['require', 'figures'], 'metric', name, names.figures, name);
+  for (const [name, metric] of Object.entries(entry.metrics ?? {})) {
+    checkName(['require', 'metrics'], 'metric', name, names.figures, name);
     figures[name] = compileMetricBounds(name, metric, names.metricUnits.get(name), problems);
   }
   return { outcomes, events, states: entry.states ?? {}, figures };

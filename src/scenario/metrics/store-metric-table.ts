@@ -1,5 +1,4 @@
 import type { Figure, FigureDefinition } from '../../protocols/index.ts';
-import { METRIC_ALIASES } from '../../util/index.ts';
 
 type Row = readonly [
   unit: Figure['unit'],
@@ -79,22 +78,22 @@ const TABLE = {
   'read-latency-p99': ['us', '99th percentile latency of successful reads', 'a successful read'],
   'write-latency-median': ['us', 'median latency of successful writes', 'a successful write'],
   'write-latency-p99': ['us', '99th percentile latency of successful writes', 'a successful write'],
-  [METRIC_ALIASES['read-latency-median-fault-free']]: [
+  'read-latency-median-fault-free': [
     'us',
     'median read latency before the first fault',
     FAULT_FREE,
   ],
-  [METRIC_ALIASES['read-latency-p99-fault-free']]: [
+  'read-latency-p99-fault-free': [
     'us',
     '99th percentile read latency before the first fault',
     FAULT_FREE,
   ],
-  [METRIC_ALIASES['write-latency-median-fault-free']]: [
+  'write-latency-median-fault-free': [
     'us',
     'median write latency before the first fault',
     FAULT_FREE,
   ],
-  [METRIC_ALIASES['write-latency-p99-fault-free']]: [
+  'write-latency-p99-fault-free': [
     'us',
     '99th percentile write latency before the first fault',
     FAULT_FREE,

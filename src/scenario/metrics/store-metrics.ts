@@ -1,5 +1,5 @@
 import type { Figure } from '../../protocols/index.ts';
-import { firstAtLeast, METRIC_ALIASES } from '../../util/index.ts';
+import { firstAtLeast } from '../../util/index.ts';
 import { listMeasuredReads, findRequestSide } from './by-operation.ts';
 import {
   listClientRequests,
@@ -161,8 +161,8 @@ function measureLatencies(
       values[`${kind}-latency-p99`] = percentile(all, 99);
     }
     if (faultFree.length > 0) {
-      values[METRIC_ALIASES[`${kind}-latency-median-fault-free`]] = percentile(faultFree, 50);
-      values[METRIC_ALIASES[`${kind}-latency-p99-fault-free`]] = percentile(faultFree, 99);
+      values[`${kind}-latency-median-fault-free`] = percentile(faultFree, 50);
+      values[`${kind}-latency-p99-fault-free`] = percentile(faultFree, 99);
     }
   }
   return values;

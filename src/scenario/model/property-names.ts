@@ -1,5 +1,4 @@
 import { CONSISTENCIES, findConsistency, isConsistency, LEVEL_TABLE } from '../../checker/index.ts';
-import { PROPERTY_ALIASES } from '../../util/index.ts';
 
 /** The default consistency level, for protocols that do not state another. */
 export const LINEARIZABLE = 'linearizable';
@@ -10,16 +9,16 @@ export const STATE_BOUNDED = 'state-bounded';
 export const TRAFFIC_BOUNDED = 'traffic-bounded';
 export const ENDS = 'ends';
 export const NO_EXCEPTIONS = 'no-exceptions';
-export const FAULTS_TOOK_EFFECT = PROPERTY_ALIASES['faults-took-effect'];
+export const FAULTS_TOOK_EFFECT = 'faults-took-effect';
 export const COVERAGE = 'coverage';
 
-export const NO_HUNG_REQUESTS = PROPERTY_ALIASES['no-hung-requests'];
-export const SERVICE_RECOVERS = PROPERTY_ALIASES['service-recovers'];
-export const NO_DUPLICATE_SIDE_EFFECTS = PROPERTY_ALIASES['no-duplicate-side-effects'];
+export const NO_HUNG_REQUESTS = 'no-hung-requests';
+export const SERVICE_RECOVERS = 'service-recovers';
+export const NO_DUPLICATE_SIDE_EFFECTS = 'no-duplicate-side-effects';
 
 export const BUG_ACTS = 'bug-acts';
 
-export const EXPECTATIONS_MET = PROPERTY_ALIASES['expectations-met'];
+export const EXPECTATIONS_MET = 'expectations-met';
 
 /**
  * Present, and inconclusive, only in a run that used an unsupported feature. It cannot be declared.

@@ -164,8 +164,6 @@ export interface Scenario {
   readonly maxMessageChain?: number;
   /** True if a stated bound is checked on what the clients do, for lack of final reads. @internal */
   readonly watchesClients?: boolean;
-  /** True if the file has clients, but neither a workload nor a script. @internal */
-  readonly hasIdleClients?: boolean;
   /** The recovery time that this configuration may need. It is the default of `livenessUs`. */
   readonly recovery?: RecoveryBound;
   /** @internal */

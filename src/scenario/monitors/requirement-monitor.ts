@@ -9,7 +9,7 @@ import {
   KeyEventLog,
   type KeyEvent,
 } from './key-events.ts';
-import { displayName, fact, factText, phrase, type Fact } from '../../util/index.ts';
+import { fact, factText, phrase, type Fact } from '../../util/index.ts';
 import type {
   RequiredEvent,
   RequiredMetric,
@@ -198,7 +198,7 @@ export function listUnmeasured(
     const needs = table.find((metric) => metric.name === name)?.needs;
     return needs === undefined
       ? []
-      : [fact`${phrase(displayName(name))} could not be measured in this run: it needs ${needs}.`];
+      : [fact`${phrase(name)} could not be measured in this run: it needs ${needs}.`];
   });
 }
 
@@ -229,16 +229,14 @@ function checkMetric(metric: Figure, required: RequiredMetric): Fact[] {
   const { name, value } = metric;
   if (unit !== metric.unit)
     return [
-      fact`${phrase(displayName(name))} is not a ${unit === 'us' ? fact`duration` : fact`percentage`} (it was ${formatMetric(metric)}): write its bound in the same unit.`,
+      fact`${phrase(name)} is not a ${unit === 'us' ? fact`duration` : fact`percentage`} (it was ${formatMetric(metric)}): write its bound in the same unit.`,
     ];
   if (value >= atLeast && value <= atMost) return [];
   const bound =
     value < atLeast
       ? fact`at least ${formatMetric({ ...metric, value: atLeast })}`
       : fact`at most ${formatMetric({ ...metric, value: atMost })}`;
-  return [
-    fact`expected ${phrase(displayName(name))} to be ${bound}, but it was ${formatMetric(metric)}.`,
-  ];
+  return [fact`expected ${phrase(name)} to be ${bound}, but it was ${formatMetric(metric)}.`];
 }
 
 /** Compares two values structurally. Undefined (no value) differs from null. */

@@ -2,7 +2,6 @@ import { BUG_ACTS } from '../model/property-names.ts';
 import type { PropertyResult, RunResult } from '../run/run-result.ts';
 import type { RunOptions } from '../run/run-options.ts';
 import type { Scenario } from '../model/scenario.ts';
-import { displayConfigKeys } from '../../util/index.ts';
 import { withProperties } from '../run/run-metrics.ts';
 import type { FollowUps } from '../run/follow-up.ts';
 import type { World } from '../run/world.ts';
@@ -80,5 +79,5 @@ function suggestTrigger(id: string, { subject, config }: Scenario): string {
     .join(', ');
   const advice = `Add the faults or operations that trigger ${id} (\`splitbrain mutants\` lists them), or remove \`bug:\`.`;
   if (settings === '') return advice;
-  return `${advice} It may also need config: { ${subject.isBuiltIn ? displayConfigKeys(settings) : settings} }.`;
+  return `${advice} It may also need config: { ${subject.isBuiltIn ? settings : settings} }.`;
 }

@@ -6,7 +6,6 @@ import {
   type FaultKind,
   type KeyValues,
 } from '../../sim/index.ts';
-import { displayName } from '../../util/index.ts';
 import * as values from './schema-values.ts';
 
 /**
@@ -70,7 +69,7 @@ function describeKey(name: string, written: z.ZodType): string {
       kindsByDescription.set(description, [...(kindsByDescription.get(description) ?? []), kind]);
   }
   const meanings = [...kindsByDescription].map(
-    ([description, kinds]) => `${kinds.map(displayName).join(', ')}: ${description}`,
+    ([description, kinds]) => `${kinds.join(', ')}: ${description}`,
   );
   return [...meanings, written.description ?? ''].join('\n').trim();
 }

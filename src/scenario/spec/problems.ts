@@ -5,7 +5,6 @@ import {
   formatPath,
   getValueAt,
   isMapping,
-  omitOldNames,
   ScenarioError,
   slugify,
   suggest,
@@ -14,7 +13,6 @@ import {
   type YamlSource,
 } from '../../util/index.ts';
 import { guessDuration } from '../../protocols/index.ts';
-import { matchSpelling } from './stored-names.ts';
 import { DURATION, FAULTS, PERCENT, PLAIN_NAME, SIGNED_DURATION } from './schema-values.ts';
 
 /** The checked value, and the text that it was parsed from, if there is one. */
@@ -83,9 +81,7 @@ export class Problems {
   #createProblem(path: Path, message: string, fix: string, key?: string): ScenarioProblem {
     const { value } = this.#revision;
     const stored = findWrittenPath(value, path);
-    const fullPath = this.#toWrittenPath(
-      matchSpelling(value, key === undefined ? stored : [...stored, key]),
-    );
+    const fullPath = this.#toWrittenPath(key === undefined ? stored : [...stored, key]);
     const written = key === undefined ? fullPath : fullPath.slice(0, -1);
     const writtenKey = key === undefined ? undefined : String(fullPath.at(-1));
     const position =
@@ -133,7 +129,7 @@ export class Problems {
         'remove it, or the keys that conflict with it',
         key,
       );
-    else this.add(path, `unknown key "${key}"`, suggest(key, omitOldNames(known)), key);
+    else this.add(path, `unknown key "${key}"`, suggest(key, known), key);
   }
 
   #addValueIssue(issue: z.core.$ZodIssue, path: Path): void {
@@ -236,7 +232,7 @@ export const PARSE_OPTIONS: z.core.ParseContext<z.core.$ZodIssue> = {
 
 function describeExpected(issue: z.core.$ZodIssue): string {
   return issue.code === 'invalid_value'
-    ? `expected one of ${omitOldNames(issue.values.map(String)).join(', ')}`
+    ? `expected one of ${issue.values.map(String).join(', ')}`
     : issue.message;
 }
 
@@ -270,7 +266,7 @@ function suggestFix(
 ): string {
   if (value === null) return 'the value is empty: write a value, or remove the key';
   if (issue.code === 'invalid_value' && typeof value === 'string')
-    return suggest(value, omitOldNames(issue.values.map(String)));
+    return suggest(value, issue.values.map(String));
   const keywords = listKeywords(issue);
   if (typeof value === 'string' && keywords.length > 0) return suggest(value, keywords);
   if (typeof value !== 'object' && wantsDuration(issue))

@@ -6,7 +6,6 @@
 import { z } from 'zod';
 
 import { DECLARABLE_PROPERTIES, describeProperty } from '../model/property-names.ts';
-import { displayName } from '../../util/index.ts';
 import {
   count,
   duration,
@@ -211,7 +210,6 @@ const required = z
         'inclusive `{atLeast, atMost}` bounds by metric name; these metrics are printed with the result',
       )
       .optional(),
-    figures: metricBounds.meta({ description: 'alias of `metrics`', deprecated: true }).optional(),
   })
   .describe('expectations that show that the run exercised what the scenario claims');
 
@@ -311,7 +309,7 @@ export const scenarioSchema = z
     ),
     workload: workload
       .describe(
-        'randomly generated client operations, or `default`; a file without `script` has the default workload, unless it sets name, title, topology and duration, in which case idle clients make the run inconclusive',
+        'randomly generated client operations, or `default`; a file without `script` has the default workload, and `script: []` leaves the clients idle',
       )
       .optional(),
     script: z.array(step).describe('scripted client operations').optional(),
@@ -329,7 +327,7 @@ export const scenarioSchema = z
               enum: DECLARATIONS,
               description: describeProperty(known),
             };
-            return [displayName(known), known].map((name) => [name, value]);
+            return [known, known].map((name) => [name, value]);
           }),
         ),
       })

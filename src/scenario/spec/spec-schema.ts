@@ -11,7 +11,6 @@ import {
 import { CHECK_STATEMENTS, type CheckName } from '../model/resilience-checks.ts';
 import { EXPERIMENT_CHECK_STATEMENTS, type ExperimentCheck } from '../model/experiment-checks.ts';
 import { LEFT_STATES } from '../model/scenario.ts';
-import { displayName, FAULT_ALIASES } from '../../util/index.ts';
 import { capacitySchema } from './capacity-schema.ts';
 import { acceptedDifferencesSchema, experimentSchema } from './experiment-schema.ts';
 import { createFaultKeyShape } from './fault-schema.ts';
@@ -154,8 +153,6 @@ const until = z.union(
   'expected a time (2s) or a trigger ({when: ..., after: ...})',
 );
 
-const FAULT_ALIAS_NAMES = Object.keys(FAULT_ALIASES) as (keyof typeof FAULT_ALIASES)[];
-
 const fault = z.strictObject({
   id: id.describe('unique among the faults and steps; default: f1, f2, ... by position').optional(),
   ...moment,
@@ -166,11 +163,9 @@ const fault = z.strictObject({
     .optional(),
   until: until.describe('end time, or `{when, after}` to end on a trigger').optional(),
   kind: z
-    .enum([...FAULT_DEFINITIONS.map(([kind]) => kind), ...FAULT_ALIAS_NAMES])
+    .enum(FAULT_DEFINITIONS.map(([kind]) => kind))
     .describe(
-      FAULT_DEFINITIONS.map(
-        ([kind, { description }]) => `${displayName(kind)}: ${description}`,
-      ).join('\n'),
+      FAULT_DEFINITIONS.map(([kind, { description }]) => `${kind}: ${description}`).join('\n'),
     ),
   ...createFaultKeyShape(),
   mayMiss: z
@@ -188,7 +183,7 @@ const profile = z.strictObject({
     .describe('a built-in fault profile: auto for services, or one of `splitbrain list --nemesis`')
     .optional(),
   weights: z
-    .partialRecord(z.enum([...NEMESIS_KINDS, ...FAULT_ALIAS_NAMES]), weight)
+    .partialRecord(z.enum(NEMESIS_KINDS), weight)
     .describe('relative frequency of each kind of random fault')
     .optional(),
   gap: durationRange.describe('range of the time between two random faults').optional(),
@@ -391,9 +386,7 @@ export const specShape = {
       [profileName, profile],
       `expected a profile (${profileNames.join(', ')}) or {profile?, weights?, gap?, for?, from?, until?}`,
     )
-    .describe(
-      'the older spelling of a profile under `faults`, with the same keys except `scheduled`',
-    )
+    .describe('a profile that is written beside `faults`, with the same keys except `scheduled`')
     .optional(),
 };
 

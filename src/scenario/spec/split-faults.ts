@@ -1,12 +1,11 @@
-// Users write every kind of fault under `faults`. Searches, the shrinker and stored files keep the
-// scheduled faults (`faults`) apart from the profile (`nemesis`), which is also the older spelling.
+// Users write every kind of fault under `faults`. In memory, searches and the shrinker keep the
+// scheduled faults (`faults`) apart from the profile (`nemesis`), which files may do as well.
 import { isAutoProfile } from '../../sim/index.ts';
 import { CHECK_NAMES } from '../model/resilience-checks.ts';
 import type { Problems } from './problems.ts';
 import type { ScenarioFile } from './schema.ts';
 import { isMapping, type Path } from '../../util/index.ts';
 import type { FaultEntry, ScheduledFault, WrittenSpec } from './spec-schema.ts';
-import { matchSpelling } from './stored-names.ts';
 
 type WrittenFaults = Pick<WrittenSpec, 'faults' | 'nemesis'>;
 type StoredFaults = Pick<ScenarioFile, 'faults' | 'nemesis'>;
@@ -30,6 +29,13 @@ export function splitFaults<Spec extends WrittenFaults>(
     ...(list === undefined ? rest : { ...spec, faults: assignIds(list) }),
     ...(profile !== undefined && { nemesis: profile }),
   } as Omit<Spec, 'faults' | 'nemesis'> & StoredFaults;
+}
+
+/** The inverse of {@link splitFaults}. */
+export function joinFaults({ faults = [], nemesis }: StoredFaults): WrittenSpec['faults'] {
+  if (nemesis === undefined) return faults;
+  if (faults.length === 0) return nemesis;
+  return { ...(typeof nemesis === 'string' ? { profile: nemesis } : nemesis), scheduled: faults };
 }
 
 function separate(faults: WrittenSpec['faults']): {
@@ -87,7 +93,7 @@ export function prepareChange(
   // Setting one check leaves the others as `checks: true` or `checks: false` set them.
   if (key === 'checks' && inner !== undefined && typeof checks === 'boolean')
     document['checks'] = Object.fromEntries(CHECK_NAMES.map((name) => [name, checks]));
-  if (key !== 'faults' && key !== 'nemesis') return matchSpelling(document, path);
+  if (key !== 'faults' && key !== 'nemesis') return path;
   const { list, profile } = separate(document['faults'] as WrittenSpec['faults']);
   if (key === 'faults' && inner === undefined) {
     const wanted = separate(value as WrittenSpec['faults']);
@@ -100,9 +106,12 @@ export function prepareChange(
   if (key === 'nemesis' && profile !== undefined && document['nemesis'] === undefined)
     Object.assign(document, { faults: list, nemesis: profile });
   const isOfProfile = PROFILE_KEYS.includes(inner ?? '') && !list?.some(({ id }) => id === inner);
+  const isOfList = key === 'faults' && !isOfProfile && inner !== 'scheduled';
+  if (isOfList && list !== undefined && isMapping(document['faults']))
+    return ['faults', 'scheduled', ...path.slice(1)];
   const hasOwnKey = document['nemesis'] !== undefined || Array.isArray(document['faults']);
   const target = isOfProfile && hasOwnKey ? 'nemesis' : key;
   const name = document[target];
   if (inner !== undefined && typeof name === 'string') document[target] = { profile: name };
-  return matchSpelling(document, [target, ...path.slice(1)]);
+  return [target, ...path.slice(1)];
 }

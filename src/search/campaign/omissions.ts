@@ -5,7 +5,6 @@ import {
   listExperimentChecks,
   resolvePropertyName,
 } from '../../scenario/index.ts';
-import { displayName } from '../../util/index.ts';
 import type { Subject } from '../documents/document.ts';
 import type { Omission } from '../documents/omission.ts';
 import { WORKER_KILLED } from '../pool/isolated-worker.ts';
@@ -105,7 +104,7 @@ function listOmittedChecks({ tally }: CampaignResult, { document }: Subject): Om
       kind: 'check',
       name,
       scenario,
-      reason: `${scenario}/${displayName(name)} is on, but this selection of runs has none that checks it`,
+      reason: `${scenario}/${name} is on, but this selection of runs has none that checks it`,
       isIntended: true,
     }));
 }
@@ -124,7 +123,7 @@ function listBlockedChecks({ tally }: CampaignResult, { document }: Subject): Om
       kind: 'check',
       name,
       scenario,
-      reason: `${scenario}/${displayName(name)} was not decided in any run, because a known or expected failure cut it short`,
+      reason: `${scenario}/${name} was not decided in any run, because a known or expected failure cut it short`,
     }));
 }
 

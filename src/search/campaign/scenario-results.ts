@@ -1,4 +1,3 @@
-import { displayName } from '../../util/index.ts';
 import type { CampaignResult } from './campaign.ts';
 import { countScenario, type ScenarioCounts } from './scenario-tally.ts';
 import { listBuckets, type Bucket } from './bucket.ts';
@@ -60,7 +59,7 @@ function decideProperty(
     return { outcome: 'failed', reason: 'expected to fail, but no run violated it' };
   const known = listBuckets({ buckets: tally.known ?? {} }).find(isOwn);
   if (known !== undefined)
-    return { outcome: 'skipped', reason: `known failure: ${displayName(known.signature)}` };
+    return { outcome: 'skipped', reason: `known failure: ${known.signature}` };
   if (unexercised.includes(key))
     return { outcome: 'inconclusive', reason: 'not exercised in any run' };
   return decideByCounts(tally.verdicts[key]!, tally.inconclusive);

@@ -24,7 +24,6 @@ import {
   listScenariosWithoutSeeds,
   listUnexercisedExperimentChecks,
 } from './unexercised-experiments.ts';
-import { displayName } from '../../util/index.ts';
 
 /** The possible results of a campaign, worst first. */
 type CampaignVerdict = 'nondeterministic' | 'violated' | 'error' | 'inconclusive' | 'passed';
@@ -82,7 +81,7 @@ export function evaluateCampaign(
     ...tally.divergences,
     ...notFound.map(
       ({ scenario, property }) =>
-        `${scenario}: ${displayName(property)} is expected to fail, but no run violated it`,
+        `${scenario}: ${property} is expected to fail, but no run violated it`,
     ),
   ];
   const failed =
@@ -133,7 +132,7 @@ function describeUndecided(tally: Tally): string[] {
     const example =
       open === undefined
         ? 'Raise maxEvents, or make the history easier to check (fewer clients, more keys)'
-        : `${open.scenario} seed ${open.seed}, ${displayName(open.name)}: ${open.message}`;
+        : `${open.scenario} seed ${open.seed}, ${open.name}: ${open.message}`;
     reasons.push(`${undecided} of ${tally.runs} runs were inconclusive. ${example}`);
   }
   return reasons;
@@ -293,7 +292,7 @@ function describeUnexercised(result: CampaignResult): string[] {
   if (tally.runs === 0) return ['no run finished'];
   const gaps = listCoverageGaps(tally);
   const describe = (name: string, runs: number): string =>
-    `${displayName(name)} was not exercised in any of ${runs} runs`;
+    `${name} was not exercised in any of ${runs} runs`;
   const reasons = listUnexercised(result).flatMap(([name, runs]) => {
     const own = gaps.filter((gap) => gap.name === name);
     if (own.length === 0) return [describe(name, runs)];
@@ -356,7 +355,7 @@ export function listMissedGoals({
       'no service ever responded to a request: use `splitbrain run` and then `splitbrain show last` to see why',
     );
   for (const [kind, { drawn, bit }] of Object.entries(tally.faults))
-    if (bit === 0) goals.push(`no ${displayName(kind)} fault (of ${drawn}) ever had an effect`);
+    if (bit === 0) goals.push(`no ${kind} fault (of ${drawn}) ever had an effect`);
   const faulty = Object.keys(tally.faults).length > 0;
   const isEnumerated = (name: string): boolean => (tally.smallRuns?.[name]?.titles.length ?? 0) > 0;
   const operations = new Set(

@@ -1,7 +1,6 @@
 // Decides whether a run without the violation could have shown it.
 
 import { COVERAGE, type RunResult } from '../../scenario/index.ts';
-import { displayName } from '../../util/index.ts';
 import type { Expectation } from './entry.ts';
 import type { EntryRun } from './entry-runs.ts';
 
@@ -12,16 +11,15 @@ export function findUndecidedReason(
   { properties }: RunResult,
 ): string | null {
   const found = properties.find(({ name }) => name === property);
-  const name = displayName(property);
   if (found === undefined)
-    return `The run no longer checks ${name}. Restore the check, or remove the entry`;
+    return `The run no longer checks ${property}. Restore the check, or remove the entry`;
   if (found.declared === 'violated' && violations !== undefined && isDeclared !== true)
-    return `The scenario now declares that ${name} is violated. Remove that declaration, or the entry`;
+    return `The scenario now declares that ${property} is violated. Remove that declaration, or the entry`;
   if (found.notJudged !== undefined)
-    return `${name} was ${found.excused === true ? 'excused' : 'skipped'}: ${found.notJudged}`;
+    return `${property} was ${found.excused === true ? 'excused' : 'skipped'}: ${found.notJudged}`;
   return found.verdict === 'holds' || found.verdict === 'violated'
     ? null
-    : `${name} was not decided: ${found.sentence}`;
+    : `${property} was not decided: ${found.sentence}`;
 }
 
 /** Returns why the saved or the original run cannot count as passed, whatever other runs show. */
@@ -35,7 +33,7 @@ export function findUncheckedReason(
     ({ verdict, cutShort }) => verdict === 'inconclusive' && cutShort !== true,
   );
   if (undecided !== undefined)
-    return `${displayName(undecided.name)} is inconclusive in the ${kind} run: ${undecided.sentence}`;
+    return `${undecided.name} is inconclusive in the ${kind} run: ${undecided.sentence}`;
   const found = result.properties.find(({ name }) => name === recorded.property);
   const isWaived = found === undefined || found.excused === true || found.declared === 'violated';
   return kind === 'saved' && isWaived

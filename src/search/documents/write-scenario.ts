@@ -1,5 +1,12 @@
-import { Document, isCollection, isMap, isScalar, isSeq, type Node } from 'yaml';
+import { Document, isCollection, isMap, isScalar, isSeq } from 'yaml';
 
+import {
+  joinFaults,
+  PROTOCOLS,
+  resolveDefaultProfile,
+  toRunSubject,
+} from '../../scenario/index.ts';
+import { omit } from '../../util/index.ts';
 import type { ScenarioDocument } from './document.ts';
 
 /**
@@ -44,7 +51,6 @@ const KEY_ORDER: readonly string[] = [
   'runToEnd',
   'model',
   'consistency',
-  'promises',
   'workload',
   'script',
   'faults',
@@ -65,7 +71,7 @@ export function writeScenario(
   notes: ScenarioNotes = {},
 ): string {
   const ordered = Object.fromEntries(
-    Object.entries(document)
+    Object.entries(toWrittenScenario(document))
       .filter(([, value]) => value !== undefined)
       .sort(([a], [b]) => KEY_ORDER.indexOf(a) - KEY_ORDER.indexOf(b)),
   );
@@ -75,17 +81,44 @@ export function writeScenario(
   if (isMap(yaml.contents))
     for (const { key, value } of yaml.contents.items) {
       const name = isScalar(key) ? String(key.value) : '';
-      if (LISTS.includes(name) && isSeq(value))
-        for (const item of value.items) layOut(item, notes.faults);
-      else if (isCollection(value)) value.flow = true;
+      if (name === 'faults' && isMap(value) && value.has('scheduled'))
+        for (const inner of value.items)
+          layOut(inner.value, inner.value === value.get('scheduled'), notes);
+      else layOut(value, LISTS.includes(name), notes);
     }
   return yaml.toString({ lineWidth: 0, flowCollectionPadding: true });
 }
 
-function layOut(item: unknown, comments: ReadonlyMap<string, string> | undefined): void {
-  if (!isMap(item)) return;
-  item.flow = true;
-  const id: unknown = item.get('id');
-  const comment = comments?.get(String(id));
-  if (comment !== undefined) (item as Node).comment = ` ${comment}`;
+/** Returns the data of a file that gives the same run as the document. */
+function toWrittenScenario(document: Partial<ScenarioDocument>): object {
+  const { protocol: name, nemesis } = document;
+  const protocol = name === undefined ? undefined : PROTOCOLS[name];
+  const subject = protocol && toRunSubject(protocol);
+  const whole = name === undefined || subject?.selfDriven ? document : keepClientsIdle(document);
+  // For nodes and services, `default` under `faults` would mean their own profile.
+  const mayHaveOwn = name !== undefined && subject?.selfDriven !== false;
+  const isLiteral = mayHaveOwn && resolveDefaultProfile(document, 'nodes') !== document;
+  if (nemesis === undefined || isLiteral) return whole;
+  return { ...omit(whole, 'nemesis'), faults: joinFaults(document) };
+}
+
+/** Keeps a document without operations from getting the default workload when it is read again. */
+export function keepClientsIdle<Data extends Partial<ScenarioDocument>>(document: Data): Data {
+  const { workload, script, topology } = document;
+  const isSettled = (workload ?? script) !== undefined || topology?.clients === 0;
+  return isSettled ? document : { ...document, script: [] };
+}
+
+/** Puts a value on one line, or each item of it. */
+function layOut(value: unknown, isByItem: boolean, notes: ScenarioNotes): void {
+  if (!isCollection(value)) return;
+  if (!isByItem || !isSeq(value) || value.items.length === 0) {
+    value.flow = true;
+    return;
+  }
+  for (const item of value.items.filter(isMap)) {
+    item.flow = true;
+    const comment = notes.faults?.get(String(item.get('id')));
+    if (comment !== undefined) item.comment = ` ${comment}`;
+  }
 }

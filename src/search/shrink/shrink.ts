@@ -33,7 +33,6 @@ import { isSameFailure, type Bucket } from '../campaign/bucket.ts';
 import { CampaignError } from '../campaign/seeds.ts';
 import { formatIdentity } from '../campaign/identity.ts';
 import { coversSignature, listViolationsByPriority, type Failure } from '../campaign/signature.ts';
-import { displayName } from '../../util/index.ts';
 import { withPlannedFaults } from '../documents/planned-faults.ts';
 import type { SettingDifference } from '../documents/differences.ts';
 import { toSnapshot, type Snapshot } from '../documents/snapshot.ts';
@@ -188,15 +187,13 @@ export function shrink(options: ShrinkOptions): ShrinkResult {
       ? violations[0]
       : (violations.find((one) => formatIdentity(one) === wanted) ??
         violations.find(({ signature, property }) =>
-          [signature, property].some((name) =>
-            coversSignature(displayName(wanted), displayName(name)),
-          ),
+          [signature, property].some((name) => coversSignature(wanted, name)),
         ));
   if (failure === undefined)
     throw new CampaignError(
       violations.length === 0
         ? `${subject.document.name} seed ${seed} has no violation, so there is nothing to shrink`
-        : `${subject.document.name} seed ${seed} does not violate ${wanted ?? ''}; it violates ${violations.map(({ signature }) => displayName(signature)).join(', ')}`,
+        : `${subject.document.name} seed ${seed} does not violate ${wanted ?? ''}; it violates ${violations.map(({ signature }) => signature).join(', ')}`,
     );
   if (isExperiment) {
     const elapsedMs = performance.now() - startMs;

@@ -12,7 +12,7 @@ import {
 } from './failover-themes.ts';
 import { select, type RangeUs, type ScheduleBuilder, type Start } from './schedule-builder.ts';
 import type { CallGroup, Occurrence, SystemModel } from './system-model.ts';
-import { FAULT_ALIASES, groupBy } from '../../util/index.ts';
+import { groupBy } from '../../util/index.ts';
 import { listBoundaries } from './calendar.ts';
 
 export interface Theme {
@@ -299,7 +299,7 @@ const dns: Theme = {
       const { from, to } = schedule.random.pick(schedule.system.links);
       const start = schedule.atRandomTime();
       const forUs = schedule.drawUs(schedule.random.pick([SHORT, MEDIUM, LONG]));
-      schedule.add(start, { kind: FAULT_ALIASES['dns-failure'], target: select(from) }, forUs);
+      schedule.add(start, { kind: 'dns-failure', target: select(from) }, forUs);
       const route = { from: select(from), to: select(to) };
       schedule.add(start, { kind: 'reset-connection', ...route, which: 'all' }, null);
     });
@@ -345,7 +345,7 @@ const coldStart: Theme = {
       [
         { kind: 'kill', target: select(to) },
         { kind: 'isolate', target: select(to) },
-        { kind: FAULT_ALIASES['dns-failure'], target: select(from) },
+        { kind: 'dns-failure', target: select(from) },
       ] as const,
       cycle,
     );

@@ -120,7 +120,7 @@ function checkContractOptions(options: WorkloadOptions, problems: Problems): voi
       'the contract "transactions" needs `isolation`',
       "add isolation: 'none' for a saga or TCC, or else 'snapshot' or 'strict-serializable'",
     );
-  for (const key of ['model', 'consistency', 'promises'])
+  for (const key of ['model', 'consistency'])
     if (key in options)
       problems.add(
         [key],

@@ -34,7 +34,6 @@ import type { ScenarioFile } from '../../scenario/spec/schema.ts';
 import type { ServiceOptions } from '../spec/service-options.ts';
 import type { WrittenSpec } from '../../scenario/spec/spec-schema.ts';
 import { splitFaults } from '../../scenario/spec/split-faults.ts';
-import { toStoredNames } from '../../scenario/spec/stored-names.ts';
 import { parseDurationUs, writeDuration } from '../../scenario/spec/units.ts';
 import type { WorkloadOptions } from './adapter-options.ts';
 import { compileServiceHosts } from './hosts.ts';
@@ -51,7 +50,7 @@ interface Definition
   readonly name: string;
   readonly title?: string | undefined;
   readonly model?: ModelName | Model | null;
-  readonly promises?: readonly Consistency[];
+  readonly consistency?: readonly Consistency[];
   readonly notes?: readonly string[];
 }
 
@@ -92,10 +91,7 @@ export function createAdapterSimulation(
   const contract = withAdminChecks(CONTRACTS[adapter.contract].create(settings), settings);
   const parts = { definition, settings, contract, services };
   const subject = createSubject(parts);
-  const scenario = createDocument(
-    parts,
-    splitFaults(toStoredNames(spec, problems), problems) as Partial<ScenarioFile>,
-  );
+  const scenario = createDocument(parts, splitFaults(spec, problems) as Partial<ScenarioFile>);
   checkNodeNames(scenario, problems);
   const { servers, clients } = compileSpec(scenario, subject, problems);
   addPublicNames([scenario.name, ...servers, ...clients]);
@@ -175,7 +171,7 @@ function createSubject(parts: Parts): RunSubject & CampaignSubject {
       choices: parts.contract.choices ?? CONTRACTS[settings.contract].choices,
     },
     findChoices,
-    agreement: findAgreement(definition.promises ?? ['linearizable']),
+    agreement: findAgreement(definition.consistency ?? ['linearizable']),
     valueRules: parts.contract.valueRules,
     admin: settings.admin && {
       offers: settings.admin,
@@ -205,7 +201,7 @@ function createSubject(parts: Parts): RunSubject & CampaignSubject {
 }
 
 function createProtocol({ definition, settings, contract, services }: Parts): ProtocolDefinition {
-  const { name, model, promises } = definition;
+  const { name, model, consistency } = definition;
   const { assumes = [], quorum = contract.quorum, programNodes, serviceNodes } = settings;
   const builders = createBuilders(services.nodes);
   const programs = [...(services.programs ?? []), { entry: settings.entry }];
@@ -281,9 +277,9 @@ function createProtocol({ definition, settings, contract, services }: Parts): Pr
     checks: {
       ...contract.checks,
       ...omitUndefined({ model }),
-      ...(promises && {
+      ...(consistency && {
         consistency: () =>
-          contract.readsMustAgree === true ? withConvergence(promises) : promises,
+          contract.readsMustAgree === true ? withConvergence(consistency) : consistency,
       }),
     },
     liveness: {

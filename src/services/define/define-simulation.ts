@@ -8,7 +8,12 @@ import { type RunSubject, toDefinition } from '../../scenario/model/subject.ts';
 import { compileSpec } from '../../scenario/compile/compile.ts';
 import { checkNodeNames } from '../../scenario/compile/node-names.ts';
 import { expandCompose, type ComposeServiceOptions, type Expanded } from './expand-compose.ts';
-import { HISTORY_OPTION_KEYS, toStoredDefinition, type HistoryOptions } from './history-options.ts';
+import {
+  HISTORY_OPTION_KEYS,
+  resolveLevels,
+  type HistoryOptions,
+  type WithLevels,
+} from './history-options.ts';
 import { combineParts, nameClients, type LearnedPart } from './learned-parts.ts';
 import type { Problems } from '../../scenario/spec/problems.ts';
 import {
@@ -21,7 +26,6 @@ import type { ScenarioFile } from '../../scenario/spec/schema.ts';
 import type { SimulationSpec } from '../../scenario/spec/simulation-spec.ts';
 import type { WrittenSpec } from '../../scenario/spec/spec-schema.ts';
 import { listInvariantDefinitions } from '../invariants/parse-checks.ts';
-import { toStoredNames } from '../../scenario/spec/stored-names.ts';
 import { createServiceNodes } from './services.ts';
 import type { ClientFile } from '../spec/service-options.ts';
 import type { Rules } from '../../scenario/spec/rules.ts';
@@ -111,7 +115,7 @@ export function simulation(definition: SimulationDefinition): SimulationModule {
   const { spec, problems } = parseSpec(SIMULATION, combined);
   const hasWorkload = (definition.adapter ?? definition.workload) !== undefined;
   if (hasWorkload) checkAdapterOptions(definition, problems);
-  const expanded = expandCompose(toStoredDefinition(combined, problems), problems);
+  const expanded = expandCompose(resolveLevels(combined, problems), problems);
   if (hasWorkload) return createAdapterSimulation(expanded, spec, problems);
   const { client, clients = client === undefined ? 0 : 1 } = combined;
   const count = typeof clients === 'number' ? clients : 'entry' in clients ? clients.count : 0;
@@ -125,7 +129,7 @@ export function simulation(definition: SimulationDefinition): SimulationModule {
 
 /** The part of {@link simulation} that a services file shares. `spec` has passed the schema. */
 export function createSimulation(
-  written: Expanded<Omit<SimulationDefinition, keyof SimulationSpec>>,
+  written: WithLevels<Expanded<Omit<SimulationDefinition, keyof SimulationSpec>>>,
   spec: WrittenSpec,
   problems: Problems,
   listClients?: RunSubject['listClients'],
@@ -135,20 +139,18 @@ export function createSimulation(
     checkKeys(`simulation(): bugs.${id}`, bug, BUG_KEYS);
     checkKeys(`simulation(): bugs.${id}.nodes`, bug.nodes, definition.nodes);
   }
-  const document = createDocument(definition, withSimulationDefaults(spec), problems);
+  const scenario = createDocument(definition, withSimulationDefaults(spec), problems);
   const own = createServicesSubject(definition);
-  const invariants = [...listInvariantDefinitions(definition, document), ...own.invariants];
+  const invariants = [...listInvariantDefinitions(definition, scenario), ...own.invariants];
   const subject = {
     ...own,
     listClients,
     invariants,
     ownProperties: [
       ...invariants.filter((one) => !SERVICE_INVARIANTS.includes(one)).map(({ name }) => name),
-      ...(definition.promises ?? []),
+      ...(definition.consistency ?? []),
     ],
   };
-  // A services file may also have `require` and `properties`, whose names depend on the subject.
-  const scenario = toStoredNames(document, problems, subject);
   checkNodeNames(scenario, problems);
   compileSpec(scenario, subject, problems);
   return { protocol: toDefinition(subject), scenario };

@@ -6,13 +6,7 @@ import {
   type Model,
   type ModelName,
 } from '../../checker/index.ts';
-import {
-  CHECK_ALIASES,
-  describeValue,
-  suggest,
-  toStoredKeys,
-  type KeySet,
-} from '../../util/index.ts';
+import { describeValue, suggest, type KeySet } from '../../util/index.ts';
 import type { Problems } from '../../scenario/spec/problems.ts';
 
 /** How `simulation()`, `simulate()` and `simTest()` check the recorded operations. */
@@ -24,29 +18,26 @@ export interface HistoryOptions {
   readonly model?: ModelName | Model | null;
   /** The consistency levels that the history must satisfy. @defaultValue `['linearizable']` */
   readonly consistency?: readonly ConsistencyName[];
-  /** Alias of `consistency`. */
-  readonly promises?: readonly Consistency[];
 }
+
+/** Options whose consistency levels have their standard names. */
+export type WithLevels<Options> = Options & { readonly consistency?: readonly Consistency[] };
 
 export const HISTORY_OPTION_KEYS: KeySet<HistoryOptions> = {
   model: true,
   consistency: true,
-  promises: true,
 };
 
 /**
- * Renames `consistency` to `promises`, and resolves aliases of its levels, such as `causal`.
- * @throws ScenarioError if the options have both, or a level is unknown.
+ * Resolves aliases of the consistency levels, such as `causal`.
+ * @throws ScenarioError if a level is unknown.
  */
-export function toStoredDefinition<Options extends object>(
+export function resolveLevels<Options extends HistoryOptions>(
   options: Options,
   problems: Problems,
-): Options {
-  const stored = toStoredKeys(options, CHECK_ALIASES, (message, fix, key) => {
-    problems.add([], message, fix, key);
-  });
-  const { promises: written } = stored as { promises?: unknown };
-  const promises = [written ?? []].flat().map((name: unknown) => {
+): WithLevels<Options> {
+  const written: unknown = options.consistency ?? undefined;
+  const consistency = [written ?? []].flat().map((name: unknown) => {
     const text = typeof name === 'string' ? name : describeValue(name);
     const level = findConsistency(text);
     if (level === undefined)
@@ -54,5 +45,5 @@ export function toStoredDefinition<Options extends object>(
     return level;
   });
   problems.throwIfAny();
-  return written === undefined || written === null ? stored : { ...stored, promises };
+  return (written === undefined ? options : { ...options, consistency }) as WithLevels<Options>;
 }

@@ -8,7 +8,6 @@ import { compileSpec } from '../../scenario/compile/compile.ts';
 import { listClientNames, listNodeNames } from '../../scenario/model/node-source.ts';
 import type { Scenario } from '../../scenario/model/scenario.ts';
 import { DEFAULT_LIVENESS, toStatedLiveness } from '../../scenario/spec/stated-liveness.ts';
-import { toStoredNames } from '../../scenario/spec/stored-names.ts';
 import {
   applyNumericSpec,
   splitOlderSpellings,
@@ -119,7 +118,7 @@ export function createDocument(
   const topology = { servers, ...(clients.length > 0 && { clients }) };
   const hasFiles = Object.values(services).some((source) => typeof source !== 'function');
   const stored = resolveDefaultProfile(
-    splitFaults(toStoredNames(spec, problems), problems),
+    splitFaults(spec, problems),
     hasFiles ? 'services' : 'nodes',
   );
   return { name, title, protocol: name, topology, ...stored };

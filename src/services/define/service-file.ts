@@ -4,15 +4,11 @@ import { isDeepStrictEqual } from 'node:util';
 
 import {
   addVariables,
-  CHECK_ALIASES,
   isMapping,
   listValues,
   mapValues,
-  omitOldNames,
   omitUndefined,
-  SERVER_ALIASES,
   suggest,
-  toStoredKeys,
   type Path,
 } from '../../util/index.ts';
 import { findConsistency } from '../../checker/index.ts';
@@ -67,6 +63,7 @@ export function compileServicesFile(source: ScenarioSource, file: string): Simul
   problems.throwIfAny();
   rejectComposeFile(draft.value, problems);
   respellFaults(draft, problems);
+  draft.upgrade();
   const parsed = serviceSchema.safeParse(draft.value, PARSE_OPTIONS);
   const issues = parsed.error?.issues ?? [];
   problems.addSchemaIssues(
@@ -83,13 +80,11 @@ export function compileServicesFile(source: ScenarioSource, file: string): Simul
     hosts,
     clients,
     model,
-    promises,
+    consistency,
     expectedStatuses,
     expectedFailures,
     ...spec
-  } = toStoredKeys(parsed.data!, CHECK_ALIASES, (message, fix, key) => {
-    problems.add([], message, fix, key);
-  });
+  } = parsed.data!;
   const folder = dirname(resolve(file));
   const reader = new ServiceReader(folder, problems, compose !== undefined);
   const written = expandCompose<ComposeServiceOptions>(
@@ -129,7 +124,7 @@ export function compileServicesFile(source: ScenarioSource, file: string): Simul
   problems.throwIfAny();
   const checks = {
     model: model === 'none' ? null : model,
-    promises: promises?.map((level) => findConsistency(level)!),
+    consistency: consistency?.map((level) => findConsistency(level)!),
     expectedStatuses,
     expectedFailures,
   };
@@ -261,16 +256,13 @@ class ServiceReader {
         this.#problems.add(
           [...path, name],
           `"${key}" is neither an option nor a route`,
-          `${suggest(key, omitOldNames(known))}; a route is written as 'GET /users/:id'`,
+          `${suggest(key, known)}; a route is written as 'GET /users/:id'`,
           key,
         );
-    const stored = toStoredKeys(options, SERVER_ALIASES, (message, fix, key) => {
-      this.#problems.add([...path, name], message, fix, key);
-    });
     const problem =
-      checkTopology(name, stored) ??
-      checkSafeRoutes(Object.keys(stored), stored['safeToRepeat'] as string[] | undefined);
-    if (problem === null) return createServerBuilder(name, this.#resolveFiles(name, stored, path));
+      checkTopology(name, options) ??
+      checkSafeRoutes(Object.keys(options), options['safeToRepeat'] as string[] | undefined);
+    if (problem === null) return createServerBuilder(name, this.#resolveFiles(name, options, path));
     this.#problems.add([...path, name], problem.message, problem.fix, problem.key);
     return createServerBuilder(name, {});
   }

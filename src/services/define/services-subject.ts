@@ -43,13 +43,13 @@ interface ServicesDefinition extends RuleSet, Partial<ServiceNodes> {
   readonly name: string;
   readonly nodes: NodeSources;
   readonly model?: ModelName | Model | null | undefined;
-  readonly promises?: readonly Consistency[] | undefined;
+  readonly consistency?: readonly Consistency[] | undefined;
   readonly bugs?: Readonly<Record<string, PlantedNodes>>;
 }
 
 /** Builds the subject of `simulation()`, `simulate()`, `simTest()` and services files. */
 export function createServicesSubject(definition: ServicesDefinition): CheckedSubject<RuleMonitor> {
-  const { name, nodes, bugs = {}, model, promises, watched, plan } = definition;
+  const { name, nodes, bugs = {}, model, consistency, watched, plan } = definition;
   const { always, eventually, clusters = [], programs = [] } = definition;
   const rules = [always, eventually].flatMap((some) => Object.keys(instantiateRules(some)));
   const names = listNodeNames(nodes);
@@ -79,7 +79,7 @@ export function createServicesSubject(definition: ServicesDefinition): CheckedSu
     clusters,
     requiredNodes: [...listRequiredNodes(nodes), ...setupNodes],
     ...(plan !== undefined && { supervise: createSupervision(plan, definition) }),
-    ...(promises !== undefined && { consistency: () => promises }),
+    ...(consistency !== undefined && { consistency: () => consistency }),
     createWatchdog: () => createServiceWatchdog(programs),
     createMonitor: (_servers, _config, _nameOf, report, nowUs) =>
       new RuleMonitor(definition, names, report, nowUs, watched, setupNodes),

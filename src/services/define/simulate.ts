@@ -26,7 +26,7 @@ import type { Scenario } from '../../scenario/model/scenario.ts';
 import { UnsupportedFeatureError } from '../../scenario/run/unsupported-feature-error.ts';
 import { createServicesSubject } from './services-subject.ts';
 import { instantiateRules } from '../checks/rule-monitor.ts';
-import { HISTORY_OPTION_KEYS, toStoredDefinition, type HistoryOptions } from './history-options.ts';
+import { HISTORY_OPTION_KEYS, resolveLevels, type HistoryOptions } from './history-options.ts';
 import type { SimulatedRun } from '../../scenario/run/simulated-run.ts';
 
 /** {@link Rules} whose argument is also the map of running programs, as in earlier releases. */
@@ -132,9 +132,9 @@ function compileOptions(options: SimulateOptions): Scenario {
       checkRules(typeof always === 'function' ? always() : always),
       (holds) => (sim) => holds(addMapView(sim)),
     );
-  const { model, promises } = toStoredDefinition(options, problems);
+  const { model, consistency } = resolveLevels(options, problems);
   const rules = { always: createRules, eventually };
-  const program = { name: 'simulate', nodes, clients, ...rules, model, promises };
+  const program = { name: 'simulate', nodes, clients, ...rules, model, consistency };
   const complete = withProgramDefaults(spec, instantiateRules(eventually));
   const document = createDocument(program, complete, problems);
   return compileProgram(document, createServicesSubject(program), problems, numeric);

@@ -5,7 +5,6 @@ import {
   type FaultReport,
   type NodeId,
 } from '../../sim/index.ts';
-import { displayName } from '../../util/index.ts';
 import { findDroppingFaults, type FaultSpan } from '../../report/trace/fault-spans.ts';
 import { getEndEvent, hasFailed, type IndexedRow, type RunRecord } from './run-record.ts';
 
@@ -64,7 +63,7 @@ export function listLocalFaults(run: RunRecord, node: NodeId): FaultSpan[] {
   const isLocal = (kind: FaultReport['kind']): boolean =>
     ['clock', 'disk'].includes(getFaultDefinition(kind).on) ||
     hasTrait(kind, 'sends-sigterm') ||
-    LOCAL_KINDS.includes(displayName(kind));
+    LOCAL_KINDS.includes(kind);
   return listEffectiveFaults(run).filter(
     ({ fault, targets }) => isLocal(fault.action.kind) && targets.includes(run.nameOf(node)),
   );

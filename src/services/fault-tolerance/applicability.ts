@@ -2,7 +2,6 @@
 
 import { findDescriptor } from '../servers/index.ts';
 import { hasTrait, Primaries, type Call } from '../../sim/index.ts';
-import { displayName } from '../../util/index.ts';
 import type { CheckPhase } from './check-phase.ts';
 
 /** The trait of the faults that can make a server lose data, by its `losesDataOn`. */
@@ -12,7 +11,7 @@ const ERASING_TRAITS = { restart: 'restarts', 'power-loss': 'loses-unsynced-data
 export function explainNoRecovery({ faults }: CheckPhase): string | null {
   if (faults.length === 0) return 'no fault had an effect';
   for (const { kind, targets, state } of faults) {
-    const fault = `${displayName(kind)} on ${targets.join(', ')}`;
+    const fault = `${kind} on ${targets.join(', ')}`;
     if (hasTrait(kind, 'loses-synced-data')) return `${fault} erased data`;
     // Leases, locks and tokens that were issued in the meantime can stay wrong for any time.
     if (hasTrait(kind, 'changes-clock')) return `${fault} changed a clock`;
@@ -34,5 +33,5 @@ export function explainDataLoss({ faults, simulation }: CheckPhase, call: Call):
     ({ kind, targets }) => targets.includes(server) && hasTrait(kind, ERASING_TRAITS[risk]),
   );
   if (fault === undefined) return null;
-  return `${displayName(fault.kind)} on ${server} may have erased data that ${simulation.nameOf(call.from)} needs`;
+  return `${fault.kind} on ${server} may have erased data that ${simulation.nameOf(call.from)} needs`;
 }

@@ -1,5 +1,5 @@
 import { findConsistency, isConsistencyLevel } from '../../checker/index.ts';
-import { checkKeys, describeValue, displayName, readTextFile } from '../../util/index.ts';
+import { checkKeys, describeValue, readTextFile } from '../../util/index.ts';
 import { DECLARABLE_PROPERTIES, FULLY_SIMULATED } from '../../scenario/model/property-names.ts';
 import { SERVICE_INVARIANTS } from '../checks/service-monitor.ts';
 import type { Rules } from '../../scenario/spec/rules.ts';
@@ -70,7 +70,7 @@ function isBuiltInProperty(name: string): boolean {
   // An invariant may have the name of an isolation level.
   if (level !== undefined) return isConsistencyLevel(level);
   const names = [...DECLARABLE_PROPERTIES, ...SERVICE_INVARIANTS.map((one) => one.name)];
-  return [...names, ...names.map(displayName), FULLY_SIMULATED, 'expectations'].includes(name);
+  return [...names, FULLY_SIMULATED, 'expectations'].includes(name);
 }
 
 function parseCheck(where: string, name: string, invariant: unknown): Check {

@@ -15,7 +15,6 @@ import {
   type SiteFault,
   type Strike,
 } from './fault-table.ts';
-import { FAULT_ALIASES } from '../../util/index.ts';
 
 export interface SecondFault {
   /** The call on a new connection that starts the fault, or null to start it with the first. */
@@ -75,7 +74,7 @@ export function listFaultPairs(site: CallSite, connectionCalls: readonly Call[])
     trigger: null,
     length: 'long',
     strike: ({ caller }) => ({
-      action: { kind: FAULT_ALIASES['dns-failure'], target: selectNode(caller) },
+      action: { kind: 'dns-failure', target: selectNode(caller) },
       text: `made DNS lookups fail on ${caller}`,
     }),
   });

@@ -2,7 +2,6 @@ import { z } from 'zod';
 
 import { describeRow, type ConfigRow, type ConfigTable } from '../../protocols/index.ts';
 import { PROTOCOLS } from '../../scenario/model/registry.ts';
-import { CONFIG_ALIASES, displayConfigKeys, isMapping, toCurrentName } from '../../util/index.ts';
 import { addSynonyms, listSpellings } from './json-synonyms.ts';
 import { SYNONYMS } from '../../scenario/spec/spelling/synonyms.ts';
 import { scenarioSchema } from '../../scenario/spec/schema.ts';
@@ -57,10 +56,7 @@ function listConfigSchemas(): object[] {
               then: {
                 type: 'object',
                 properties: {
-                  config: addSynonyms(
-                    addConfigAliases(createConfigSchema(name, options)),
-                    SYNONYMS.config,
-                  ),
+                  config: addSynonyms(createConfigSchema(name, options), SYNONYMS.config),
                 },
               },
             },
@@ -71,20 +67,6 @@ function listConfigSchemas(): object[] {
 /** `protocol: cache` takes the keys of a cache under `config`, so the keys of `tiers` do not apply. */
 function listProtocolSynonyms(name: string): string[] {
   return name === 'tiers' ? [] : listSpellings(name, SYNONYMS.protocols);
-}
-
-/** Adds the current spelling of each aliased key, at any depth, and deprecates the old one. */
-function addConfigAliases(schema: unknown): unknown {
-  if (typeof schema === 'string') return displayConfigKeys(schema);
-  if (!isMapping(schema)) return schema;
-  const entries = Object.entries(schema).flatMap(([key, value]) => {
-    const inner = addConfigAliases(value);
-    const current = toCurrentName(key, CONFIG_ALIASES);
-    if (current === key) return [[key, inner] as const];
-    const old = { ...(inner as object), description: `Alias of ${current}.`, deprecated: true };
-    return [[current, inner] as const, [key, old] as const];
-  });
-  return Object.fromEntries(entries);
 }
 
 function createConfigSchema(protocol: string, table: ConfigTable): object {

@@ -203,7 +203,6 @@ export const serviceSchema = z
     consistency: levels
       .describe('consistency levels that the history must satisfy; default: [linearizable]')
       .optional(),
-    promises: levels.meta({ description: 'alias of `consistency`', deprecated: true }).optional(),
     ...specSchema.omit({ capacity: true }).shape,
     require,
     properties,

@@ -1,3 +1,4 @@
+import type { WithLevels } from '../define/history-options.ts';
 import { slugify } from '../../util/index.ts';
 import type { CampaignTestOptions } from './check-campaign.ts';
 import type { SimTestOptions } from './sim-test.ts';
@@ -12,7 +13,7 @@ export interface DeclaredTest extends Pick<ParsedSpec, 'spec' | 'numeric'> {
   /** The title, with a number if an earlier test of the file has the same one. */
   readonly name: string;
   readonly scenarioName: string;
-  readonly options: Omit<Expanded<SimTestOptions>, keyof ServiceNodes> & ServiceNodes;
+  readonly options: WithLevels<Omit<Expanded<SimTestOptions>, keyof ServiceNodes>> & ServiceNodes;
   readonly body: (sim: SimWorld) => unknown;
 }
 

@@ -1,6 +1,6 @@
 import { parseDurationUs, SIGNED_DURATION_PATTERN } from '../../scenario/index.ts';
 import type { FaultAction } from '../../sim/index.ts';
-import { checkKeys, describeValue, FAULT_ALIASES } from '../../util/index.ts';
+import { checkKeys, describeValue } from '../../util/index.ts';
 
 /** Selects connections by their two sides. The name of a service stands for all its replicas. */
 export interface ConnectionRoute {
@@ -160,7 +160,7 @@ export class FaultPlan {
 
   /** Makes the node's DNS lookups fail with `EAI_AGAIN`. */
   dnsFailure(node: string, forTime: string): void {
-    this.#add({ kind: FAULT_ALIASES['dns-failure'], target: selectNode(node) }, forTime);
+    this.#add({ kind: 'dns-failure', target: selectNode(node) }, forTime);
   }
 
   /** Makes an HTTP mock refuse requests, by default with 503 and `Retry-After: 1`. */

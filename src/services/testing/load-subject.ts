@@ -3,6 +3,7 @@ import { fileURLToPath } from 'node:url';
 
 import { hasServices, prepareChange, prepareStoredChange } from '../../scenario/index.ts';
 import { mapValues, readTextFile } from '../../util/index.ts';
+import { upgradeScenario } from '../../upgrade/index.ts';
 import {
   describeMismatch,
   describeUnknownScenario,
@@ -52,7 +53,7 @@ export async function loadSubject(
   if (hasServices(text))
     return change === undefined
       ? loadModuleSubject(path)
-      : loadChangedServices(mergeChange(parseUnchecked(text), change, text), path);
+      : loadChangedServices(mergeChange(upgradeScenario(parseUnchecked(text)), change, text), path);
   if (protocols === undefined) await loadProtocolFile(path);
   return changed(readSubject(text, options.file ?? path, protocols), text);
 }

@@ -49,7 +49,7 @@ import { createServiceNodes } from '../define/services.ts';
 import { expandCompose, type ComposeServiceOptions } from '../define/expand-compose.ts';
 import {
   HISTORY_OPTION_KEYS,
-  toStoredDefinition,
+  resolveLevels,
   type HistoryOptions,
 } from '../define/history-options.ts';
 import { PackageCache } from '../lifecycle/package-cache.ts';
@@ -138,7 +138,7 @@ function declareTest(
     throw new TypeError(
       `simTest(): "${names.name}" needs a body, such as (sim) => sim.run('5s'), or an \`adapter\``,
     );
-  const stored = expandCompose(toStoredDefinition(options, problems), problems);
+  const stored = expandCompose(resolveLevels(options, problems), problems);
   const test = {
     ...names,
     options: { ...stored, ...createServiceNodes(stored, stored.notes) },

@@ -1,5 +1,5 @@
 import { wasChecked } from '../../checker/index.ts';
-import { checkKeys, describeValue, displayName, isError } from '../../util/index.ts';
+import { checkKeys, describeValue, isError } from '../../util/index.ts';
 import {
   assertSynchronous,
   checkNodes,
@@ -268,7 +268,7 @@ export class SimWorld implements RunningSimulation {
 
   #plan(start: Moment): FaultPlan {
     return new FaultPlan((action, forTime, mayMiss) => {
-      if (this.hasRun) rejectLate(`a ${displayName(action.kind)} fault`);
+      if (this.hasRun) rejectLate(`a ${action.kind} fault`);
       const fault = {
         id: `f${this.faults.length + 1}`,
         start,

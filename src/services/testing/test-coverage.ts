@@ -23,7 +23,6 @@ import { describeFault } from '../../report/index.ts';
 import type { DeclaredTest } from './declared-test.ts';
 import type { SimWorld } from './sim-world.ts';
 import type { Attempt } from './test-run.ts';
-import { displayName } from '../../util/index.ts';
 import { listNotesForSum } from '../activity/service-notes.ts';
 import { listWarnings } from '../define/program-spec.ts';
 
@@ -84,11 +83,7 @@ export class TestCoverage {
     for (const { name, verdict, sentence, because } of properties)
       if (verdict !== 'inconclusive')
         this.#exercised.add(name, verdict !== 'vacuous', () =>
-          [
-            `no seed exercised "${displayName(name)}". Seed ${result.seed}:`,
-            sentence,
-            ...because,
-          ].join(' '),
+          [`no seed exercised "${name}". Seed ${result.seed}:`, sentence, ...because].join(' '),
         );
     this.#addFaults(result, world);
     for (const [name, isEvaluated] of world.evaluatedRules)

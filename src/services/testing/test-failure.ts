@@ -32,7 +32,7 @@ import {
   toSavedRun,
   writeRunFiles,
 } from '../../report/index.ts';
-import { formatWithVariables, displayName, isError } from '../../util/index.ts';
+import { formatWithVariables, isError } from '../../util/index.ts';
 import { EXPECTATIONS } from './test-services.ts';
 
 const WIDTH = 100;
@@ -162,7 +162,7 @@ function formatPlainFailure(
           `${formatDuration(result.virtualUs)} virtual`,
           `trace ${result.hash.slice(0, SHORT_HASH_DIGITS)}, reproduced twice`,
         ];
-  const rule = error instanceof BrokenRule ? ` › ${displayName(error.rule)}` : '';
+  const rule = error instanceof BrokenRule ? ` › ${error.rule}` : '';
   const broken = result?.broken ?? null;
   const stack = isError(error.cause) ? listUserFrames(error.cause)[0] : undefined;
   return [

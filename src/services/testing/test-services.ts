@@ -31,7 +31,7 @@ export function createTestServices(
   rules: readonly string[],
   begin: (seed: string) => TestRun,
 ): RunSubject<RuleMonitor> {
-  const { nodes, watched, plan, model, promises, programs = [], clusters = [] } = options;
+  const { nodes, watched, plan, model, consistency, programs = [], clusters = [] } = options;
   const { hasCalendar, httpMocks, ownNodes, replicaGroups = [] } = options;
   const names = listNodeNames(nodes);
   const runs = new WeakMap<RuleMonitor, TestRun>();
@@ -41,7 +41,7 @@ export function createTestServices(
       name,
       nodes,
       model,
-      promises,
+      consistency,
       watched,
       plan,
       programs,
@@ -52,7 +52,7 @@ export function createTestServices(
       ownNodes,
       httpMocks,
     }),
-    ownProperties: [...rules, ...(promises ?? [])],
+    ownProperties: [...rules, ...(consistency ?? [])],
     isCutShort: (watch, invariant) => invariant === EXPECTATIONS && unfinished.has(watch),
     invariants: [
       ...rules.map((rule) => ({ name: rule, statement: rule, source: name })),

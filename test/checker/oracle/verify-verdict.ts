@@ -55,7 +55,7 @@ export function verifiedRegister(dialect: Dialect): VerifiedObject {
       ? op.output === false
       : op.status === 'fail' &&
         (dialect.casFail === 'compare-failed' ||
-          (dialect.casFail === 'compare-if-said' &&
+          (dialect.casFail === 'compare-if-reported' &&
             (op.error ?? '').toLowerCase().includes('compare'))));
   return {
     initial: dialect.initial ?? null,

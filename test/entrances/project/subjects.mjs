@@ -65,7 +65,7 @@ export const NODES = {
   silent: [withNodes(SilentStore), { outcome: 'inconclusive', open: { coverage: 'vacuous' } }],
   'idle-fault': [
     withNodes(Store, { faults: [{ at: '500ms', kind: 'isolate', target: 'store', for: '100ms' }] }),
-    { outcome: 'inconclusive', open: { 'faults-bite': 'vacuous' } },
+    { outcome: 'inconclusive', open: { 'faults-took-effect': 'vacuous' } },
   ],
 };
 

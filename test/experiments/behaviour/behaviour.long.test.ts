@@ -17,7 +17,7 @@ test.for<[string, string[], string[]]>([
   ['get-that-writes', ['requests-linearizable'], EXPERIMENTS],
   ['post-that-reads', ['requests-linearizable'], EXPERIMENTS],
   ['graphql', ['requests-linearizable'], EXPERIMENTS],
-  ['grpc-hangs', ['requests-end'], ONE_SEED],
+  ['grpc-hangs', ['no-hung-requests'], ONE_SEED],
   ['grpc-streams', [], ONE_SEED],
 ])('%s violates %j', async ([name, violated, search]) => {
   expect(await fuzz(`${FILE}:${name}`, search)).toEqual({ exitCode: violated.length, violated });

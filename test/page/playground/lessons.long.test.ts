@@ -9,7 +9,6 @@ import { findDecisiveEvents } from '../../../src/page/playground/lesson/decisive
 import { createLesson, type Lesson } from '../../../src/page/playground/lesson/lesson.ts';
 import { setLanguage } from '../../../src/page/texts/translate.ts';
 import { listClaims, type Claim } from '../../../src/search/index.ts';
-import { displayName } from '../../../src/util/index.ts';
 import { listEnglishWords, listNames } from './english-words.ts';
 import { openBundled } from './random-actions.ts';
 
@@ -58,7 +57,7 @@ describe.each(CLAIMS)('claim $id', (claim) => {
     const { metrics = [], properties = [] } = claim.subject;
     const checked = scenarios
       .flatMap(({ run }) => run.model.data.head.properties)
-      .map(({ name }) => displayName(name));
+      .map(({ name }) => name);
     expect([
       ...metrics.filter((name) => scenarios.every((one) => findMetric(one, name) === undefined)),
       ...properties.filter((name) => !checked.includes(name)),

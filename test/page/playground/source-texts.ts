@@ -8,7 +8,7 @@ import ts from 'typescript';
 import { getTitle } from '../../../src/checker/verdict/fact.ts';
 import { isBuiltIn, PROTOCOLS } from '../../../src/scenario/model/registry.ts';
 import { formatMarkWords } from '../../../src/scenario/monitors/key-events.ts';
-import { displayName, type Fact } from '../../../src/util/index.ts';
+import type { Fact } from '../../../src/util/index.ts';
 
 const SOURCE = join(import.meta.dirname, '../../../src');
 /** Every template in these files needs a translation. The playground runs no services or adapters. */
@@ -77,7 +77,7 @@ export function findSourceTexts(): SourceTexts {
   for (const [text, origin] of listProtocolTexts()) required.set(text, origin);
   return {
     required,
-    known: new Set([...known, ...[...known].map(displayName), ...required.keys()]),
+    known: new Set([...known, ...required.keys()]),
   };
 }
 
@@ -123,7 +123,7 @@ function* listProtocolTexts(): Generator<readonly [text: string, origin: string]
         yield [(words as Fact).template, `marks of ${protocol}`];
       }
     }
-    for (const { name } of invariants) yield [displayName(name), `properties of ${protocol}`];
+    for (const { name } of invariants) yield [name, `properties of ${protocol}`];
     for (const name of operations) yield [name, `operations of ${protocol}`];
   }
 }

@@ -42,7 +42,7 @@ faults: [{ at: 0s, kind: late, types: [Try], reorder: 100%, delay: ${delay} }]`;
 
   it('but not for a bug that needs no such delay', () => {
     expect(listBroken(`${lateTry('400ms')}\nbug: answers-before-disk`)).toEqual([
-      ['durable-before-talk', 0],
+      ['persist-before-send', 0],
     ]);
   });
 

@@ -78,6 +78,7 @@ config: { tick: 200ms, sessionTimeout: 1500ms, fence: czxid, heartbeat: 60ms }
 network: { latency: 20ms }
 disk: { sync: 500us }
 duration: 565.443ms
+script: []
 liveness: { extend: true, within: 33s }
 name: zookeeper-no-lost-wakeup-seed-7001
 title: no-lost-wakeup violated (shrunk run)

@@ -9,7 +9,7 @@ import { matchMessage } from '../../message.ts';
 import { recorded } from '../trace/recorded.ts';
 import { BUSY, exportRun, HOSTILE, HOSTILE_STALE, STALE, toyRun } from './export-text.ts';
 
-const OURS = { nilRead: 'value', casFail: 'compare-if-said' } as const;
+const OURS = { nilRead: 'value', casFail: 'compare-if-reported' } as const;
 
 const RUNS: readonly (readonly [string, () => RecordedRun, boolean])[] = [
   ['a stale read', () => toyRun(...STALE), false],

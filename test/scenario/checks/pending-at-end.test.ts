@@ -21,10 +21,10 @@ faults: [{ id: dies, when: { mark: prepared, node: pg1 }, kind: kill, target: tm
 describe('work that is pending at the end of a run', () => {
   it('counts towards in-doubt-max if a branch is still in doubt', () => {
     const result = runText(
-      `${ORPHAN}\nrequire: { outcomes: { t: info }, figures: { in-doubt-max: { atMost: 1s } } }`,
+      `${ORPHAN}\nrequire: { outcomes: { t: info }, metrics: { in-doubt-max: { atMost: 1s } } }`,
     );
     expect(getOutcome(result.properties)).toBe('failed');
-    expect(property(result, 'as-told').sentence).toEqual(
+    expect(property(result, 'expectations-met').sentence).toEqual(
       matchMessage('in-doubt-max', '1.000 s', /7\.\d+ s/),
     );
   });

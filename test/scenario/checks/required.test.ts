@@ -11,7 +11,7 @@ const SCRIPT =
 function checkRequire(require: string, ...lines: string[]): { verdict: string; said: string[] } {
   const { verdict, sentence, because } = property(
     runToy([SCRIPT, `require: ${require}`, ...lines]),
-    'as-told',
+    'expectations-met',
   );
   return { verdict, said: [sentence, ...because].filter((line) => line !== '') };
 }
@@ -53,7 +53,7 @@ describe('the `require` section', () => {
         'protocol: redlock',
         'topology: { servers: 4, clients: 2 }',
         'workload: { mix: { increment: 1 }, operations: 3 }',
-        'require: { figures: { grants: { atMost: 10ms } } }',
+        'require: { metrics: { grants: { atMost: 10ms } } }',
       ].join('\n'),
     );
     expect(() => compileScenario(text, 't.yaml', PROTOCOLS)).toThrow('grants is a count');

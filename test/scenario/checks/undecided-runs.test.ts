@@ -87,12 +87,9 @@ it.each([
   expect(listVerdicts({ properties: [createProperty('p', result)] })['p']).toBe(verdict);
 });
 
-it.each([
-  ['', 'inconclusive'],
-  ['script: []', 'passed'],
-])('clients without a workload, and "%s": %s', (script, outcome) => {
-  const { properties } = runToy(['faults: [{ at: 50ms, kind: kill, target: n1 }]', script]);
-  expect(getOutcome(properties)).toBe(outcome);
+it('idle clients do not make a run with a fault inconclusive', () => {
+  const { properties } = runToy(['faults: [{ at: 50ms, kind: kill, target: n1 }]', 'script: []']);
+  expect(getOutcome(properties)).toBe('passed');
 });
 
 describe('coverage', () => {

@@ -75,7 +75,7 @@ faults: [{ id: dies, when: { mark: acquired, node: c1 }, kind: kill, target: c1,
   );
 
   it('even if it requires a metric bound that an idle run meets', () => {
-    const result = lost('require: { figures: { in-doubt-max: { atMost: 1s } } }');
+    const result = lost('require: { metrics: { in-doubt-max: { atMost: 1s } } }');
     expect(getOutcome(result.properties)).toBe('inconclusive');
   });
 });

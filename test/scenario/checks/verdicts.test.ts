@@ -104,7 +104,7 @@ describe('built-in properties', () => {
     const fault = (more: string): string =>
       `faults: [{ id: f1, kind: isolate, target: n2, at: 50ms, for: 50ms${more} }]`;
     const result = runToy([WORKLOAD, fault('')]);
-    expect(property(result, 'faults-bite')).toMatchObject({
+    expect(property(result, 'faults-took-effect')).toMatchObject({
       verdict: 'vacuous',
       sentence: matchMessage('f1'),
       because: [matchMessage('f1 (isolate)', 'n2'), matchMessage('mayMiss: true')],
@@ -115,7 +115,7 @@ describe('built-in properties', () => {
 
   it('a fault that was never triggered is distinguished from one without effect', () => {
     const faults = 'faults: [{ id: f1, kind: kill, target: n1, when: { mark: leader, node: n2 } }]';
-    expect(property(runToy([WORKLOAD, faults]), 'faults-bite').because).toEqual([
+    expect(property(runToy([WORKLOAD, faults]), 'faults-took-effect').because).toEqual([
       matchMessage('f1 (kill)'),
       matchMessage('mayMiss: true'),
     ]);
@@ -146,8 +146,8 @@ describe('declared verdicts', () => {
   });
 
   it('an expected violation of a property that does not apply is inconclusive', () => {
-    const result = runToy([WORKLOAD, 'properties: { faults-bite: violated }']);
-    expect(property(result, 'faults-bite').verdict).toBe('vacuous');
+    const result = runToy([WORKLOAD, 'properties: { faults-took-effect: violated }']);
+    expect(property(result, 'faults-took-effect').verdict).toBe('vacuous');
     expect(getOutcome(result.properties)).toBe('inconclusive');
   });
 });

@@ -5,7 +5,6 @@ import { expect, it } from 'vitest';
 
 import { EXTENSION_POINTS } from '../../../src/scenario/extend/extension-points.ts';
 import { PROTOCOLS } from '../../../src/scenario/model/registry.ts';
-import { displayName } from '../../../src/util/index.ts';
 import { extend, run } from './variants.ts';
 
 const page = readFileSync(new URL('../../../docs/reference/rules.md', import.meta.url), 'utf8');
@@ -97,9 +96,7 @@ it.each(Object.keys(EXTENSION_POINTS))(
   (name) => {
     const { rules, mechanismChecks } = EXTENSION_POINTS[name];
     expect(listRules(name)).toEqual(rules);
-    expect(listNames('Safety checks and mechanism checks', name)).toEqual(
-      mechanismChecks.map(displayName),
-    );
+    expect(listNames('Safety checks and mechanism checks', name)).toEqual(mechanismChecks);
     expect(PROTOCOLS[name]!.invariants.map((one) => one.name)).toEqual(
       expect.arrayContaining(mechanismChecks),
     );

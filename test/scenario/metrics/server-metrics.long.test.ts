@@ -40,6 +40,6 @@ describe('the load metrics', () => {
 
   it('fail a bound on a server without a capacity', () => {
     const bound = 'require: { metrics: { shop-utilization: { atMost: 50 } } }';
-    expect(violatedOf(runText(system('{ service: 1ms }', bound)))).toEqual(['as-told']);
+    expect(violatedOf(runText(system('{ service: 1ms }', bound)))).toEqual(['expectations-met']);
   });
 });

@@ -119,7 +119,7 @@ describe('store metrics', () => {
     expect(measure(run)).toMatchObject({
       'read-latency-median': 2_000,
       'read-latency-p99': 40_000,
-      'read-latency-p99-calm': 2_000,
+      'read-latency-p99-fault-free': 2_000,
       'write-latency-p99': 4_000,
     });
   });
@@ -168,8 +168,8 @@ describe('the metrics of a run', () => {
 
 describe('a metric bound', () => {
   const checkBound = (bound: string): string => {
-    const result = runToy([WORKLOAD, `require: { figures: { ${bound} } }`]);
-    return property(result, 'as-told').sentence;
+    const result = runToy([WORKLOAD, `require: { metrics: { ${bound} } }`]);
+    return property(result, 'expectations-met').sentence;
   };
 
   it('fails the run if it is exceeded', () => {

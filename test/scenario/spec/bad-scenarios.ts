@@ -222,8 +222,8 @@ const KEYS: readonly BadScenario[] = [
 const VALUES: readonly BadScenario[] = [
   {
     mistake: 'a percentage as the bound of a count',
-    yaml: [...REDLOCK, 'require: { figures: { grants: { atLeast: @@60.5% } } }'].join('\n'),
-    expected: [matchMessage('require.figures.grants.atLeast:', '60.5%', 7)],
+    yaml: [...REDLOCK, 'require: { metrics: { grants: { atLeast: @@60.5% } } }'].join('\n'),
+    expected: [matchMessage('require.metrics.grants.atLeast:', '60.5%', 7)],
   },
   {
     mistake: 'a name with non-ASCII letters',

@@ -22,7 +22,7 @@ it('only these faults have no place in the search', () => {
     'stop-one',
     'crash-loop',
     'disk-damage',
-    'failing-names',
+    'dns-failure',
     'add-member',
     'remove-member',
     'transfer-leadership',

@@ -62,7 +62,7 @@ describe('the faults that auto draws', () => {
       'close-connection',
       'drop-connection',
       'drop-idle-connections',
-      'failing-names',
+      'dns-failure',
       'half-open-connection',
       'isolate',
       'jitter',
@@ -89,7 +89,7 @@ describe('the faults that auto draws', () => {
     expect([...kinds]).toEqual(
       expect.arrayContaining(['full-disk', 'kill-at-write', 'power-loss-at-write']),
     );
-    expect(kinds).not.toContain('failing-names');
+    expect(kinds).not.toContain('dns-failure');
   });
 
   it('extend silent drops, unless a client may rely on the quiet period', async () => {

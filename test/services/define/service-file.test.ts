@@ -89,8 +89,8 @@ model: register
     return Object.fromEntries(properties.map(({ name, verdict }) => [name, verdict]));
   };
   expect(await verdictsOf('')).toMatchObject({ linearizable: 'violated' });
-  expect(await verdictsOf('promises: [sequential]')).toMatchObject({ sequential: 'holds' });
-  expect(await verdictsOf('promises: [read-your-writes]')).not.toMatchObject({
+  expect(await verdictsOf('consistency: [sequential]')).toMatchObject({ sequential: 'holds' });
+  expect(await verdictsOf('consistency: [read-your-writes]')).not.toMatchObject({
     linearizable: 'violated',
   });
 });

@@ -53,7 +53,7 @@ async function listViolations(shop: Shop) {
 it('reports a hung request with its sender and receiver', async () => {
   expect(await listViolations({ program: 'forgets-answer.mjs' })).toEqual([]);
   expect(await listViolations({ program: 'forgets-answer.mjs', status: 503 })).toEqual([
-    matchMessage('requests-end:', 'client1', 'shop', 'GET /'),
+    matchMessage('no-hung-requests:', 'client1', 'shop', 'GET /'),
   ]);
 });
 
@@ -61,7 +61,7 @@ it('reports a service that does not restart after a kill', async () => {
   const faults = [{ id: 'f1', at: '300ms', for: '200ms', kind: 'kill' as const, target: 'shop' }];
   expect(await listViolations({ program: 'forgets-answer.mjs', faults })).toEqual([]);
   expect(await listViolations({ program: 'starts-once.mjs', faults })).toEqual([
-    matchMessage('services-return:', 'shop', 'code 1', 'was not restarted'),
+    matchMessage('service-recovers:', 'shop', 'code 1', 'was not restarted'),
   ]);
 });
 
@@ -76,7 +76,7 @@ it('reports a duplicated side effect, unless the retry has the same idempotency 
     await listViolations({ program: 'asks-again.mjs', payments, env: { KEY: 'one' } }),
   ).toEqual([]);
   expect(await listViolations({ program: 'asks-again.mjs', payments })).toEqual([
-    matchMessage('done-once:', 'payments', 'POST /charges "/"', 'client1'),
+    matchMessage('no-duplicate-side-effects:', 'payments', 'POST /charges "/"', 'client1'),
   ]);
 });
 
@@ -105,7 +105,9 @@ it('accepts a retry only on the routes that are safe to repeat', async () => {
       payments: { lostResponseRate: 0.8, safeToRepeat: [route] },
     });
   expect(await retryWith('POST /charges')).toEqual([]);
-  expect(await retryWith('POST /tokens')).toEqual([matchMessage('done-once:', 'POST /charges')]);
+  expect(await retryWith('POST /tokens')).toEqual([
+    matchMessage('no-duplicate-side-effects:', 'POST /charges'),
+  ]);
   await expect(retryWith('POST /charge')).rejects.toThrow(
     matchMessage('safeToRepeat', '"POST /charge"'),
   );
@@ -122,7 +124,7 @@ it('also detects a duplicate when a network fault blocked the response', async (
     },
   ];
   expect(await listViolations({ program: 'asks-again.mjs', faults })).toEqual([
-    matchMessage('done-once:', 'payments', 'POST /charges "/"', 'client1'),
+    matchMessage('no-duplicate-side-effects:', 'payments', 'POST /charges "/"', 'client1'),
   ]);
 });
 
@@ -130,6 +132,6 @@ it('also detects a duplicate when a fault reset the connection', async () => {
   const when = { request: 'POST /charges', on: 'answered' as const };
   const faults = [{ id: 'f1', when, kind: 'reset-connection' as const }];
   expect(await listViolations({ program: 'asks-again.mjs', faults })).toEqual([
-    matchMessage('done-once:', 'payments', 'POST /charges "/"', 'client1'),
+    matchMessage('no-duplicate-side-effects:', 'payments', 'POST /charges "/"', 'client1'),
   ]);
 });

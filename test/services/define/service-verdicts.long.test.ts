@@ -260,7 +260,7 @@ describe('a killed program without a port', () => {
     'violates service-recovers if it exits %d steps after its restart',
     async (steps) => {
       expect((await runWorker({ GIVES_UP: steps })).problems).toEqual(
-        matchMessage('services-return violated', 'worker', 0),
+        matchMessage('service-recovers violated', 'worker', 0),
       );
     },
   );
@@ -290,16 +290,16 @@ describe('the final check of a client runs', () => {
       faults: [{ id: 'f1', kind: 'power-loss', target: 'api', at: '250ms', for: '100ms' }],
     });
     expect(problems).toContain('the final check');
-    expect(problems).not.toContain('requests-end');
+    expect(problems).not.toContain('no-hung-requests');
   });
 
   it('after a request hung, which still violates no-hung-requests', async () => {
     const hung = { ...withApi({ HANGS: '/hang' }), duration: '40s' };
     const client = sendAll('GET /hang', 'GET /');
     const checked = await runServices({ ...hung, client: thenCheck(client) });
-    expect(checked.problems).toMatch(/requests-end violated.*GET \/hang[^]*the final check/);
+    expect(checked.problems).toMatch(/no-hung-requests violated.*GET \/hang[^]*the final check/);
     const finished = await runServices({ ...hung, client });
-    expect(finished.problems).toMatch(/^requests-end violated.*GET \/hang/);
+    expect(finished.problems).toMatch(/^no-hung-requests violated.*GET \/hang/);
     expect(finished.summary).toMatchObject({ unfinishedClients: [], unanswered: 1 });
   });
 });

@@ -81,7 +81,7 @@ describe('a set of services', () => {
   });
 
   it('has the released names of its members, and a copy can override them', () => {
-    const made = simulation({ name: 'own', nodes: { a: () => IDLE }, promises: ['sequential'] });
+    const made = simulation({ name: 'own', nodes: { a: () => IDLE }, consistency: ['sequential'] });
     expect(made.protocol.promises!({})).toEqual(['sequential']);
     const own = { ...made.protocol, unfinished: () => [], fixedNodes: ['other'] };
     const { subject, protocol } = compileSource(made.scenario, 'a.js', { own }).scenario;

@@ -20,8 +20,8 @@ async function decide(definition: Definition): Promise<string> {
 test.for([
   ['GET /a', '25000', 'passed'],
   ['POST /a', '12000', 'passed'],
-  ['GET /updates/poll', 'never', 'requests-end'],
-  ['POST /a', 'never', 'requests-end'],
+  ['GET /updates/poll', 'never', 'no-hung-requests'],
+  ['POST /a', 'never', 'no-hung-requests'],
 ] as const)('%s with a response after %s ms: %s', async ([request, RESPONSE_MS, expected]) => {
   const services = { api: program('slow', { RESPONSE_MS }) };
   // The second request is outstanding when the liveness bound ends.
@@ -31,7 +31,7 @@ test.for([
 
 describe.for([
   ['40000', 'passed'],
-  ['never', 'services-return'],
+  ['never', 'service-recovers'],
 ] as const)('a port that opens %s ms after a restart', ([START_MS, expected]) => {
   const api = program('slow', { START_MS });
   const options = { client: sendAll('GET /a'), faults: [KILL] };

@@ -137,7 +137,7 @@ describe('sim.when()', () => {
     ['reset-connections', 'resetConnections', ['api']],
     ['slow-responses', 'slowResponses', ['100ms', '1s']],
     ['jitter', 'jitter', ['10ms', '1s']],
-    ['failing-names', 'dnsFailure', ['client1', '1s']],
+    ['dns-failure', 'dnsFailure', ['client1', '1s']],
     ['error-responses', 'errorResponses', ['pay', '1s', { status: 429 }]],
     ['move-slot', 'moveSlot', ['cache', { key: 'b' }]],
   ])('injects %s', async (kind, method, args) => {

@@ -55,7 +55,7 @@ test('reset-connections aborts a pending response, and new connections work', as
 
 test('DNS lookups fail with EAI_AGAIN during a DNS failure', async () => {
   const { heard: outcomes, effect } = await runWithFault({
-    kind: 'failing-names',
+    kind: 'dns-failure',
     target: 'client1',
   });
   expect(new Set(outcomes)).toEqual(new Set(['answered', 'EAI_AGAIN']));

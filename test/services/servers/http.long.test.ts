@@ -62,12 +62,12 @@ test('a 503 has no side effect, but a retry after a lost response duplicates the
   const refusing = await sells({ errorRate: 0.5 });
   expect(refusing.payments.requests.length).toBeGreaterThan(5);
   expect(Object.values(countCharges(refusing.payments))).toEqual([1, 1, 1, 1, 1]);
-  const losing = await sells({ lostAnswerRate: 0.5 });
+  const losing = await sells({ lostResponseRate: 0.5 });
   expect(Math.max(...Object.values(countCharges(losing.payments)))).toBeGreaterThan(1);
 });
 
 test('the seed determines which requests fail', async () => {
-  const options = { errorRate: 0.3, lostAnswerRate: 0.3 };
+  const options = { errorRate: 0.3, lostResponseRate: 0.3 };
   const [first, again, other] = [
     await sells(options),
     await sells(options),

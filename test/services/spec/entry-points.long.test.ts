@@ -276,7 +276,7 @@ describe('simulate()', () => {
   test('notes the settings that had no effect', () => {
     const faults = [{ ...kill, kind: 'isolate', target: 'n1' } as const];
     const { notes } = simulate({ nodes, network: { reorderBy: '1ms' }, faults });
-    expect(notes.map(({ kind }) => kind)).toEqual(['ignored-setting', 'faults-bite']);
+    expect(notes.map(({ kind }) => kind)).toEqual(['ignored-setting', 'faults-took-effect']);
   });
 });
 

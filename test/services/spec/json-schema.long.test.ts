@@ -87,7 +87,7 @@ describe('the published JSON Schema', () => {
     services: {
       api: { entry: './server.js', replicas: 2, env: { PORT: 3000 } },
       cache: 'redis',
-      payments: { http: { 'POST /v1/charges': { status: 201 }, lostAnswerRate: 0.1 } },
+      payments: { http: { 'POST /v1/charges': { status: 201 }, lostResponseRate: 0.1 } },
     },
     clients: { entry: './buyer.js', count: 2 },
   };

@@ -2,7 +2,6 @@ import { readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
 
 import { createScenarioJsonSchema } from '../../../src/services/spec/json-schema.ts';
-import { ALL_ALIASES } from '../../../src/util/aliases.ts';
 
 const page = readFileSync(
   new URL('../../../docs/reference/scenario-file.md', import.meta.url),
@@ -26,8 +25,7 @@ function listKeys(schema: unknown): string[] {
 
 it('the scenario reference has every key of the schema', () => {
   const documented = new Set((page.match(/`[^`\n]+`/g) ?? []).join().match(/[\w-]+/g));
-  const oldNames = Object.values(ALL_ALIASES);
-  const keys = listKeys(createScenarioJsonSchema()).filter((key) => !oldNames.includes(key));
+  const keys = listKeys(createScenarioJsonSchema());
   expect(keys).toContain('slowShare');
   expect([...new Set(keys)].filter((key) => !documented.has(key))).toEqual([]);
 });

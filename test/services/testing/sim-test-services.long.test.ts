@@ -47,7 +47,7 @@ it('checks services even if the test has no rules', async () => {
     await sim.run('2s');
   };
   expect(await runShopTest('asks-again.mjs', {}, short)).toBeNull();
-  expect(await runShopTest('asks-again.mjs', { lostAnswerRate: 0.8 }, short)).toEqual(
+  expect(await runShopTest('asks-again.mjs', { lostResponseRate: 0.8 }, short)).toEqual(
     matchMessage('payments', 'POST /charges "/"', 'client1'),
   );
   const killed = async (sim: SimWorld): Promise<void> => {

@@ -51,7 +51,6 @@ import { toModelVerdict } from './convert-verdict.ts';
 import { applyImplications, isUndecided, listWeakerLevels } from './implications.ts';
 import { describeMissingInput, markUncheckedInput } from './missing-input.ts';
 import { DEFAULT_MEMORY_BUDGET, type MemoryBudget } from '../../work-budgets.ts';
-import { toStoredCasFail } from '../../../util/index.ts';
 import { MemoryVerdicts } from './memory-verdicts.ts';
 import type { ModelVerdict } from './model-verdict.ts';
 import { checkSequential } from './sequential-verdict.ts';
@@ -75,7 +74,7 @@ export interface CheckAllOptions {
    */
   readonly initial?: unknown;
   readonly nilRead?: 'value' | 'unknown';
-  readonly casFail?: 'no-effect' | 'compare-failed' | 'compare-if-reported' | 'compare-if-said';
+  readonly casFail?: 'no-effect' | 'compare-failed' | 'compare-if-reported';
   /**
    * Whether values are `[key, value]` pairs of independent objects. By default this is detected
    * from the values.
@@ -183,7 +182,7 @@ export function checkLattice(
   const read = (reading?.history ?? history).withDialect({
     ...('initial' in options ? { initial: options.initial } : {}),
     ...(options.nilRead === undefined ? {} : { nilRead: options.nilRead }),
-    ...(options.casFail === undefined ? {} : { casFail: toStoredCasFail(options.casFail) }),
+    ...(options.casFail === undefined ? {} : { casFail: options.casFail }),
   });
   const requested = CONSISTENCIES.filter((name) => only?.includes(name) ?? true);
   const transactional =

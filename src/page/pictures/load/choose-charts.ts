@@ -1,4 +1,3 @@
-import { displayName } from '../../../util/index.ts';
 import type { TimeBins } from '../../../report/text/series-peaks.ts';
 import { hasUnequalKeys, type Chart } from './charts.ts';
 import { findPeak } from './draw-chart.ts';
@@ -69,7 +68,7 @@ function rankCharts({ runs, topics }: PictureInput): Set<ChartName> {
     ...(comparesKeys(runs) ? (['keys'] as const) : []),
     ...findCharts(topics),
     ...(topics.length > 0 ? (['hits'] as const) : []),
-    ...findCharts(required.map(({ name }) => displayName(name))),
+    ...findCharts(required.map(({ name }) => name)),
     ...(['requests', 'load', 'hits', 'latency'] as const),
   ]);
 }

@@ -1,7 +1,7 @@
 // The rows of a transaction's sequence diagram.
 
 import { Kind } from '../../../sim/index.ts';
-import { displayName, getOrCreate } from '../../../util/index.ts';
+import { getOrCreate } from '../../../util/index.ts';
 import { formatDuration } from '../../../report/text/format.ts';
 import type { OpenRun } from '../../app/open-run.ts';
 import { readBalances } from '../../model/balances.ts';
@@ -242,7 +242,7 @@ function listDisturbances(
     steps.push(
       createStep('violation', model.lastRowOfEvent[head.violationRow]!, {
         label: t('{property} is violated', {
-          property: translate(displayName(violated.checked ?? violated.name)),
+          property: translate(violated.checked ?? violated.name),
         }),
       }),
     );

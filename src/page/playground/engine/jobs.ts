@@ -17,19 +17,12 @@ import {
   shrinkFoundFailure,
   withExplicitFaults,
   withoutSuiteTag,
+  keepClientsIdle,
   writeScenario,
   type ScenarioDocument,
 } from '../../../search/index.ts';
 import { RandomStream } from '../../../sim/index.ts';
-import {
-  displayName,
-  fact,
-  factText,
-  omit,
-  phrase,
-  ScenarioError,
-  type Fact,
-} from '../../../util/index.ts';
+import { fact, factText, omit, phrase, ScenarioError, type Fact } from '../../../util/index.ts';
 import { collectRun } from '../../../report/html/collect-run.ts';
 import { MAX_PLAYGROUND_EVENTS as MAX_EVENTS } from '../../../report/html/playground-document.ts';
 import { RunProbe } from '../../../report/html/run-probe.ts';
@@ -139,7 +132,7 @@ export const JOBS = {
       if (found !== null) {
         report(fact`Run ${runs} failed. Shrinking it…`);
         const shrunk = shrinkFoundFailure(found, MAX_SHRINK_MS);
-        const document = markFound(shrunk, findBrokenAssumption(found, shrunk));
+        const document = keepClientsIdle(markFound(shrunk, findBrokenAssumption(found, shrunk)));
         const count = document.faults?.length ?? 0;
         const summary =
           document.nemesis === undefined
@@ -200,11 +193,10 @@ function listValidSettings(document: ScenarioDocument, { servers }: Scenario): S
 
 function listStatements({ subject }: Scenario): Record<string, string> {
   const own = subject.invariants.map(({ name, statement }) => [name, statement] as const);
-  return Object.fromEntries(
-    [...Object.entries({ ...BUILT_IN_DESCRIPTIONS, ...LEVEL_STATEMENTS }), ...own].map(
-      ([name, text]) => [displayName(name), text],
-    ),
-  );
+  return Object.fromEntries([
+    ...Object.entries({ ...BUILT_IN_DESCRIPTIONS, ...LEVEL_STATEMENTS }),
+    ...own,
+  ]);
 }
 
 function listRequests({ subject, config, script, workload }: Scenario): OperationRequest[] {

@@ -1,4 +1,3 @@
-import { displayName } from '../../../util/index.ts';
 import type { MetricData } from '../../../report/html/report-data.ts';
 import { createValueList, type ValueList } from '../../../report/html/value-list.ts';
 import { OpenRun } from '../../app/open-run.ts';
@@ -40,5 +39,5 @@ export function isOriginal({ source, run }: OpenScenario): boolean {
 }
 
 export function findMetric({ run }: OpenScenario, name: string): MetricData | undefined {
-  return run.model.data.head.figures?.find((metric) => displayName(metric.name) === name);
+  return run.model.data.head.figures?.find((metric) => metric.name === name);
 }

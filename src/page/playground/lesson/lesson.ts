@@ -2,7 +2,6 @@
 // conclusion. A claim's written captions and reason apply only to its unedited runs. Needs no DOM.
 
 import type { Claim } from '../../../search/index.ts';
-import { displayName } from '../../../util/index.ts';
 import { listPictures } from '../../pictures/list-pictures.ts';
 import type { LivePicture } from '../../pictures/live-picture.ts';
 import { getLanguage, t, translate } from '../../texts/translate.ts';
@@ -108,7 +107,7 @@ function listTopics(scenarios: readonly OpenScenario[], claim: Claim | undefined
   const required = scenarios
     .flatMap(({ run }) => run.model.data.head.figures ?? [])
     .filter(({ isRequired }) => isRequired);
-  return [...new Set(required.map(({ name }) => displayName(name)))].slice(0, MAX_REQUIRED_METRICS);
+  return [...new Set(required.map(({ name }) => name))].slice(0, MAX_REQUIRED_METRICS);
 }
 
 function createPictures(

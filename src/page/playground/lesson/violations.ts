@@ -1,5 +1,4 @@
 import { CONSISTENCIES } from '../../../checker/index.ts';
-import { displayName } from '../../../util/index.ts';
 import type { PropertyData } from '../../../report/html/report-data.ts';
 import type { RunModel } from '../../model/run-model.ts';
 import { hasHappened } from '../../model/cursor.ts';
@@ -39,7 +38,7 @@ export function listViolations(
           ? operations.find(({ staleUs = 0 }) => staleUs > 0)
           : undefined;
       const sinceUs = Math.min(timeUs, stale?.completeUs ?? Infinity);
-      return { name: displayName(property.name), property, timeUs, row, sinceUs };
+      return { name: property.name, property, timeUs, row, sinceUs };
     })
     .filter(({ sinceUs, timeUs, row }) =>
       hasHappened({ timeUs: untilUs, row: untilRow }, sinceUs, sinceUs < timeUs ? -1 : row),
@@ -60,7 +59,7 @@ function findRow(model: RunModel, property: PropertyData): number {
 export function listPassed({ data }: RunModel): string[] {
   return data.head.properties
     .filter(({ verdict, notJudged }) => verdict === 'holds' && notJudged === undefined)
-    .map(({ name }) => displayName(name));
+    .map(({ name }) => name);
 }
 
 export function putTopicsFirst(

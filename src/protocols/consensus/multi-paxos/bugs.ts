@@ -10,7 +10,6 @@ import { Ballots } from './ballots.ts';
 import { KeyValueServer } from './key-value-server.ts';
 import { Learner } from './learner.ts';
 import type { Value } from './value.ts';
-import { PROPERTY_ALIASES } from '../../../util/index.ts';
 
 /** The classes that a run instantiates. A planted bug replaces some of them with subclasses. */
 export interface PaxosClasses {
@@ -329,7 +328,7 @@ export const bugs: readonly PlantedBug<PaxosClasses>[] = [
     id: 'talks-before-disk',
     mutation: 'An acceptor sends promises and acceptances before they are synced to disk.',
     source: 'Lamport 2001, §2.5',
-    caughtBy: [PROPERTY_ALIASES['persist-before-send']],
+    caughtBy: ['persist-before-send'],
     needs: [],
     rarity: 'easy',
     classes: { server: SendsBeforeSync },

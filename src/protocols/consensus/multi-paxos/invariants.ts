@@ -1,6 +1,5 @@
 import { responseInvariants } from '../key-value/index.ts';
 import type { InvariantDefinition } from '../../kit/protocol.ts';
-import { PROPERTY_ALIASES } from '../../../util/index.ts';
 
 /**
  * Invariants that `ghost/monitor.ts` checks after every event, even if no client could observe a
@@ -39,7 +38,7 @@ export const invariants: readonly InvariantDefinition[] = [
     source: 'Lamport 2001, §2.5',
   },
   {
-    name: PROPERTY_ALIASES['persist-before-send'],
+    name: 'persist-before-send',
     statement: 'An acceptor syncs each promise and acceptance to disk before sending it.',
     source: 'Lamport 2001, §2.5',
   },

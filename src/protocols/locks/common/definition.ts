@@ -63,8 +63,8 @@ export function measureLocks({ checker }: LockMonitor): MetricValues<typeof LOCK
   return { ...checker.usage.measure(), 'overrun-max': checker.metrics.overrunUs };
 }
 
-export function listSkipped(config: { readonly judgeBelief: boolean }): readonly SkippedCheck[] {
-  if (config.judgeBelief) return [];
+export function listSkipped(config: { readonly checkBelief: boolean }): readonly SkippedCheck[] {
+  if (config.checkBelief) return [];
   const properties = ['mutual-exclusion-belief', 'belief-within-grant'];
   return properties.map((property) => ({ property, reason: 'checkBelief is false' }));
 }

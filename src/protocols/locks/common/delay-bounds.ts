@@ -10,12 +10,12 @@ const HELD_MESSAGES = selectFaults(['holds-messages', 'hits-clients']);
 
 interface LockConfig extends Pick<WorkerConfig, 'resourceTimeoutUs' | 'holdUs'> {
   readonly resourceChecks: boolean;
-  readonly judgeBelief: boolean;
+  readonly checkBelief: boolean;
 }
 
 /** Only fencing protects the resource from a paused holder, and nothing protects its belief. */
-export function reliesOnLeases({ resourceChecks, judgeBelief }: LockConfig): boolean {
-  return !resourceChecks || judgeBelief;
+export function reliesOnLeases({ resourceChecks, checkBelief }: LockConfig): boolean {
+  return !resourceChecks || checkBelief;
 }
 
 /**

@@ -8,7 +8,7 @@ import type { LockChecker } from './lock-checker.ts';
 const LATE_WRITE: HarmfulTiming = {
   description: "a pause between the holder's check of its lock and its write",
   settings: ['config.checkBelief=false', 'config.check=none'],
-  config: { judgeBelief: false, check: 'none' },
+  config: { checkBelief: false, check: 'none' },
 };
 
 export function findUntriedTiming({

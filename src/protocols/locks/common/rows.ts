@@ -30,7 +30,7 @@ export const checkRows = {
     computedDefault('true if fence is set', ({ config }) => config['fence'] !== 'none'),
     'Whether the resource rejects a fencing token that is lower than one it has seen.',
   ),
-  judgeBelief: flag(
+  checkBelief: flag(
     true,
     'Whether it is a violation when two clients believe that they hold the lock, which is unavoidable under pauses.',
   ),

@@ -63,7 +63,7 @@ export interface WorkerConfig extends ConfigOf<typeof workerRows> {
    * Interval in µs at which a holder checks whether it must stop. Defaults to
    * {@link DEFAULT_POLL_US}.
    */
-  readonly lookEveryUs?: number | null;
+  readonly lossCheckIntervalUs?: number | null;
 }
 
 /**
@@ -228,7 +228,7 @@ export class LockWorker<Lock extends HeldLock> {
   *#holdUntil(
     mustStop: () => boolean,
     durationUs = this.#holdUs(),
-    pollUs = this.#config.lookEveryUs ?? DEFAULT_POLL_US,
+    pollUs = this.#config.lossCheckIntervalUs ?? DEFAULT_POLL_US,
   ): Task {
     let leftUs = durationUs;
     while (leftUs > pollUs) {

@@ -2,7 +2,6 @@ import type { BugSetup, PlantedBug } from '../../kit/protocol.ts';
 import { LeaseLock } from './lock.ts';
 import { EtcdServer } from './server.ts';
 import type { Compare } from './store.ts';
-import { PROPERTY_ALIASES } from '../../../util/index.ts';
 
 /** The classes that planted bugs may replace. */
 export interface EtcdClasses {
@@ -84,7 +83,7 @@ const slowHolder: BugSetup = {
     heartbeat: '40ms',
     lockDelay: '4500ms',
     hold: ['1s', '2s'],
-    judgeBelief: true,
+    checkBelief: true,
   },
   faults: [{ id: 'slow', at: '0s', kind: 'clock-drift', target: 'c1', ppm: -800_000 }],
   breaks: ['belief-within-grant', 'grant-has-key'],
@@ -125,7 +124,7 @@ export const bugs: readonly PlantedBug<EtcdClasses>[] = [
     id: 'keepalive-outlives-worker',
     mutation: 'does not retry a failed release and keeps renewing the lease',
     source: 'etcd-io/etcd#17470',
-    caughtBy: ['token-monotone', 'liveness', PROPERTY_ALIASES['expectations-met']],
+    caughtBy: ['token-monotone', 'liveness', 'expectations-met'],
     needs: ['a lost request'],
     rarity: 'easy',
     classes: { lock: KeepAliveOutlivesWorker },
@@ -134,7 +133,7 @@ export const bugs: readonly PlantedBug<EtcdClasses>[] = [
     id: 'prefix-collision',
     mutation: 'treats every key with the prefix x as a contender for x, including those for xy',
     source: 'etcd-io/etcd, clientv3/concurrency, NewMutex adds "/"',
-    caughtBy: ['mutual-exclusion-grant', 'liveness', PROPERTY_ALIASES['expectations-met']],
+    caughtBy: ['mutual-exclusion-grant', 'liveness', 'expectations-met'],
     needs: ['two locks where one name is a prefix of the other'],
     rarity: 'easy',
     classes: { lock: PrefixCollision },

@@ -38,7 +38,7 @@ export class EtcdMonitor {
 
   constructor({ servers, config, nameOf, report, nowUs }: MonitorContext<EtcdConfig>) {
     const members = servers.slice(0, -1);
-    this.checker = new LockChecker(nowUs, nameOf, report, config.judgeBelief, ({ id }) =>
+    this.checker = new LockChecker(nowUs, nameOf, report, config.checkBelief, ({ id }) =>
       this.#getGrantEndUs(id),
     );
     this.handovers = new Handovers(config.lockDelayUs, nameOf, report);

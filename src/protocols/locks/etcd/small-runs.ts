@@ -24,7 +24,7 @@ export const smallRuns: readonly SmallRun[] = [
   {
     name: 'a fenced holder that is paused beyond its lease',
     topology: { servers: 2, clients: 2 },
-    config: { ...ONE_SERVER, hold: '20ms', fence: 'revision', judgeBelief: false, check: 'none' },
+    config: { ...ONE_SERVER, hold: '20ms', fence: 'revision', checkBelief: false, check: 'none' },
     duration: '2s',
     script: contendAt('20ms', '1200ms'),
     faults: [FIRST_ELECTION, pauseHolder('1700ms')],
@@ -44,7 +44,7 @@ export const smallRunVariants: CampaignHints['variants'] = [
   [
     {},
     { fence: 'revision' },
-    { fence: 'revision', leaseCounted: 'as-clientv3', judgeBelief: false },
+    { fence: 'revision', leaseCounted: 'as-clientv3', checkBelief: false },
   ],
   [{}, { lockDelay: '100ms' }],
   [{}, { acquireTimeout: '1s' }],

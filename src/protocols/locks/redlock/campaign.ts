@@ -18,7 +18,7 @@ const SHORT_LEASE = {
 };
 const LONG_SECTIONS = { hold: ['5ms', '1200ms'] };
 /** Only fencing protects the resource, so holders are paused and clocks jump beyond the leases. */
-const FENCING_ONLY = { ...SHORT_LEASE, judgeBelief: false, serverClock: 'wall', driftPpm: 10_000 };
+const FENCING_ONLY = { ...SHORT_LEASE, checkBelief: false, serverClock: 'wall', driftPpm: 10_000 };
 /** A contender takes a lock as soon as it expires, while its patient holder still awaits a token. */
 const RACING = {
   ...FENCING_ONLY,
@@ -65,7 +65,7 @@ export const campaign: CampaignHints = {
         ...LONG_SECTIONS,
         extend: 'watchdog',
         onLoss: 'abort',
-        lookEvery: '100ms',
+        lossCheckInterval: '100ms',
       },
       { ...DELAYED_RESTART, aof: 'everysec' },
       { ...DELAYED_RESTART, save: '1 1', saveTime: '50ms' },

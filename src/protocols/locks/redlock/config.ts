@@ -65,7 +65,7 @@ export const configTable = {
     ['finish', 'abort'],
     'Whether a holder that loses its lock continues until its next check or aborts immediately.',
   ),
-  lookEvery: period(
+  lossCheckInterval: period(
     computedDefault('none: the holder is notified immediately', () => null),
     'Interval at which a holder checks whether it has lost its lock; until then it believes that it holds it.',
     { example: '2m', needs: 'onLoss: abort' },

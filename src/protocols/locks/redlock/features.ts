@@ -9,9 +9,9 @@ const RENEWAL = 'lock renewed beyond its TTL';
 
 /** Holds locks for long enough to need renewal, and to be saved in the background. */
 export function exerciseFeatures(monitor: RedlockMonitor, run: HealedRun<RedlockConfig>): void {
-  const { lookEveryUs, judgeBelief, failover } = run.config;
+  const { lossCheckIntervalUs, checkBelief, failover } = run.config;
   // A holder that polls for the loss of its lock believes in it for too long, by design.
-  if (monitor.run === null || failover || (lookEveryUs !== null && judgeBelief)) return;
+  if (monitor.run === null || failover || (lossCheckIntervalUs !== null && checkBelief)) return;
   const holders = monitor.renewals === null ? [] : listHolders(run);
   performHolds(run, [
     ...holders.map((client) => planRenewal(monitor, client, run.config.ttlUs)),

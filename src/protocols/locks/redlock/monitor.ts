@@ -134,7 +134,7 @@ export class RedlockMonitor implements RedisObserver {
       nowUs,
       nameOf,
       report,
-      config.judgeBelief,
+      config.checkBelief,
       (grant) => this.#getGrantEndUs(grant),
       { explainTokenOrder: (grant, highest) => this.#explainTokenOrder(grant.id, highest.id) },
     );

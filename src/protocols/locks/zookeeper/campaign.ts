@@ -26,15 +26,15 @@ export const campaign: CampaignHints = {
       // Only fencing protects the resource, so holders are also paused beyond their sessions.
       {
         ...SHORT_SESSION,
-        judgeBelief: false,
+        checkBelief: false,
         check: 'none',
         gap: '20ms',
         resourceTimeout: '200ms',
       },
-      { ...SHORT_SESSION, ...LONG_SECTIONS, judgeBelief: false, onSuspended: 'keep' },
+      { ...SHORT_SESSION, ...LONG_SECTIONS, checkBelief: false, onSuspended: 'keep' },
       {
         ...SHORT_SESSION,
-        judgeBelief: false,
+        checkBelief: false,
         check: 'none',
         sessionTimeout: '600ms',
         hold: ['5ms', '1s'],
@@ -87,7 +87,7 @@ export const campaign: CampaignHints = {
       config: {
         ...SHORT_SESSION,
         hold: ['2s', '3s'],
-        judgeBelief: true,
+        checkBelief: true,
         onSuspended: 'assume-lost',
       },
       kinds: selectFaults(
@@ -102,7 +102,7 @@ export const campaign: CampaignHints = {
       config: {
         ...SHORT_SESSION,
         sessionTimeout: '600ms',
-        judgeBelief: false,
+        checkBelief: false,
         check: 'none',
         hold: ['5ms', '200ms'],
       },

@@ -105,7 +105,7 @@ export class ZookeeperMonitor {
       nowUs,
       nameOf,
       report,
-      config.judgeBelief,
+      config.checkBelief,
       ({ id }) => this.#goneUs.get(id) ?? null,
       this.assumptions,
     );

@@ -35,7 +35,7 @@ export const smallRuns: readonly SmallRun[] = [
       ...ONE_SERVER,
       hold: '20ms',
       fence: 'czxid',
-      judgeBelief: false,
+      checkBelief: false,
       check: 'none',
       onSuspended: 'keep',
     },

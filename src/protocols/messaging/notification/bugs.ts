@@ -6,7 +6,6 @@ import type { ServerClasses } from './node.ts';
 import { Notifier, type Notification } from './notifier.ts';
 import { Receiver } from './receiver.ts';
 import { Source } from './source.ts';
-import { PROPERTY_ALIASES } from '../../../util/index.ts';
 
 class ForgetsRejection extends Source {
   protected override recordRejection(): void {
@@ -141,7 +140,7 @@ export const localTableBugs: readonly PlantedBug<ServerClasses>[] = [
     id: 'acks-before-persist',
     mutation: 'The notifier acknowledges before its row is durable.',
     source: 'classic',
-    caughtBy: [PROPERTY_ALIASES['persist-before-send'], 'converges'],
+    caughtBy: ['persist-before-send', 'converges'],
     needs: ['nothing; a crash exposes it'],
     rarity: 'easy',
     classes: { notifier: AcksBeforePersist },
@@ -235,7 +234,7 @@ export const localTableBugs: readonly PlantedBug<ServerClasses>[] = [
     id: 'acks-before-commit',
     mutation: 'B acknowledges before its commit.',
     source: 'classic',
-    caughtBy: [PROPERTY_ALIASES['persist-before-send'], 'converges'],
+    caughtBy: ['persist-before-send', 'converges'],
     needs: ['nothing; a crash exposes it'],
     rarity: 'easy',
     classes: { receiver: AcksBeforeCommit },
@@ -290,7 +289,7 @@ export const transferBugs: readonly PlantedBug<ServerClasses>[] = [
     id: 'forgets-rejection',
     mutation: 'A does not record a rejected request, so a late copy of it can succeed.',
     source: 'a bug that this implementation had',
-    caughtBy: [PROPERTY_ALIASES['persist-before-send'], 'balances-explained'],
+    caughtBy: ['persist-before-send', 'balances-explained'],
     needs: ['insufficient funds; a late copy exposes it'],
     rarity: 'easy',
     classes: { source: ForgetsRejection },

@@ -1,5 +1,4 @@
 import type { InvariantDefinition } from '../../kit/protocol.ts';
-import { PROPERTY_ALIASES } from '../../../util/index.ts';
 import { balancesExplained } from '../../transactions/common/bank-checks.ts';
 
 /**
@@ -50,7 +49,7 @@ export const invariants: readonly InvariantDefinition[] = [
     source: 'WeChat Pay requires idempotent receivers',
   },
   {
-    name: PROPERTY_ALIASES['persist-before-send'],
+    name: 'persist-before-send',
     statement: 'An acknowledgement is sent only after its data is durable.',
     source: 'Gray 1978, §5.8.3.3',
   },

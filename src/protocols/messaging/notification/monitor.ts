@@ -20,7 +20,6 @@ import { type Fact, type NotificationMessage, nameOf } from './messages.ts';
 import type { NotificationObserver } from './observer.ts';
 import { assignRoles } from './roles.ts';
 import type { ReceiverRecord, SourceRecord, TableRecord } from './records.ts';
-import { METRIC_ALIASES, PROPERTY_ALIASES } from '../../../util/index.ts';
 
 export const METRICS = {
   messages: MESSAGES,
@@ -36,7 +35,7 @@ export const METRICS = {
     description: "longest time from A's commit until B applied it",
   },
   alarms: { unit: 'count', description: 'alerts raised for an operator' },
-  [METRIC_ALIASES['never-notified']]: {
+  'never-notified': {
     unit: 'count',
     description: 'changes that the receiver is missing at the end, without an alert',
   },
@@ -212,16 +211,12 @@ export class NotificationMonitor implements NotificationObserver {
       this.#requireDurable(
         this.#table.isDurable('pending', nameOf(message)),
         message,
-        PROPERTY_ALIASES['persist-before-send'],
+        'persist-before-send',
       );
     else if (type === 'PublishAck') this.#inMemory.set(nameOf(message), 'held');
     else if (type === 'CallAck') {
       this.#callChecker.acked(message);
-      this.#requireDurable(
-        this.#hasApplied(from, message),
-        message,
-        PROPERTY_ALIASES['persist-before-send'],
-      );
+      this.#requireDurable(this.#hasApplied(from, message), message, 'persist-before-send');
     } else if (type === 'Call') this.#callChecker.called(from, message, this.#nowUs());
     else if (type === 'Settled' && !message.written) this.#rejectedResults += 1;
   }
@@ -262,7 +257,7 @@ export class NotificationMonitor implements NotificationObserver {
   rejected(request: string): void {
     if (!this.#source.isDurable('rejected', request))
       this.#violated(
-        PROPERTY_ALIASES['persist-before-send'],
+        'persist-before-send',
         aboutTransaction(
           request,
           say`A reported ${request} as failed before it had made the rejection durable.`,
@@ -295,7 +290,7 @@ export class NotificationMonitor implements NotificationObserver {
       'results-refused': this.#rejectedResults,
       'window-max': this.#window.measure(this.#nowUs()).maxUs,
       alarms: this.#alarms,
-      [METRIC_ALIASES['never-notified']]: this.unfinished().length,
+      'never-notified': this.unfinished().length,
       audits: this.#audits,
       'torn-audits': this.#torn,
     };

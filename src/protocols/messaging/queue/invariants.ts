@@ -1,5 +1,4 @@
 import type { InvariantDefinition } from '../../kit/protocol.ts';
-import { PROPERTY_ALIASES } from '../../../util/index.ts';
 import { balancesExplained } from '../../transactions/common/bank-checks.ts';
 
 /**
@@ -66,7 +65,7 @@ export const invariants: readonly InvariantDefinition[] = [
     source: 'bank transfer invariant',
   },
   {
-    name: PROPERTY_ALIASES['persist-before-send'],
+    name: 'persist-before-send',
     statement: 'Commits, responses and acknowledgements are sent only after their data is durable.',
     source: 'Gray 1978, §5.8.3.3',
   },

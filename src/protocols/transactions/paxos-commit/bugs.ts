@@ -5,7 +5,6 @@ import type { BallotRace } from './ballot-race.ts';
 import { Member } from './member.ts';
 import type { Votes } from './messages.ts';
 import type { ServerClasses } from './node.ts';
-import { PROPERTY_ALIASES } from '../../../util/index.ts';
 
 class FreeChoice extends Member {
   protected override choose(race: BallotRace): Votes {
@@ -61,7 +60,7 @@ export const bugs: readonly PlantedBug<ServerClasses>[] = [
     id: 'minority-chooses',
     mutation: 'One acceptor is enough to decide.',
     source: 'Gray & Lamport 2006, §3',
-    caughtBy: [PROPERTY_ALIASES['chosen-before-announced']],
+    caughtBy: ['chosen-before-announced'],
     needs: ['faults: 1 or more'],
     rarity: 'easy',
     classes: { member: MinorityChooses },
@@ -70,7 +69,7 @@ export const bugs: readonly PlantedBug<ServerClasses>[] = [
     id: 'aborts-alone',
     mutation: 'The leader aborts without running a ballot when votes are missing.',
     source: 'Gray & Lamport 2006, §4.2',
-    caughtBy: [PROPERTY_ALIASES['chosen-before-announced'], 'stability'],
+    caughtBy: ['chosen-before-announced', 'stability'],
     needs: ['a slow or crashed resource manager'],
     rarity: 'easy',
     classes: { member: AbortsAlone },
@@ -79,7 +78,7 @@ export const bugs: readonly PlantedBug<ServerClasses>[] = [
     id: 'promise-not-forced',
     mutation: 'An acceptor sends its promise before it is synced to disk.',
     source: 'Gray & Lamport 2006, §3; Lamport 1998',
-    caughtBy: [PROPERTY_ALIASES['persist-before-send']],
+    caughtBy: ['persist-before-send'],
     needs: ['a ballot after the first; a power loss exposes it'],
     rarity: 'easy',
     classes: { member: PromiseNotForced },
@@ -91,8 +90,8 @@ export const bugs: readonly PlantedBug<ServerClasses>[] = [
     caughtBy: [
       'stability',
       'agreement',
-      PROPERTY_ALIASES['chosen-before-announced'],
-      PROPERTY_ALIASES['persist-before-send'],
+      'chosen-before-announced',
+      'persist-before-send',
       'termination',
     ],
     needs: ['two concurrent leaders'],

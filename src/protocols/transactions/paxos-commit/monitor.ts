@@ -1,6 +1,6 @@
 import { aboutTransaction } from '../../kit/violation-subject.ts';
 import type { Message, NodeId } from '../../../sim/index.ts';
-import { addUnique, PROPERTY_ALIASES } from '../../../util/index.ts';
+import { addUnique } from '../../../util/index.ts';
 import { fact, phrase } from '../../../checker/index.ts';
 import {
   ballotKey,
@@ -76,7 +76,7 @@ export class PaxosMonitor extends CommitMonitor {
   #mustBeChosen(node: NodeId, { gid, decision }: Ghost, outcome: Outcome): void {
     if (decision === outcome) return;
     this.reporter.violated(
-      PROPERTY_ALIASES['chosen-before-announced'],
+      'chosen-before-announced',
       [node],
       aboutTransaction(
         gid,

@@ -1,5 +1,4 @@
 import type { InvariantDefinition } from '../../kit/protocol.ts';
-import { PROPERTY_ALIASES } from '../../../util/index.ts';
 
 const SOURCE = 'Peng & Dabek 2010, Large-scale Incremental Processing (Percolator)';
 
@@ -41,7 +40,7 @@ export const invariants: readonly InvariantDefinition[] = [
     source: `${SOURCE}, §2.2: cleanup`,
   },
   {
-    name: PROPERTY_ALIASES['persist-before-send'],
+    name: 'persist-before-send',
     statement: 'A store reports a lock, commit or rollback only after it is synced to disk.',
     source: 'Gray 1978, §5.8.3.3',
   },

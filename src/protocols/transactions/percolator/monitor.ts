@@ -1,7 +1,7 @@
 import { aboutTransaction } from '../../kit/violation-subject.ts';
 import type { NodeId } from '../../../sim/index.ts';
 import { fact, phrase, type Fact } from '../../../checker/index.ts';
-import { getOrCreate, PROPERTY_ALIASES } from '../../../util/index.ts';
+import { getOrCreate } from '../../../util/index.ts';
 import { AuditChecker } from '../common/audit-checker.ts';
 import { type Change, initialAmount, type Kind, kindOf } from '../common/bank.ts';
 import { AUDITS, FORCED_WRITES, TORN_AUDITS } from '../../kit/shared-metrics.ts';
@@ -290,7 +290,7 @@ export class PercolatorMonitor implements PercolatorObserver {
     if (this.#isDurable(from, kind, row, startTs)) return;
     const lockName = `${row}@${startTs}`;
     this.#reporter.violated(
-      PROPERTY_ALIASES['persist-before-send'],
+      'persist-before-send',
       [from],
       aboutTransaction(
         String(startTs),

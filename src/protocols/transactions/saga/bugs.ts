@@ -6,7 +6,6 @@ import type { ServerClasses } from './node.ts';
 import type { Step } from './records.ts';
 import { SagaService } from './service.ts';
 import { StepStore } from './step-store.ts';
-import { PROPERTY_ALIASES } from '../../../util/index.ts';
 import type { SagaConfig } from './config.ts';
 
 /** Plants a bug in the coordinators of both modes. */
@@ -178,7 +177,7 @@ export const bugs: readonly PlantedBug<ServerClasses>[] = [
     id: 'answers-before-disk',
     mutation: 'A service responds before its local transaction is synced to disk.',
     source: 'Gray 1978',
-    caughtBy: [PROPERTY_ALIASES['persist-before-send']],
+    caughtBy: ['persist-before-send'],
     needs: ['nothing; a power loss exposes it'],
     rarity: 'easy',
     classes: { service: RespondsBeforeSync },

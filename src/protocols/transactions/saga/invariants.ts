@@ -1,6 +1,5 @@
 import type { InvariantDefinition } from '../../kit/protocol.ts';
 import { balancesExplained } from '../common/bank-checks.ts';
-import { PROPERTY_ALIASES } from '../../../util/index.ts';
 
 /**
  * Invariants that `monitor.ts` checks after every event. The last two are checked at the end of the
@@ -13,7 +12,7 @@ export const invariants: readonly InvariantDefinition[] = [
     source: 'Garcia-Molina & Salem 1987, §4',
   },
   {
-    name: PROPERTY_ALIASES['persist-before-send'],
+    name: 'persist-before-send',
     statement:
       'Responses and compensations are sent only after the state that they depend on is synced to disk.',
     source: 'Gray 1978, §5.8.3.3',

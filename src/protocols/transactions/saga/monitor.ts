@@ -21,7 +21,6 @@ import {
   type StepState,
 } from './records.ts';
 import type { StepStore } from './step-store.ts';
-import { PROPERTY_ALIASES } from '../../../util/index.ts';
 
 interface StepGhost extends Step {
   /** Net money and goods that the step moves. */
@@ -241,13 +240,7 @@ export class SagaMonitor implements SagaObserver {
       const step = this.#ghosts.get(message.gid)?.steps[message.step];
       if (step !== undefined) step.isSent = true;
     } else if (type === 'Compensate') {
-      this.#checkDurable(
-        from,
-        message,
-        ['failed'],
-        message.gid,
-        PROPERTY_ALIASES['persist-before-send'],
-      );
+      this.#checkDurable(from, message, ['failed'], message.gid, 'persist-before-send');
       this.#checkCompensationOrder(message.gid, message.step);
     } else if (type === 'ActionReply' || type === 'CompensateReply') {
       const key = stepKey(message.gid, message.step);
@@ -258,13 +251,7 @@ export class SagaMonitor implements SagaObserver {
         // Without a fence row, the service has nothing that it could have synced.
         if (step.state === null || step.state === 'acted') return;
       }
-      this.#checkDurable(
-        from,
-        message,
-        requiredRecords(message),
-        key,
-        PROPERTY_ALIASES['persist-before-send'],
-      );
+      this.#checkDurable(from, message, requiredRecords(message), key, 'persist-before-send');
     }
   }
 

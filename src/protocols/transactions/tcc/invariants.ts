@@ -1,7 +1,6 @@
 import { noNeedlessWait } from '../../kit/needless-waits.ts';
 import type { InvariantDefinition } from '../../kit/protocol.ts';
 import { balancesExplained } from '../common/bank-checks.ts';
-import { PROPERTY_ALIASES } from '../../../util/index.ts';
 
 /**
  * Invariants that `monitor.ts` checks after every event. The last three are checked at the end of the
@@ -47,7 +46,7 @@ export const invariants: readonly InvariantDefinition[] = [
     source: 'dtm, Seata',
   },
   {
-    name: PROPERTY_ALIASES['persist-before-send'],
+    name: 'persist-before-send',
     statement: 'Decisions and responses are sent only after they are synced to disk.',
     source: 'Gray 1978, §5.8.3.3',
   },

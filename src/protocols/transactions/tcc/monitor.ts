@@ -1,6 +1,6 @@
 import { aboutTransaction } from '../../kit/violation-subject.ts';
 import type { NodeId } from '../../../sim/index.ts';
-import { PROPERTY_ALIASES, removeItem } from '../../../util/index.ts';
+import { removeItem } from '../../../util/index.ts';
 import { fact, phrase, type Fact } from '../../../checker/index.ts';
 import { AuditChecker } from '../common/audit-checker.ts';
 import { type Kind, type OwnerChanges, type Sums, sumChanges } from '../common/bank.ts';
@@ -222,7 +222,7 @@ export class TccMonitor implements TccObserver {
     const missing = findUnsyncedRecord(message, this.logs.get(from)!);
     if (missing !== null)
       this.#reporter.violated(
-        type === 'Try' ? 'registered-first' : PROPERTY_ALIASES['persist-before-send'],
+        type === 'Try' ? 'registered-first' : 'persist-before-send',
         [from],
         aboutTransaction(
           (message as Try).gid,

@@ -4,7 +4,6 @@ import { ThreePhaseCoordinator } from './coordinator.ts';
 import type { ServerClasses } from './node.ts';
 import { ThreePhaseParticipant } from './participant.ts';
 import type { Poll, ParticipantState, Verdict } from './termination.ts';
-import { PROPERTY_ALIASES } from '../../../util/index.ts';
 
 class SkipsPreCommit extends ThreePhaseCoordinator {
   protected override allVoted(transaction: Transaction): void {
@@ -131,7 +130,7 @@ export const bugs: readonly PlantedBug<ServerClasses>[] = [
     id: 'pre-commit-not-forced',
     mutation: 'A participant acknowledges the pre-commit before it is synced to disk.',
     source: 'Skeen 1981',
-    caughtBy: [PROPERTY_ALIASES['persist-before-send']],
+    caughtBy: ['persist-before-send'],
     needs: ['nothing; a crash exposes it'],
     rarity: 'easy',
     classes: { participant: PreCommitNotForced },

@@ -1,5 +1,4 @@
 import type { InvariantDefinition } from '../../kit/protocol.ts';
-import { PROPERTY_ALIASES } from '../../../util/index.ts';
 
 /**
  * Invariants that `monitor.ts` checks after every event. `termination` is checked at the end of the
@@ -29,7 +28,7 @@ export const invariants: readonly InvariantDefinition[] = [
     source: 'AC4; Bernstein, Hadzilacos & Goodman 1987, §7.3',
   },
   {
-    name: PROPERTY_ALIASES['persist-before-send'],
+    name: 'persist-before-send',
     statement: 'Votes, decisions and acknowledgements are sent only after they are synced to disk.',
     source: 'Gray 1978, §5.8.3.3; Mohan, Lindsay & Obermarck 1986, §2',
   },

@@ -5,7 +5,6 @@ import type { ViolationReporter } from '../../kit/violations.ts';
 import type { Ghost } from './ghost.ts';
 import { ballotKey } from './records.ts';
 import type { Outcome } from './xa.ts';
-import { PROPERTY_ALIASES } from '../../../util/index.ts';
 
 /** The part of a node's log that these checks need. */
 interface Durable {
@@ -48,7 +47,7 @@ export class MessageInvariants {
 
   #notDurable(from: NodeId, type: string, gid: string, kind: string, record = gid): void {
     this.#reporter.violated(
-      PROPERTY_ALIASES['persist-before-send'],
+      'persist-before-send',
       [from],
       aboutTransaction(
         gid,

@@ -1,4 +1,5 @@
 import { getValueAt, isMapping, type Path } from '../../../util/index.ts';
+import { upgradeScenario, type OwnNames } from '../../../upgrade/index.ts';
 import { findStandardWord, type Synonyms } from './synonyms.ts';
 
 /** A document under revision. Changes copy the affected values, so the original stays intact. */
@@ -56,6 +57,11 @@ export class Draft {
     this.set(to, value);
     this.#moves.push({ from, to });
     return true;
+  }
+
+  /** Replaces old names with today's. */
+  upgrade(own?: OwnNames): void {
+    this.value = upgradeScenario(this.value, own, (from, to) => this.#moves.push({ from, to }));
   }
 
   /** Removes an item from the list at `path`. The later items keep their written places. */

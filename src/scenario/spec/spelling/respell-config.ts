@@ -1,4 +1,4 @@
-import { CONFIG_ALIASES, type Path } from '../../../util/index.ts';
+import type { Path } from '../../../util/index.ts';
 import type { Draft } from './draft.ts';
 import { expandList, respellDuration } from './respell-schema.ts';
 import { findStandardWord, SYNONYMS } from './synonyms.ts';
@@ -24,12 +24,8 @@ export function respellConfig(draft: Draft, { options }: RunSubject): void {
 function respell(draft: Draft, path: Path, schema: ValueSchema): void {
   const { properties, additionalProperties: entry, items, anyOf = [] } = schema;
   for (const alternative of anyOf) respell(draft, path, alternative);
-  if (properties !== undefined) {
-    const aliases = Object.entries(CONFIG_ALIASES).filter(([, stored]) => stored in properties);
-    const known = [...Object.keys(properties), ...aliases.map(([current]) => current)];
-    draft.respellKeys(path, known, SYNONYMS.config);
-  } else if (typeof entry === 'object' && entry.properties !== undefined)
-    expandList(draft, path, {});
+  if (properties !== undefined) draft.respellKeys(path, Object.keys(properties), SYNONYMS.config);
+  else if (typeof entry === 'object' && entry.properties !== undefined) expandList(draft, path, {});
   for (const key of draft.listKeys(path)) {
     const inner =
       properties !== undefined && Object.hasOwn(properties, key) ? properties[key] : entry;

@@ -1,5 +1,5 @@
 import { FAULT_DEFINITIONS } from '../../../sim/index.ts';
-import { FAULT_ALIASES, isMapping, type Path } from '../../../util/index.ts';
+import { isMapping, type Path } from '../../../util/index.ts';
 import type { Problems } from '../problems.ts';
 import { listKeysAt } from '../schema-keys.ts';
 import type { Draft } from './draft.ts';
@@ -13,7 +13,7 @@ import {
   SYNONYMS,
 } from './synonyms.ts';
 
-const KINDS = [...FAULT_DEFINITIONS.map(([kind]) => kind), ...Object.keys(FAULT_ALIASES)];
+const KINDS = FAULT_DEFINITIONS.map(([kind]) => kind);
 
 const LISTS: readonly Path[] = [['faults'], ['faults', 'scheduled']];
 

@@ -1,4 +1,4 @@
-import { displayName, type Path } from '../../../util/index.ts';
+import { type Path } from '../../../util/index.ts';
 import { DECLARABLE_PROPERTIES } from '../../model/property-names.ts';
 import type { Problems } from '../problems.ts';
 import type { Draft } from './draft.ts';
@@ -27,10 +27,9 @@ export function respellProtocolNames(draft: Draft, protocol: RunSubject, problem
     for (const key of ['type', 'types'])
       draft.respellValue([...fault, key], messageTypes, SYNONYMS.messages);
   const properties = [...invariants.map(({ name }) => name), ...DECLARABLE_PROPERTIES];
-  if (draft.has(['properties']))
-    draft.respellKeys(['properties'], withDisplayNames(properties), SYNONYMS.properties);
+  if (draft.has(['properties'])) draft.respellKeys(['properties'], properties, SYNONYMS.properties);
   if (draft.has(['require', 'metrics']))
-    draft.respellKeys(['require', 'metrics'], withDisplayNames(listMetricNames(protocol, [], [])));
+    draft.respellKeys(['require', 'metrics'], listMetricNames(protocol, [], []));
   draft.respellValue(
     ['bug'],
     bugs.map(({ id }) => id),
@@ -56,10 +55,6 @@ export function respellTargets(draft: Draft, known: readonly string[]): void {
 /** A list takes only node names, so `[leader]` has to become `leader`. */
 function isKeyword(word: unknown): boolean {
   return word === 'leader' || word === 'follower' || word === 'holder';
-}
-
-function withDisplayNames(names: readonly string[]): string[] {
-  return [...names, ...names.map(displayName)];
 }
 
 /** Lists the triggers and the required events. */

@@ -22,7 +22,6 @@ export const GATEWAY: ServerDescriptor = {
       'count',
       'concurrent requests allowed; the others get 503; default: unlimited',
     ],
-    atATime: ['count', 'alias of `maxConcurrency`'],
     attempts: ['count', 'maximum attempts for a GET, HEAD or OPTIONS request; default 1'],
     timeoutMs: ['count', 'time to wait for an upstream response; default 10000 ms'],
     port: PORT_OPTION,

@@ -23,7 +23,7 @@ export function gateway({ to, ...options }: GatewayOptions): Server {
       ejection: 'none',
       breaker: 'none',
       perSecond: 0,
-      atATime: 0,
+      maxConcurrency: 0,
       attempts: 1,
       timeoutMs: 10_000,
       port: 80,

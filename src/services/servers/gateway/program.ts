@@ -19,7 +19,7 @@ const SECOND_US = 1_000_000;
 const PAUSE_US = 100_000;
 
 const settings = JSON.parse(process.env['GATEWAY']!) as GatewaySettings;
-const { balancer, ejection, breaker, perSecond, atATime, attempts, timeoutMs } = settings;
+const { balancer, ejection, breaker, perSecond, maxConcurrency, attempts, timeoutMs } = settings;
 const origins = settings.to.map((origin) => new URL(origin));
 const nowUs = (): number => Math.round(performance.now() * 1_000);
 const stream = new RandomStream(String(Math.random()), 'gateway');
@@ -100,8 +100,8 @@ async function serve(request: IncomingMessage, response: ServerResponse): Promis
     sendError(response, 429, `more than ${perSecond} requests in a second`);
     return;
   }
-  if (atATime > 0 && inFlight >= atATime) {
-    sendError(response, 503, `more than ${atATime} requests under way`);
+  if (maxConcurrency > 0 && inFlight >= maxConcurrency) {
+    sendError(response, 503, `more than ${maxConcurrency} requests under way`);
     return;
   }
   const permit = circuitBreaker?.begin();

@@ -25,8 +25,6 @@ export interface GatewayOptions {
    * Maximum number of concurrent upstream requests. Excess requests get 503. Unlimited by default.
    */
   readonly maxConcurrency?: number;
-  /** Alias of `maxConcurrency`. */
-  readonly atATime?: number;
   /**
    * Maximum number of attempts for a GET, HEAD or OPTIONS request, with exponential backoff from
    * 100 ms. Defaults to 1.
@@ -39,7 +37,7 @@ export interface GatewayOptions {
 }
 
 /** The resolved options that are passed to the gateway's process. */
-export type GatewaySettings = Required<Omit<GatewayOptions, 'to' | 'maxConcurrency'>> & {
+export type GatewaySettings = Required<Omit<GatewayOptions, 'to'>> & {
   readonly to: readonly string[];
 };
 

@@ -10,7 +10,6 @@ export const HTTP: ServerDescriptor = {
       'share',
       'fraction of requests that take effect but lose their response; default 0',
     ],
-    lostAnswerRate: ['share', 'alias of `lostResponseRate`'],
     safeToRepeat: ['routes', 'routes whose requests are not side effects, such as POST /search'],
     idempotencyKey: [
       'text',

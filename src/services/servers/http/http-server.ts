@@ -43,8 +43,6 @@ export interface HttpOptions {
    * reset. Defaults to 0.
    */
   readonly lostResponseRate?: number;
-  /** Alias of `lostResponseRate`. */
-  readonly lostAnswerRate?: number;
   /**
    * The routes that have no further effect when a request is repeated, such as
    * `['POST /oauth/token', 'POST /search']`. Their requests are not side effects.
@@ -62,7 +60,7 @@ export interface HttpOptions {
 export interface HttpSettings {
   readonly latencyMs: readonly [least: number, greatest: number];
   readonly errorRate: number;
-  readonly lostAnswerRate: number;
+  readonly lostResponseRate: number;
   readonly safeToRepeat: readonly string[];
   readonly port: number;
 }
@@ -189,14 +187,14 @@ export class HttpServer implements NodeProgram {
       headers,
       body: parseBody(headers['content-type'] ?? '', Buffer.concat(chunks).toString()),
     };
-    const { errorRate, lostAnswerRate, safeToRepeat } = this.#settings;
+    const { errorRate, lostResponseRate, safeToRepeat } = this.#settings;
     const { hasReliableMocks, originUs } = this.#tcp.simulation;
     // A random failure of the set-up would end the whole campaign.
     const scale = hasReliableMocks || originUs === Infinity ? 0 : 1_000_000;
     // Both random values are always sampled, so that changing one rate does not affect the other's
     // outcomes.
     const fails = this.#random.chance(Math.round(errorRate * scale));
-    const isLost = this.#random.chance(Math.round(lostAnswerRate * scale));
+    const isLost = this.#random.chance(Math.round(lostResponseRate * scale));
     const refusal = fault !== undefined ? this.#refuse(fault) : fails ? UNAVAILABLE : null;
     const response = refusal ?? this.#callHandler(request, found?.route ?? null);
     const outcome = refusal !== null ? 'refused' : isLost ? 'answer lost' : 'answered';

@@ -28,14 +28,14 @@ export function http(
   {
     latencyMs = [5, 50],
     errorRate = 0,
-    lostAnswerRate = 0,
+    lostResponseRate = 0,
     safeToRepeat = [],
     idempotencyKey,
     port = 80,
   }: HttpOptions = {},
 ): HttpService {
   const bounds = typeof latencyMs === 'number' ? ([latencyMs, latencyMs] as const) : latencyMs;
-  const settings = { latencyMs: bounds, errorRate, lostAnswerRate, safeToRepeat, port };
+  const settings = { latencyMs: bounds, errorRate, lostResponseRate, safeToRepeat, port };
   const requests: HttpRecord[] = [];
   const listEffects: Mock['listSideEffects'] = () => listSideEffects(requests, idempotencyKey);
   const server: Server = ({ tcp }, env) => {

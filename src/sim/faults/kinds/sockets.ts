@@ -1,7 +1,7 @@
 import { defineFault, RANDOM_SERVER } from '../fault-definition.ts';
 import { requiredKey } from '../fault-keys.ts';
 import { NO_OP, applyToTargets } from '../node-faults.ts';
-import { FAULT_ALIASES, fact } from '../../../util/index.ts';
+import { fact } from '../../../util/index.ts';
 
 /** Connection and DNS faults, for programs that use TCP. */
 export const SOCKETS = {
@@ -27,7 +27,7 @@ export const SOCKETS = {
       },
     },
   }),
-  [FAULT_ALIASES['dns-failure']]: defineFault({
+  'dns-failure': defineFault({
     description: 'DNS lookups from this node fail',
     on: 'sockets',
     keys: { target: requiredKey('target', 'target', 'the nodes whose DNS lookups fail') },
@@ -40,7 +40,7 @@ export const SOCKETS = {
     describePast: ({ target }) => `broke DNS on ${target}`,
     effectUnit: () => ['lookup', 'failed'],
     nemesisEntries: {
-      [FAULT_ALIASES['dns-failure']]: {
+      'dns-failure': {
         description: 'DNS lookups from one server fail',
         draw: () => ({ target: RANDOM_SERVER }),
       },

@@ -77,7 +77,7 @@ require: { outcomes: { w: ok } }
     'is carried out by whichever server is leader (seed %s)',
     (seed) => {
       expect(violatedOf(run('reconfigure: [{ at: 1s, remove: [n2, n3] }]', seed))).toEqual([]);
-      expect(violatedOf(run('preVote: false', seed))).toEqual(['as-told']);
+      expect(violatedOf(run('preVote: false', seed))).toEqual(['expectations-met']);
     },
   );
 

@@ -65,8 +65,8 @@ describe('required events', () => {
       runElection(
         `{ events: [{ message: RequestVoteReply, where: { voteGranted: ${granted} } }] }`,
       );
-    expect(findProperty(run(true), 'as-told').verdict).toBe('holds');
-    expect(findProperty(run(false), 'as-told').verdict).toBe('violated');
+    expect(findProperty(run(true), 'expectations-met').verdict).toBe('holds');
+    expect(findProperty(run(false), 'expectations-met').verdict).toBe('violated');
   });
 
   it('print what did not occur, and each distinct state once', () => {

@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { LockChecker } from '../../../../src/protocols/locks/common/lock-checker.ts';
 
 /** Creates a checker with a manual clock. `found` lists the reported invariants in order. */
-function createChecker(judgeBelief = true) {
+function createChecker(checkBelief = true) {
   const found: string[] = [];
   let nowUs = 0;
   const endsUs = new Map<string, number>();
@@ -15,7 +15,7 @@ function createChecker(judgeBelief = true) {
     () => nowUs,
     (id) => `c${id}`,
     ({ invariant }) => found.push(invariant),
-    judgeBelief,
+    checkBelief,
     ({ id }) => endsUs.get(id) ?? null,
   );
   const grant = (client: number, token: number | null = null, isValid = true): string => {

@@ -1,7 +1,6 @@
 import { expect, it } from 'vitest';
 
 import { etcd } from '../../../../src/protocols/locks/etcd/index.ts';
-import { toCurrentName } from '../../../../src/util/aliases.ts';
 import { BUNDLED, readScenarioText } from '../../../bundled/bundled.ts';
 
 const texts = BUNDLED.filter((name) => name.startsWith('etcd/')).map(readScenarioText);
@@ -11,8 +10,6 @@ it.each(etcd.bugs.map(({ id, caughtBy }) => ({ id, caughtBy })))(
   ({ id, caughtBy }) => {
     const text = texts.find((one) => one.includes(`\nbug: ${id}\n`))!;
     const declared = text.slice(text.indexOf('\nproperties:'));
-    expect(caughtBy.some((name) => declared.includes(`${toCurrentName(name)}: violated`))).toBe(
-      true,
-    );
+    expect(caughtBy.some((name) => declared.includes(`${name}: violated`))).toBe(true);
   },
 );

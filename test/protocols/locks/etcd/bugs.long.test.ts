@@ -6,14 +6,9 @@ import { etcd } from '../../../../src/protocols/locks/etcd/index.ts';
 import { compileScenario } from '../../../../src/scenario/compile/compile.ts';
 import { PROTOCOLS } from '../../../../src/scenario/model/registry.ts';
 import { runScenario } from '../../../../src/scenario/runner/run.ts';
-import { CONFIG_ALIASES, toStoredKeys } from '../../../../src/util/aliases.ts';
 
 const FILE = new URL('../../../../scenarios/etcd/etcd-faults-lock-delay.yaml', import.meta.url);
 const profile = parse(readFileSync(FILE, 'utf8')) as Readonly<Record<string, unknown>>;
-// A bug's setup uses the stored spelling of each key.
-const profileConfig = toStoredKeys(profile['config'] as object, CONFIG_ALIASES, (message) =>
-  expect.fail(message),
-);
 const delayed = etcd.bugs.filter(({ setup }) => setup !== undefined);
 
 /** Runs the fault profile with the setup of bug `id`, and returns the violated properties. */
@@ -21,8 +16,8 @@ function violated(id: string, seed: number, bug: string | undefined): readonly s
   const { config, faults } = etcd.bugs.find((one) => one.id === id)!.setup!;
   const document = {
     ...profile,
-    config: { ...profileConfig, ...config },
-    ...(faults === undefined ? {} : { faults, nemesis: undefined }),
+    config: { ...(profile['config'] as object), ...config },
+    ...(faults === undefined ? {} : { faults }),
     bug,
   };
   const scenario = compileScenario(JSON.stringify(document), `${id}.yaml`, PROTOCOLS);

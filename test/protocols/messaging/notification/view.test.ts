@@ -87,6 +87,6 @@ describe('the view of two notifiers with a shared database', () => {
     expect(new Set(tellers.map(({ label }) => label))).toEqual(new Set(['', 'y v1 #1']));
     expect(new Set(tellers.map(({ role }) => role))).toEqual(new Set(['notifier', 'notifying']));
     expect(getMetric(result, 'calls')).toBe(2);
-    expect(getMetric(result, 'never-told')).toBe(1);
+    expect(getMetric(result, 'never-notified')).toBe(1);
   });
 });

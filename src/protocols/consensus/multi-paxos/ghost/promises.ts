@@ -7,7 +7,6 @@ import type { PaxosRecord } from '../acceptor.ts';
 import type { PaxosMessage } from '../messages.ts';
 import type { PaxosView } from '../observer.ts';
 import type { Proposal } from '../value.ts';
-import { PROPERTY_ALIASES } from '../../../../util/index.ts';
 
 /**
  * Checks that acceptors persist their promises and acceptances before sending them, and honor them.
@@ -72,7 +71,7 @@ export class Promises {
     if (this.logOf(id).isDurable(ballot, slot ?? kind)) return;
     const what = slot === null ? '' : fact`slot ${slot} in `;
     this.#reporter.violated(
-      PROPERTY_ALIASES['persist-before-send'],
+      'persist-before-send',
       [id],
       aboutElection(
         ballot,

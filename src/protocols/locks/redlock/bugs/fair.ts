@@ -3,7 +3,6 @@ import { FairLock } from '../client/fair-lock.ts';
 import type { Lock } from '../client/lock.ts';
 import type { RedlockClasses } from '../classes.ts';
 import type { PlantedBug } from '../../../kit/protocol.ts';
-import { PROPERTY_ALIASES } from '../../../../util/index.ts';
 
 class ClientClock extends FairLock {
   protected override clockArguments(): readonly string[] {
@@ -48,7 +47,7 @@ export const fairBugs: readonly PlantedBug<RedlockClasses>[] = [
     id: 'fair-waiter-sleeps-its-timeout',
     mutation: 'a waiter does not retry until its own timeout unless it is notified of a release',
     source: 'redisson/redisson#3829',
-    caughtBy: ['liveness', PROPERTY_ALIASES['expectations-met']],
+    caughtBy: ['liveness', 'expectations-met'],
     needs: [
       'fair: true',
       'wait: notify',
@@ -65,7 +64,7 @@ export const fairBugs: readonly PlantedBug<RedlockClasses>[] = [
         retryCount: -1,
         ttl: '3s',
         allowEven: true,
-        judgeBelief: false,
+        checkBelief: false,
       },
       nemesis: 'clients',
     },

@@ -30,7 +30,7 @@ const setup = {
     aof: 'always',
     ttl: '1s',
     fence: 'quorum-max-writeback',
-    judgeBelief: false,
+    checkBelief: false,
   },
   nemesis: 'clients',
 };

@@ -3,7 +3,6 @@ import { RedLock } from '../client/redlock.ts';
 import { countResponses } from '../client/rules.ts';
 import type { RedlockClasses } from '../classes.ts';
 import type { PlantedBug } from '../../../kit/protocol.ts';
-import { PROPERTY_ALIASES } from '../../../../util/index.ts';
 
 class RequiresOneMoreVote extends RedLock {
   protected override quorum(): number {
@@ -105,7 +104,7 @@ export const voteBugs: readonly PlantedBug<RedlockClasses>[] = [
     mutation:
       'waits for a majority for or against, which an even number of nodes may never produce',
     source: 'redlock 5.0.0-beta.2: a promise that never settles',
-    caughtBy: ['liveness', PROPERTY_ALIASES['expectations-met']],
+    caughtBy: ['liveness', 'expectations-met'],
     needs: ['four nodes, two votes each'],
     rarity: 'easy',
     classes: { lock: NeverSettles },

@@ -2,7 +2,6 @@ import type { RedisRequest } from '../../../../redis/index.ts';
 import { RedLock } from '../client/redlock.ts';
 import type { RedlockClasses } from '../classes.ts';
 import type { BugSetup, PlantedBug } from '../../../kit/protocol.ts';
-import { PROPERTY_ALIASES } from '../../../../util/index.ts';
 
 class WaitsWithoutTimeout extends RedLock {
   protected override maxWaitUs(): number {
@@ -28,7 +27,7 @@ class ReleaseNotPublished extends RedLock {
 
 const NOTIFIED: BugSetup = {
   serverNames: ['redis', 'store'],
-  config: { aof: 'always', wait: 'notify', ttl: '1s', allowEven: true, judgeBelief: false },
+  config: { aof: 'always', wait: 'notify', ttl: '1s', allowEven: true, checkBelief: false },
   nemesis: 'clients',
 };
 
@@ -38,7 +37,7 @@ export const waitingBugs: readonly PlantedBug<RedlockClasses>[] = [
     mutation: 'waits for the release notification without a timeout',
     source:
       'Redis documentation, Pub/Sub: at-most-once delivery; Redisson waits at most for the remaining TTL',
-    caughtBy: ['liveness', PROPERTY_ALIASES['expectations-met']],
+    caughtBy: ['liveness', 'expectations-met'],
     needs: ['wait: notify', 'a server that restarts and loses its subscriptions', 'contention'],
     rarity: 'easy',
     classes: { lock: WaitsWithoutTimeout },
@@ -50,7 +49,7 @@ export const waitingBugs: readonly PlantedBug<RedlockClasses>[] = [
         retryCount: -1,
         ttl: '1s',
         allowEven: true,
-        judgeBelief: false,
+        checkBelief: false,
       },
       nemesis: 'crashes',
     },

@@ -79,7 +79,7 @@ export const beliefBugs: readonly PlantedBug<ZookeeperClasses>[] = [
     needs: ['partition longer than the session timeout'],
     rarity: 'easy',
     classes: { recipe: ExpiredHolderContinues },
-    setup: { config: { judgeBelief: true }, breaks: BELIEFS },
+    setup: { config: { checkBelief: true }, breaks: BELIEFS },
   },
   {
     id: 'tokens-unchecked',
@@ -98,7 +98,7 @@ export const beliefBugs: readonly PlantedBug<ZookeeperClasses>[] = [
     needs: ['expiry'],
     rarity: 'medium',
     classes: { states: RetryHidesExpiry },
-    setup: { config: { judgeBelief: true, onSuspended: 'deadline' }, breaks: BELIEFS },
+    setup: { config: { checkBelief: true, onSuspended: 'deadline' }, breaks: BELIEFS },
   },
   {
     id: 'old-node-reused',
@@ -109,7 +109,7 @@ export const beliefBugs: readonly PlantedBug<ZookeeperClasses>[] = [
     rarity: 'hard',
     classes: { recipe: OldNodeReused },
     setup: {
-      config: { judgeBelief: true, onSuspended: 'deadline' },
+      config: { checkBelief: true, onSuspended: 'deadline' },
       byScript: true,
       breaks: BELIEFS,
     },
@@ -123,7 +123,7 @@ export const beliefBugs: readonly PlantedBug<ZookeeperClasses>[] = [
     needs: ['partition longer than the session timeout'],
     rarity: 'medium',
     classes: { states: TimerFromSuspension },
-    setup: { config: { judgeBelief: true, onSuspended: 'deadline' }, breaks: BELIEFS },
+    setup: { config: { checkBelief: true, onSuspended: 'deadline' }, breaks: BELIEFS },
   },
   {
     id: 'count-without-node',
@@ -153,7 +153,7 @@ export const beliefBugs: readonly PlantedBug<ZookeeperClasses>[] = [
     rarity: 'medium',
     classes: { session: HeartbeatStarved },
     setup: {
-      config: { downgrade: false, judgeBelief: true, hold: ['1s', '4s'] },
+      config: { downgrade: false, checkBelief: true, hold: ['1s', '4s'] },
       breaks: BELIEFS,
     },
   },

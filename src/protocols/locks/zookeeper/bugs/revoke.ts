@@ -16,7 +16,7 @@ class RevokesThePredecessor extends LockRecipe {
   }
 }
 
-const REVOKED = { lock: 'read-write', fence: 'none', judgeBelief: false, revokeAfter: '20ms' };
+const REVOKED = { lock: 'read-write', fence: 'none', checkBelief: false, revokeAfter: '20ms' };
 
 /** Bugs in revocable locks. */
 export const revokeBugs: readonly PlantedBug<ZookeeperClasses>[] = [

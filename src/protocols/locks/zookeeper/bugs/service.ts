@@ -5,7 +5,6 @@ import { ZkSession } from '../client/session.ts';
 import { ZnodeTree } from '../server/znode-tree.ts';
 import type { ZookeeperClasses } from '../classes.ts';
 import type { PlantedBug } from '../../../kit/protocol.ts';
-import { PROPERTY_ALIASES } from '../../../../util/index.ts';
 
 class WatchesNotRestored extends ZkSession {
   protected override restoresWatches(): boolean {
@@ -104,7 +103,7 @@ class BothSidesContinue extends ZookeeperServer {
 const FENCED_MUTEX = {
   lock: 'mutex',
   fence: 'czxid',
-  judgeBelief: false,
+  checkBelief: false,
   downgrade: false,
   revokeAfter: 'never',
 };
@@ -202,13 +201,7 @@ export const serviceBugs: readonly PlantedBug<ZookeeperClasses>[] = [
     id: 'doubled-request',
     mutation: 'executes a request again if the network duplicates it',
     source: 'derived; TCP delivers each request once',
-    caughtBy: [
-      'no-orphan',
-      'no-lost-wakeup',
-      'liveness',
-      'watch-chain',
-      PROPERTY_ALIASES['expectations-met'],
-    ],
+    caughtBy: ['no-orphan', 'no-lost-wakeup', 'liveness', 'watch-chain', 'expectations-met'],
     needs: ['duplicate-clients'],
     rarity: 'easy',
     classes: { server: DuplicatedRequest },

@@ -5,7 +5,6 @@ import type { Contender } from '../client/recipe.ts';
 import { Semaphore } from '../client/semaphore.ts';
 import type { ZookeeperClasses } from '../classes.ts';
 import type { PlantedBug } from '../../../kit/protocol.ts';
-import { PROPERTY_ALIASES } from '../../../../util/index.ts';
 
 class ReaderWaitsForLaterWriters extends LockRecipe {
   protected override blocker(queue: readonly string[], position: number): string | null {
@@ -100,12 +99,12 @@ class MutexLeft extends Semaphore {
   }
 }
 
-const SHARED = { lock: 'read-write', fence: 'none', judgeBelief: false };
+const SHARED = { lock: 'read-write', fence: 'none', checkBelief: false };
 const DOWNGRADE = { ...SHARED, downgrade: true };
 const SEMAPHORE = {
   lock: 'semaphore',
   fence: 'none',
-  judgeBelief: false,
+  checkBelief: false,
   downgrade: false,
   revokeAfter: 'never',
 };
@@ -130,7 +129,7 @@ export const sharedBugs: readonly PlantedBug<ZookeeperClasses>[] = [
     id: 'reader-upgrades',
     mutation: 'requests the write lock while holding the read lock, and deadlocks on itself',
     source: 'apache/curator, InterProcessReadWriteLock',
-    caughtBy: ['liveness', 'no-lost-wakeup', PROPERTY_ALIASES['expectations-met']],
+    caughtBy: ['liveness', 'no-lost-wakeup', 'expectations-met'],
     needs: [],
     rarity: 'easy',
     classes: { recipe: ReaderUpgrades },

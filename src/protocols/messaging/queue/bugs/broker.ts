@@ -3,7 +3,6 @@ import { Replica } from '../broker/replica.ts';
 import type { Delivery } from '../messages.ts';
 import type { ServerClasses } from '../node.ts';
 import type { PlantedBug } from '../../../kit/protocol.ts';
-import { PROPERTY_ALIASES } from '../../../../util/index.ts';
 
 class ReplicaGapStays extends Broker {
   protected override countMirrored(known: number, reported: number): number {
@@ -54,7 +53,7 @@ class ReplicaForgetsEpoch extends Replica {
   }
 }
 
-const PERSIST_BEFORE_SEND = PROPERTY_ALIASES['persist-before-send'];
+const PERSIST_BEFORE_SEND = 'persist-before-send';
 
 /** Broker bugs in flushing, redelivery, rebalancing and dead letters. */
 export const brokerBugs: readonly PlantedBug<ServerClasses>[] = [

@@ -3,7 +3,6 @@ import type { Delivery, Result } from '../messages.ts';
 import type { ServerClasses } from '../node.ts';
 import { Puller } from '../puller.ts';
 import type { PlantedBug } from '../../../kit/protocol.ts';
-import { PROPERTY_ALIASES } from '../../../../util/index.ts';
 
 class InboxCleanedEarly extends Consumer {
   protected override retentionUs(): number {
@@ -83,7 +82,7 @@ class SendsBackWhatItLoses extends Puller {
   }
 }
 
-const PERSIST_BEFORE_SEND = PROPERTY_ALIASES['persist-before-send'];
+const PERSIST_BEFORE_SEND = 'persist-before-send';
 
 /** Bugs of service B in its inbox, acknowledgements and rejections. */
 export const consumerBugs: readonly PlantedBug<ServerClasses>[] = [

@@ -5,7 +5,6 @@ import type { EndTx } from '../messages.ts';
 import type { ServerClasses } from '../node.ts';
 import type { Content } from '../records.ts';
 import type { PlantedBug } from '../../../kit/protocol.ts';
-import { PROPERTY_ALIASES } from '../../../../util/index.ts';
 
 class NeverChecks extends Broker {
   protected override checkBack(): void {
@@ -189,7 +188,7 @@ export const halfBugs: readonly PlantedBug<ServerClasses>[] = [
     mutation:
       'Services with different databases share one producer group, so the broker checks with any of them.',
     source: 'RocketMQ, constraints of transactional messages',
-    caughtBy: ['no-loss', 'no-phantom', PROPERTY_ALIASES['persist-before-send']],
+    caughtBy: ['no-loss', 'no-phantom', 'persist-before-send'],
     needs: ['two services; a lost EndTx'],
     rarity: 'easy',
     classes: { broker: ChecksWithAnyProducer },

@@ -7,7 +7,6 @@ import type { ServerClasses } from '../node.ts';
 import { Producer } from '../producer.ts';
 import { type Running, TransactionFlow } from '../transaction-flow.ts';
 import type { PlantedBug } from '../../../kit/protocol.ts';
-import { PROPERTY_ALIASES } from '../../../../util/index.ts';
 
 class PlainSend extends TransactionFlow {
   protected override start(running: Running): void {
@@ -72,7 +71,7 @@ class ForgetsItsRejection extends TransactionFlow {
   }
 }
 
-const PERSIST_BEFORE_SEND = PROPERTY_ALIASES['persist-before-send'];
+const PERSIST_BEFORE_SEND = 'persist-before-send';
 
 class KeyPerSend extends TransactionFlow {
   protected override contentOf(running: Running): Content {

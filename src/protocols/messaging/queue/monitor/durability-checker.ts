@@ -4,7 +4,6 @@ import { fact, type Fact } from '../../../../checker/index.ts';
 import type { ViolationReporter } from '../../../kit/violations.ts';
 import type { MessagingConfig } from '../config.ts';
 import type { Delivery, MessagingMessage, Result } from '../messages.ts';
-import { PROPERTY_ALIASES } from '../../../../util/index.ts';
 
 /** Returns whether a record is durable on each kind of node. */
 export interface Disks {
@@ -58,7 +57,7 @@ export class DurabilityChecker {
       this.#violated(from, key, fact`sent ${type} ${`${kind}:${key}`}`);
     if (this.#config.replication === 'sync' && !this.#disks.replica(kind, key))
       this.#reporter.violated(
-        PROPERTY_ALIASES['persist-before-send'],
+        'persist-before-send',
         [from],
         aboutTransaction(
           key,
@@ -69,7 +68,7 @@ export class DurabilityChecker {
 
   #violated(from: NodeId, key: string, action: Fact): void {
     this.#reporter.violated(
-      PROPERTY_ALIASES['persist-before-send'],
+      'persist-before-send',
       [from],
       aboutTransaction(
         key,

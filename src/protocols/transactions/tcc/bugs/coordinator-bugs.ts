@@ -7,7 +7,6 @@ import type { SecondPhaseReply } from '../messages.ts';
 import type { ServerClasses } from '../node.ts';
 import type { TccOutcome } from '../records.ts';
 import type { PlantedBug } from '../../../kit/protocol.ts';
-import { PROPERTY_ALIASES } from '../../../../util/index.ts';
 
 class NoCompareAndSet extends TccCoordinator {
   protected override decide(global: GlobalTransaction, outcome: TccOutcome, reason: string): void {
@@ -66,7 +65,7 @@ export const coordinatorBugs: readonly PlantedBug<ServerClasses>[] = [
     id: 'no-compare-and-set',
     mutation: 'The timeout and the success path both set the status, without a compare-and-set.',
     source: 'apache/incubator-seata#5404',
-    caughtBy: ['decision-once', 'one-outcome', PROPERTY_ALIASES['persist-before-send']],
+    caughtBy: ['decision-once', 'one-outcome', 'persist-before-send'],
     needs: ['a race at the timeout'],
     rarity: 'medium',
     classes: { coordinator: NoCompareAndSet },

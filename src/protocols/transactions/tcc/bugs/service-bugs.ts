@@ -7,7 +7,6 @@ import { ReservationStore, type Step } from '../reservation-store.ts';
 import { Service } from '../service.ts';
 import type { PlantedBug } from '../../../kit/protocol.ts';
 import { withStore } from './with-store.ts';
-import { PROPERTY_ALIASES } from '../../../../util/index.ts';
 
 class ForgetfulFence extends Service {
   protected override retentionUs(): number {
@@ -126,7 +125,7 @@ export const serviceBugs: readonly PlantedBug<ServerClasses>[] = [
     id: 'answers-before-disk',
     mutation: 'A service responds before its local transaction is synced to disk.',
     source: 'Gray 1978',
-    caughtBy: [PROPERTY_ALIASES['persist-before-send']],
+    caughtBy: ['persist-before-send'],
     needs: ['nothing; a power loss exposes it'],
     rarity: 'easy',
     classes: { service: RespondsBeforeSync },

@@ -3,7 +3,6 @@ import type { ServerClasses } from '../node.ts';
 import { ReservationStore, type Step } from '../reservation-store.ts';
 import type { PlantedBug } from '../../../kit/protocol.ts';
 import { withStore } from './with-store.ts';
-import { PROPERTY_ALIASES } from '../../../../util/index.ts';
 
 class EmptyRollbackRejected extends ReservationStore {
   protected override emptyRollback(): Step {
@@ -179,7 +178,7 @@ export const storeBugs: readonly PlantedBug<ServerClasses>[] = [
     mutation:
       'The fence key omits the operation, so Confirm and Cancel are dropped as duplicates of the Try.',
     source: 'dtm includes the operation in its barrier key',
-    caughtBy: [PROPERTY_ALIASES['persist-before-send'], 'no-lost-reservation'],
+    caughtBy: ['persist-before-send', 'no-lost-reservation'],
     needs: ['nothing'],
     rarity: 'easy',
     classes: { service: withStore(KeyWithoutOperation) },

@@ -8,7 +8,6 @@ import type { CoordinatorRecord } from '../records.ts';
 import { isDecided, type Transaction } from '../transaction.ts';
 import type { Outcome } from '../xa.ts';
 import type { PlantedBug } from '../../../kit/protocol.ts';
-import { PROPERTY_ALIASES } from '../../../../util/index.ts';
 
 class NoDecisionLog extends Coordinator {
   protected override logDecision(
@@ -150,7 +149,7 @@ export const coordinatorBugs: readonly PlantedBug<CommitClasses>[] = [
     id: 'no-decision-log',
     mutation: 'The decision is kept only in memory.',
     source: 'classic',
-    caughtBy: [PROPERTY_ALIASES['persist-before-send'], 'presumption-true', 'agreement'],
+    caughtBy: ['persist-before-send', 'presumption-true', 'agreement'],
     needs: ['nothing; a crash exposes it'],
     rarity: 'easy',
     classes: { coordinator: NoDecisionLog },
@@ -159,7 +158,7 @@ export const coordinatorBugs: readonly PlantedBug<CommitClasses>[] = [
     id: 'decision-before-force',
     mutation: 'COMMIT is sent before its record is synced to disk.',
     source: 'classic',
-    caughtBy: [PROPERTY_ALIASES['persist-before-send'], 'agreement'],
+    caughtBy: ['persist-before-send', 'agreement'],
     needs: ['nothing; a power loss exposes it'],
     rarity: 'easy',
     classes: { coordinator: DecisionBeforeForce },
@@ -168,7 +167,7 @@ export const coordinatorBugs: readonly PlantedBug<CommitClasses>[] = [
     id: 'unsynced-decision',
     mutation: 'The decision is written but never synced.',
     source: 'facebook/mysql-5.6#1370',
-    caughtBy: [PROPERTY_ALIASES['persist-before-send'], 'agreement'],
+    caughtBy: ['persist-before-send', 'agreement'],
     needs: ['nothing; a power loss exposes it'],
     rarity: 'easy',
     classes: { coordinator: UnsyncedDecision },
@@ -214,7 +213,7 @@ export const coordinatorBugs: readonly PlantedBug<CommitClasses>[] = [
     id: 'no-collecting-record',
     mutation: 'Presumed commit sends Prepare without first logging the participants.',
     source: 'Lampson & Lomet 1993',
-    caughtBy: [PROPERTY_ALIASES['persist-before-send'], 'presumption-true'],
+    caughtBy: ['persist-before-send', 'presumption-true'],
     needs: ['presume: commit'],
     rarity: 'medium',
     classes: { coordinator: NoCollectingRecord },
@@ -301,7 +300,7 @@ export const coordinatorBugs: readonly PlantedBug<CommitClasses>[] = [
     id: 'last-resource-first',
     mutation: 'The last resource commits before the coordinator has logged that it may do so.',
     source: 'Bitronix allowMultipleLrc',
-    caughtBy: [PROPERTY_ALIASES['persist-before-send'], 'presumption-true', 'agreement'],
+    caughtBy: ['persist-before-send', 'presumption-true', 'agreement'],
     needs: ['lastResource; a crash exposes it'],
     rarity: 'medium',
     classes: { coordinator: LastResourceFirst },

@@ -1,4 +1,3 @@
-import { PROPERTY_ALIASES } from '../../../../util/index.ts';
 import type { PlantedBug } from '../../../kit/protocol.ts';
 import type { CommitClasses } from '../node.ts';
 import { Participant } from '../participant.ts';
@@ -85,7 +84,7 @@ export const heuristicBugs: readonly PlantedBug<CommitClasses>[] = [
     id: 'heuristic-not-forced',
     mutation: 'A heuristic outcome is applied and reported before it is synced to disk.',
     source: SOURCE,
-    caughtBy: [PROPERTY_ALIASES['persist-before-send'], 'heuristics-reported'],
+    caughtBy: ['persist-before-send', 'heuristics-reported'],
     needs: ['heuristic decisions', 'a decision or a power loss during the fsync'],
     rarity: 'hard',
     classes: { participant: HeuristicNotForced },

@@ -5,7 +5,6 @@ import { Participant } from '../participant.ts';
 import type { Prepare, Work } from '../messages.ts';
 import { type Outcome, XA, type XaCode } from '../xa.ts';
 import type { PlantedBug } from '../../../kit/protocol.ts';
-import { PROPERTY_ALIASES } from '../../../../util/index.ts';
 
 class UnilateralCommit extends Participant {
   protected override whenUncertain(gid: string): void {
@@ -122,7 +121,7 @@ export const participantBugs: readonly PlantedBug<CommitClasses>[] = [
     id: 'yes-before-record',
     mutation: 'A resource manager votes yes before its prepare record is synced to disk.',
     source: 'classic',
-    caughtBy: [PROPERTY_ALIASES['persist-before-send']],
+    caughtBy: ['persist-before-send'],
     needs: ['nothing; a power loss exposes it'],
     rarity: 'easy',
     classes: { participant: YesBeforeRecord },
@@ -140,7 +139,7 @@ export const participantBugs: readonly PlantedBug<CommitClasses>[] = [
     id: 'yes-on-failed-work',
     mutation: 'A resource manager ignores a failed statement and votes yes.',
     source: 'PostgreSQL 15: PREPARE TRANSACTION in a failed transaction returns ROLLBACK',
-    caughtBy: [PROPERTY_ALIASES['persist-before-send'], 'commit-validity'],
+    caughtBy: ['persist-before-send', 'commit-validity'],
     needs: ['an overdraft'],
     rarity: 'easy',
     classes: { participant: VotesYesOnFailedWork },
@@ -149,7 +148,7 @@ export const participantBugs: readonly PlantedBug<CommitClasses>[] = [
     id: 'ack-before-durable',
     mutation: 'A resource manager acknowledges the decision before it is synced to disk.',
     source: 'classic',
-    caughtBy: [PROPERTY_ALIASES['persist-before-send']],
+    caughtBy: ['persist-before-send'],
     needs: ['nothing; a power loss exposes it'],
     rarity: 'easy',
     classes: { participant: AckBeforeDurable },
@@ -158,7 +157,7 @@ export const participantBugs: readonly PlantedBug<CommitClasses>[] = [
     id: 'unknown-is-committed',
     mutation: 'XAER_NOTA on commit is treated as success.',
     source: 'MongoDB SERVER-105751',
-    caughtBy: [PROPERTY_ALIASES['persist-before-send'], 'agreement'],
+    caughtBy: ['persist-before-send', 'agreement'],
     needs: ['a branch that a restart or timeout removed before its one-phase commit'],
     rarity: 'medium',
     classes: { participant: UnknownIsCommitted },
