@@ -68,8 +68,10 @@ function listSections(own?: OwnNames): readonly Section[] {
     [['require', 'metrics'], select(OLD_METRICS, isFree)],
     [['properties'], select(OLD_PROPERTIES, isFree)],
     [['config'], select(OLD_CONFIG, (old, current) => hasKey(current) && !hasKey(old))],
-    [['config', 'tiers', ANY, 'asks', ANY], tiers],
-    [['config', 'tiers', ANY, 'cache'], tiers],
+    // A cache may stand directly under `config`, and the keys that lead to the others have synonyms.
+    [['config'], tiers],
+    [['config', ANY, ANY, ANY], tiers],
+    [['config', ANY, ANY, ANY, ANY], tiers],
   ];
 }
 

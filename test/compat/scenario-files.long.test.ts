@@ -20,7 +20,7 @@ interface Stored {
 
 /** The old names that the schema no longer offers. `test/upgrade` shows that they are read. */
 const UPGRADED =
-  /\b(atATime|warmUpAtATime|judgeBelief|lookEvery|lostAnswerRate|failing-names|promises|figures)\b/;
+  /atatime|judgebelief|lookevery|lostanswerrate|failingnames|faultsbite|astold|promises|figures/i;
 
 /** Most scenarios are the same in several releases, and are compiled only once. */
 const compiled = new Set<string>();
@@ -45,7 +45,7 @@ describe.each(RELEASES)('scenario files written for %s', (release) => {
   it('every schema key and enum value still exists', () => {
     const now = listSchemaTerms(JSON.parse(JSON.stringify(createScenarioJsonSchema())) as object);
     const gone = [...listSchemaTerms(stored.schema)].filter((term) => !now.has(term));
-    expect(gone.filter((term) => !UPGRADED.test(term))).toEqual([]);
+    expect(gone.filter((term) => !UPGRADED.test(term.replaceAll('-', '')))).toEqual([]);
   });
 
   it.each(stored.protocols)(

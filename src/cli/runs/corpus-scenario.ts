@@ -10,7 +10,7 @@ import { copyGeneratedServices } from './generated-services.ts';
 import { writeScenarioText } from './scenario-files.ts';
 import { listServiceFiles } from './service-files.ts';
 import { CORPUS_FILE } from '../io/output-kinds.ts';
-import { readTextFile } from '../../util/index.ts';
+import { maskYaml, readTextFile } from '../../util/index.ts';
 
 /**
  * Writes the scenario file of a corpus entry. If `text` is given, it is written in place of the
@@ -33,11 +33,20 @@ export function writeCorpusScenario(
   const stored = withProtocolFile(document, file, copy?.file ?? code);
   const entryText = text === null ? writeScenario(stored) : toEntryText(text, stored.protocolFile);
   const earlier = existsSync(file) ? readTextFile(file) : '';
-  // Adding an entry again may change only its expectation.
-  if (isDeepStrictEqual(parseDocument(earlier).toJS(), parseDocument(entryText).toJS())) return;
+  if (isUpToDate(earlier, maskYaml(entryText))) return;
   const written = listComments(entryText);
   const kept = isSameBug ? listComments(earlier).filter((one) => !written.includes(one)) : [];
   writeScenarioText(file, [...kept, entryText].join('\n'), CORPUS_FILE);
+}
+
+/** Adding an entry again may change only its expectation, and then its layout stays. */
+function isUpToDate(earlier: string, wanted: string): boolean {
+  const comments = listComments(earlier);
+  return (
+    isDeepStrictEqual(parseDocument(earlier).toJS(), parseDocument(wanted).toJS()) &&
+    listComments(wanted).every((one) => comments.includes(one)) &&
+    maskYaml(earlier) === earlier
+  );
 }
 
 function listComments(text: string): string[] {

@@ -25,7 +25,7 @@ const getQuorumCommits = (result: RunResult): PropertyResult => property(result,
 
 /** Replaces the random faults with one that lasts from 1 s to the end of the fault phase. */
 const lasting = (fault: string): readonly [RegExp, string] => [
-  /nemesis:[^]*$/,
+  /faults:[^]*$/,
   `faults:\n  - { id: lasting, at: 1s, ${fault} }\n`,
 ];
 const BUGGY = ['protocol: raft', 'protocol: raft\nbug: commit-needs-everyone'] as const;
