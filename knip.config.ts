@@ -44,6 +44,7 @@ export default {
     'tools/build/assets.mjs',
     // Scripts that have no npm script.
     'tools/release/gate.mjs',
+    'tools/bench/*.mjs',
     'tools/compat/record.mjs',
     'tools/docs/store-scenarios.mjs',
     'tools/histories/{etcd,record,redis}.mjs',

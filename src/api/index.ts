@@ -1,6 +1,6 @@
 // Overview: Each file in this folder is one entry point of the package, and mostly re-exports. This
 // file is `splitbrain` itself. The others add the test runner adapters, the backing services
-// (services.ts) and the resilience patterns. deprecated.ts keeps the exports of earlier releases.
+// (services.ts) and the resilience patterns.
 
 /** `splitbrain`: simulate nodes and services, run scenarios, and check histories. */
 
@@ -53,6 +53,7 @@ export {
   type Rules,
   type RunningSimulation,
   type RunOptions,
+  type RunResult,
   type Scenario,
 } from '../scenario/index.ts';
 export type { ReplayedSession } from '../services/project/index.ts';
@@ -71,9 +72,7 @@ export {
   type ClientProgram,
   type ConfigContext,
   type EndedRun,
-  type Figure,
   type Figure as Metric,
-  type FigureSeries,
   type FigureSeries as MetricSeries,
   type InvariantDefinition,
   type InvariantViolation,
@@ -116,7 +115,6 @@ export type {
   VolumeSource,
 } from '../services/project/index.ts';
 export type {
-  HttpAnswer,
   HttpAnswer as HttpResponse,
   HttpClient,
   HttpRequestOptions,
@@ -142,12 +140,7 @@ export {
 } from '../scenario/index.ts';
 
 // Verdicts.
-export {
-  evaluate,
-  evaluate as judge,
-  type Evaluation,
-  type Evaluation as Judged,
-} from '../scenario/index.ts';
+export { evaluate, type Evaluation } from '../scenario/index.ts';
 export { factText, type Anomaly, type Fact } from '../checker/index.ts';
 export type { ViolationSubject } from '../protocols/index.ts';
 
@@ -177,15 +170,9 @@ export {
 } from '../checker/index.ts';
 
 // Adapters for test runners that have no entry point.
-export {
-  campaignWith,
-  simTestWith,
-  type TestRunnerAdapter,
-  type TestRunnerAdapter as RunnerFace,
-} from '../services/testing/index.ts';
+export { campaignWith, simTestWith, type TestRunnerAdapter } from '../services/testing/index.ts';
 export type * from './test-types.ts';
 
-export * from './deprecated.ts';
 export type { ServiceResponse } from '../services/wire/index.ts';
 export {
   simulate,
@@ -206,7 +193,6 @@ export {
   type SetupContext,
   type LearnedPart,
   type SimulationDefinition,
-  type SimulationModule as OwnSimulation,
   type SimulationModule,
   type StubRequest,
   type AdapterContext,

@@ -43,10 +43,5 @@ export const campaign: CampaignTest = (...args) => {
   campaignWith(adapter)(...args);
 };
 
-export type {
-  TestRunnerAdapter,
-  TestRunnerAdapter as RunnerFace,
-  campaignWith,
-  simTestWith,
-} from '../services/testing/index.ts';
+export type { TestRunnerAdapter, campaignWith, simTestWith } from '../services/testing/index.ts';
 export type * from './test-types.ts';

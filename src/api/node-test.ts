@@ -45,10 +45,5 @@ export const simTest: SimTest = simTestWith(adapter);
  */
 export const campaign: CampaignTest = campaignWith(adapter);
 
-export type {
-  TestRunnerAdapter,
-  TestRunnerAdapter as RunnerFace,
-  campaignWith,
-  simTestWith,
-} from '../services/testing/index.ts';
+export type { TestRunnerAdapter, campaignWith, simTestWith } from '../services/testing/index.ts';
 export type * from './test-types.ts';

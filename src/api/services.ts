@@ -34,7 +34,6 @@ import { createServerBuilder, registerServer, withTopology } from '../services/i
 export type {
   EtcdServerOptions,
   GatewayOptions,
-  HttpAnswer,
   HttpAnswer as HttpResponse,
   HttpOptions,
   HttpRecord,

@@ -29,8 +29,6 @@ import {
 interface BenchContext {
   /** Do about a tenth of the work. */
   readonly quick: boolean;
-  /** History files that `checker` measures in addition to its generated ones. */
-  readonly historyFiles: readonly string[];
   /** Prints a row of a table as soon as it is measured. */
   readonly printRow: (line: string) => void;
 }
@@ -50,7 +48,7 @@ export const BENCHMARKS: Readonly<Record<string, Benchmark>> = {
   shrink: { run: runShrink },
   services: { run: runServices },
   load: { run: ({ quick }) => benchLoad(quick ? 100_000 : 1_000_000) },
-  checker: { run: ({ quick, historyFiles }) => benchChecker(quick, historyFiles) },
+  checker: { run: ({ quick }) => benchChecker(quick) },
   levels: { run: ({ quick }) => benchLevels(quick) },
   stores: { run: runStores, format: () => STORE_MATRIX_LEGEND },
   shootout: { run: runShootout, format: formatShootout },

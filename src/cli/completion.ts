@@ -18,10 +18,7 @@ interface CommandNode {
   readonly commands: readonly CommandNode[];
 }
 
-/**
- * Generates a completion script from the registered commands and their aliases, so it cannot be out
- * of date.
- */
+/** Generates a completion script from the registered commands, so it cannot be out of date. */
 export function generateCompletionScript(program: Command, shell: Shell): string {
   const root = describeCommand(program, '');
   const nodes = [root, ...listDescendants(root)];
@@ -41,9 +38,7 @@ function describeCommand(command: Command, path: string): CommandNode {
       description: option.description,
       choices: option.argChoices ?? [],
     })),
-    commands: command.commands.flatMap((one) =>
-      [one.name(), ...one.aliases()].map((name) => describeCommand(one, `${path} ${name}`.trim())),
-    ),
+    commands: command.commands.map((one) => describeCommand(one, `${path} ${one.name()}`.trim())),
   };
 }
 

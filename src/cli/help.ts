@@ -59,8 +59,6 @@ Run \`splitbrain <command> --help\` for the options of a command.`;
 const COMMAND_ORDER = Object.values(GROUPS).flatMap((summaries) => Object.keys(summaries));
 
 export const HELP_STYLE: HelpConfiguration = {
-  // `zoo` is the old name of `mutants`. It is accepted but not advertised.
-  commandUsage: (command) => new Help().commandUsage(command).replace('|zoo', ''),
   // The top-level list shows only names, so that every summary fits on one line.
   subcommandTerm: (command) =>
     command.parent?.parent === null ? command.name() : new Help().subcommandTerm(command),
@@ -101,7 +99,7 @@ export function addHelp(program: Command): void {
 }
 
 function findSubcommand(parent: Command, name: string): Command {
-  const found = parent.commands.find((one) => one.name() === name || one.aliases().includes(name));
+  const found = parent.commands.find((one) => one.name() === name);
   if (found === undefined)
     throw new CommandError(`unknown command '${name}': see \`splitbrain help --all\``);
   return found;

@@ -25,7 +25,6 @@ import { print, printStderr } from './io/output.ts';
 import { endProgress, ProgressPrinter, type ProgressMode } from './io/progress.ts';
 import { addCampaignCommands } from './registration/campaign.ts';
 import {
-  aliasOption,
   jsonOption,
   seedOption,
   fieldOption,
@@ -296,7 +295,6 @@ function addList(program: Command): void {
     .option('--bugs', 'list planted bugs')
     .option('--properties', 'list the properties that a scenario can check')
     .option('--metrics', 'list the metrics that runs measure, for `require: metrics:`')
-    .addOption(aliasOption('--figures', '--metrics'))
     .option(
       '--nemesis',
       'list the fault profiles and fault types of the nemesis (the random fault injector)',
@@ -377,7 +375,6 @@ function addSweep(program: Command, setExit: SetExit): void {
       'the key and its values, such as network.latency=1ms,10ms,100ms',
     )
     .requiredOption('--metric <name...>', 'metrics to compare (see `splitbrain list --metrics`)')
-    .addOption(aliasOption('--figure <name...>', '--metric'))
     .option('--seeds <n>', 'runs per value; the median is reported', parsePositiveNumber, 5)
     .addOption(setOption())
     .addOption(jsonOption())
@@ -419,12 +416,6 @@ function addBench(program: Command): void {
     )
     .addOption(jsonOption())
     .option('--quick', 'do about a tenth of the work')
-    .addOption(
-      new Option(
-        '--histories <folder>',
-        'checker only: also measure the Jepsen etcd logs in this folder',
-      ).hideHelp(),
-    )
     .addHelpText(
       'after',
       `

@@ -7,8 +7,6 @@ export class Assumptions {
    * The number of operations recorded without an invocation. If it is not 0, no operation has one.
    */
   startless = 0;
-  /** @deprecated Always empty: continuing after an `info` needs no assumption. */
-  readonly wentOn = new Set<number | string>();
 
   sentences(): string[] {
     const notes: string[] = [];

@@ -383,12 +383,6 @@ export class HistoryBuilder {
     return this.#open[this.processIndex(process)] === ENDED_UNKNOWN;
   }
 
-  /** @deprecated A process can continue after an `info` without this call. */
-  // eslint-disable-next-line @typescript-eslint/no-unused-vars -- keeps the released signature
-  goOn(process: number | string, _sameOwner?: boolean): void {
-    this.#open[this.processIndex(process)] = NOTHING_OPEN;
-  }
-
   /**
    * Whether the history has no invocations, so that operations are recorded by
    * {@link completeAlone}.

@@ -10,11 +10,7 @@ export {
   getProtocolOptions,
   type SmallProtocol,
 } from './kit/define-protocol.ts';
-export {
-  withDocumentedNames,
-  withReleasedNames,
-  type ProtocolMembers,
-} from './kit/definition/flat.ts';
+export {} from './kit/definition/flat.ts';
 export { applyOperation, keyName } from './kit/key-value.ts';
 export {
   COMMIT_FIELD,
@@ -110,3 +106,4 @@ export {
 } from './kit/violation-subject.ts';
 export { describeExemption, type Exemption, type Revision } from './kit/exemption.ts';
 export type { HarmfulTiming } from './kit/definition/checks.ts';
+export { validateFlat } from './kit/definition/validate.ts';

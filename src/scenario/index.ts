@@ -157,7 +157,6 @@ export {
   PLAN_SEED,
 } from './model/run-name.ts';
 export { findNodeSourceLine } from './run/source-lines.ts';
-export { writeNumericSpec, type NumericSpec, type OlderSpec } from './compile/older-spellings.ts';
 export { Problems } from './spec/problems.ts';
 export { readRequestWindow } from './spec/request-window.ts';
 export {
@@ -202,7 +201,6 @@ export {
   toRunSubject,
   type Protocols,
   type RunSubject,
-  toDefinition,
   listLinkedNodes,
 } from './model/subject.ts';
 export { extendProtocol, type ProtocolExtension } from './extend/extend-protocol.ts';

@@ -18,13 +18,12 @@ it('ships no internal types', () => {
   );
 });
 
-it('shows deprecations, documentation and type-only exports in an editor', () => {
+it('shows documentation and type-only exports in an editor', () => {
   const text = `
-    import { Retry as OldRetry, Simulation, modelOf, runScenario, type Scenario } from './index.js';
-    import { Retry } from './resilience.js';
+    import { runScenario, type Scenario } from './index.js';
+    import { simTestWith } from './node-test.js';
     import { historyMatchers } from './vitest.js';
-    export const same: typeof Retry = OldRetry;
-    export const values = [Simulation, modelOf, historyMatchers.toSatisfy];
+    export const values = [simTestWith, historyMatchers.toSatisfy];
     export const readInternals = (scenario: Scenario) =>
       runScenario(scenario, { seed: '1' }).world.drivers.map((driver) => driver.name);`;
   const read = (file: string) => (file === PROGRAM ? text : ts.sys.readFile(file));
@@ -41,16 +40,7 @@ it('shows deprecations, documentation and type-only exports in an editor', () =>
   const listNames = (diagnostics: readonly ts.Diagnostic[]) => [
     ...new Set(diagnostics.map(({ start, length }) => text.slice(start, start! + length!))),
   ];
-  const deprecations = service
-    .getSuggestionDiagnostics(PROGRAM)
-    .filter((one) => one.reportsDeprecated);
-  expect(listNames(deprecations).sort()).toEqual([
-    'OldRetry',
-    'Retry as OldRetry',
-    'Simulation',
-    'modelOf',
-  ]);
-  expect(listNames(service.getSemanticDiagnostics(PROGRAM))).toEqual(['modelOf']);
+  expect(listNames(service.getSemanticDiagnostics(PROGRAM))).toEqual(['simTestWith']);
   const hover = service.getQuickInfoAtPosition(PROGRAM, text.indexOf('toSatisfy'));
   expect(hover?.documentation).not.toEqual([]);
 });

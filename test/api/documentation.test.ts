@@ -6,8 +6,6 @@ const DOCUMENTED = { name: 'factText', comment: 'Returns the verdicts.', example
 it.each([
   [{}, []],
   [{ comment: '' }, ['no doc comment']],
-  [{ comment: '', deprecation: 'Use `check()`.' }, []],
-  [{ deprecation: '' }, ['name its replacement']],
   [{ name: 'simulate' }, ['no example']],
   [{ name: 'simulate', examples: ['simulate({});'] }, []],
 ])('reports an export with %j: %j', (changes, problems) => {

@@ -6,13 +6,13 @@ afterAll(() => {
   shop.remove();
 });
 
-it('gives a simulation file the same classes from splitbrain/resilience and splitbrain', () => {
+it('gives a simulation file the classes of splitbrain/resilience', () => {
   const file = shop.write(
     'breaker.sim.js',
     `import * as root from 'splitbrain';
     import * as resilience from 'splitbrain/resilience';
-    const same = ['CircuitBreaker', 'Retry'].filter((name) => resilience[name] === root[name]);
-    export default root.simulation({ name: same.join('-').toLowerCase(), nodes: { a: () => ({}) } });`,
+    const found = ['CircuitBreaker', 'Retry'].filter((name) => name in resilience);
+    export default root.simulation({ name: found.join('-').toLowerCase(), nodes: { a: () => ({}) } });`,
   );
   const { stdout, stderr } = shop.spawned(['run', file, '--json']);
   expect(stderr).toBe('');

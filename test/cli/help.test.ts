@@ -6,18 +6,6 @@ import { createProgram } from '../../src/cli/program.ts';
 
 const createCli = (): Command => createProgram(() => undefined);
 
-/** Parses a command line without running the command. Returns the command that it selected. */
-async function parse(line: string): Promise<Command> {
-  const program = createCli();
-  let selected = program;
-  for (const command of program.commands)
-    command.action(() => {
-      selected = command;
-    });
-  await program.parseAsync(line.split(' '), { from: 'user' });
-  return selected;
-}
-
 /** Returns the first word of each row of the command list. */
 async function listCommands(args: string[]): Promise<string[]> {
   const { stdout } = await runInProcess(args);
@@ -41,7 +29,7 @@ describe('help', () => {
     expect(await listCommands(['help', '--all'])).toEqual(names);
   });
 
-  it.each(['run', 'bench', 'zoo', 'corpus add'])('help %s equals its --help', async (line) => {
+  it.each(['run', 'bench', 'mutants', 'corpus add'])('help %s equals its --help', async (line) => {
     const names = line.split(' ');
     expect(await runInProcess(['help', ...names])).toEqual(
       await runInProcess([...names, '--help']),
@@ -58,43 +46,12 @@ describe('help', () => {
   });
 
   it.each([
-    ['mutants raft --docs page.md', '--docs', { docs: 'page.md' }],
-    ['bench checker --histories logs', '--histories', { histories: 'logs' }],
-  ])('%s is accepted but hidden', async (line, flag, options) => {
-    const command = await parse(line);
-    expect(command.opts()).toMatchObject(options);
-    expect(command.helpInformation()).not.toContain(flag);
-  });
-});
-
-describe('old spellings', () => {
-  it.each([
-    ['zoo', 'zoo raft --budget 5', 'mutants raft --budget 5', { budget: 5 }],
-    ['--story', 'show showcase --story', 'show showcase --timeline', { timeline: true }],
-    ['--figures', 'fuzz showcase --figures', 'fuzz showcase --metrics', { metrics: true }],
-    ['--figures', 'list --figures', 'list --metrics', { metrics: true }],
-    [
-      '--figure',
-      'sweep showcase --over duration=1s,2s --figure a b',
-      'sweep showcase --over duration=1s,2s --metric a b',
-      { metric: ['a', 'b'] },
-    ],
-    [
-      '--twin-without',
-      'export showcase -f shiviz --twin-without a b',
-      'export showcase -f shiviz --compare-without a b',
-      { compareWithout: ['a', 'b'] },
-    ],
-    ['--cuts', 'likelihood showcase --cuts 7', 'likelihood showcase --points 7', { points: 7 }],
-  ])('%s is accepted but hidden from help: %s', async (spelling, oldLine, newLine, options) => {
-    const [old, current] = [await parse(oldLine), await parse(newLine)];
-    expect(old.name()).toBe(current.name());
-    expect(current.opts()).toMatchObject(options);
-    expect(old.opts()).toEqual(current.opts());
-    expect(current.helpInformation()).not.toContain(spelling);
-  });
-
-  it('are rejected in the same flag combinations as the current ones', async () => {
-    await expect(parse('show showcase --story --why violation')).rejects.toThrow('--timeline');
+    ['zoo raft', 'zoo'],
+    ['corpus run', 'run'],
+    ['show showcase --story', '--story'],
+    ['sweep showcase --over duration=1s,2s --metric a --figure b', '--figure'],
+  ])('rejects %s and names the unknown word', async (line, word) => {
+    const { code, stderr } = await runInProcess(line.split(' '));
+    expect([code, stderr]).toEqual([64, expect.stringContaining(`'${word}'`)]);
   });
 });

@@ -65,7 +65,6 @@ it.each([
   [`${SHRINK} -o edited.yaml`, 'edited.yaml'],
   ['explore sound.yaml -o mine.yaml', 'mine.yaml'],
   ['mutants raft --state mine.jsonl', 'mine.jsonl'],
-  ['mutants raft --docs mine.yaml', 'mine.yaml'],
   ['corpus add showcase --dir . --name mine', 'mine.yaml'],
   ['corpus add shrunk/small.yaml --dir shrunk --name small', 'shrunk/small.yaml'],
 ])('`%s` is refused, and changes no file', async (line, file) => {

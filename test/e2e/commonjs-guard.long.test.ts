@@ -24,7 +24,7 @@ function runAction(action: string): string {
     `const { simulateAsync } = require(${JSON.stringify(LIBRARY)});
 const { readFileSync } = require('fs');
 const onStart = async () => { ${action} };
-simulateAsync({ seed: '1', durationUs: 9, nodes: { n: () => ({ onStart }) } }).then(
+simulateAsync({ seed: '1', duration: '9us', nodes: { n: () => ({ onStart }) } }).then(
   () => console.log('nothing'),
   (error) => console.log(error.stack),
 );`,

@@ -60,7 +60,7 @@ it.each([...commands])('the documented command works: splitbrain %s', async (com
     .replace(/^fuzz (?!.*shrink).*/, '$& --shrink-runs 5')
     .replace(/^shrink .*/, '$& --runs 5')
     .replace(/^explore .*/, '$& --states 500')
-    .replace(/^likelihood (\S+).*/, 'likelihood $1 --cuts 3 --runs 2');
+    .replace(/^likelihood (\S+).*/, 'likelihood $1 --points 3 --runs 2');
   // Records a run for `last-failed` and `last` to refer to.
   if (/\blast\b/.test(command)) expect((await workshop.cli(['run', 'late.yaml'])).code).toBe(1);
   const { code, stderr } = await workshop.cli(splitWords(few, workshop.folder));

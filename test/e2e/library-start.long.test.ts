@@ -34,7 +34,7 @@ it('reads no file when a node first uses a protocol or the checker during a run'
       history.complete(0, 'ok', 1, 1);
       seen.push(PROTOCOLS.saga.name, check(history.build(), { model: 'kv' }).verdict);
     };
-    simulate({ seed: '1', nodes: { a: () => ({ onStart }) }, durationUs: 1000 });
+    simulate({ seed: '1', nodes: { a: () => ({ onStart }) }, duration: '1ms' });
     console.log(...seen);
   `;
   expect(printed(program)).toBe('saga holds');
@@ -76,7 +76,7 @@ it.each(['index', 'eager/index'])(
     try { compileScenario('{ protocol: raft, config: { quorum: x } }', 'a.yaml', PROTOCOLS); }
     catch (error) { console.log(error.name); }
     const onStart = runInContext('() => { Math.random(); }', context);
-    try { library.namespace.simulate({ seed: '1', nodes: { a: () => ({ onStart }) }, durationUs: 1000 }); }
+    try { library.namespace.simulate({ seed: '1', nodes: { a: () => ({ onStart }) }, duration: '1ms' }); }
     catch (error) { console.log(error.api); }
   `;
     expect(printed(program, '--experimental-vm-modules --no-warnings')).toBe(

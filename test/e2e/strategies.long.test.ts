@@ -1,4 +1,6 @@
-import { existsSync, readFileSync } from 'node:fs';
+import { execFileSync } from 'node:child_process';
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { z } from 'zod';
 
@@ -162,11 +164,7 @@ describe('splitbrain fuzz --strategy guided', () => {
 });
 
 describe('splitbrain mutants --compare', () => {
-  it('compares four strategies, resumes, and writes the table into a document', async () => {
-    shop.write(
-      'doc.md',
-      'Before.\n\n<!-- strategies: begin -->\nold\n<!-- strategies: end -->\n\nAfter.\n',
-    );
+  it('compares four strategies, resumes, and gives the data of a table', async () => {
     const args = ['mutants', 'raft', '--bug', 'double-vote', '--compare', '--budget', '4'];
     const kept = ['--no-black-box', '-j', '1', '--state', 'zoo.jsonl', '--json'];
     const first = await shop.cli([...args, ...kept]);
@@ -180,12 +178,11 @@ describe('splitbrain mutants --compare', () => {
     expect(bug!.strategies[3]).toMatchObject({ foundIn: 1, repeats: 1 });
     const searches = readFileSync(shop.path('zoo.jsonl'), 'utf8').trimEnd().split('\n').length;
     expect(searches).toBe(8);
-    const again = await shop.cli([...args, ...kept, '--docs', 'doc.md']);
+    const again = await shop.cli([...args, ...kept]);
     expect(MUTANTS.parse(JSON.parse(again.stdout)).bugs[0]!.strategies).toEqual(bug!.strategies);
     expect(readFileSync(shop.path('zoo.jsonl'), 'utf8').trimEnd().split('\n')).toHaveLength(8);
-    const doc = readFileSync(shop.path('doc.md'), 'utf8');
-    expect(doc).toMatch(/^Before\.[\s\S]*\| double-vote +\| \d+[\s\S]*After\.\n$/);
-    expect(doc).not.toContain('old');
-    expect(existsSync(shop.path('doc.md.part'))).toBe(false);
+    const tool = join(import.meta.dirname, '../../tools/bench/strategies-table.mjs');
+    const table = execFileSync(process.execPath, [tool], { input: again.stdout, encoding: 'utf8' });
+    expect(table).toMatch(/\| double-vote \| \d+/);
   });
 });

@@ -1,16 +1,18 @@
 import { readdirSync } from 'node:fs';
 
-import { compileScenario, runScenario, type OwnSimulation } from 'splitbrain';
+import { compileScenario, runScenario, type SimulationModule } from 'splitbrain';
 
 const FOLDER = new URL('../../examples/', import.meta.url);
 
 /** Loads the bundled example simulations, as pairs of file name and simulation. */
-export async function shippedSimulations(): Promise<readonly (readonly [string, OwnSimulation])[]> {
+export async function shippedSimulations(): Promise<
+  readonly (readonly [string, SimulationModule])[]
+> {
   const files = readdirSync(FOLDER).filter((file) => file.endsWith('.sim.ts'));
   return Promise.all(
     files.map(async (file) => {
       const module = (await import(new URL(file, FOLDER).href)) as {
-        readonly default: OwnSimulation;
+        readonly default: SimulationModule;
       };
       return [file, module.default] as const;
     }),
@@ -19,7 +21,7 @@ export async function shippedSimulations(): Promise<readonly (readonly [string, 
 
 /** Runs one seed, optionally with a planted bug, and returns the violations. */
 export function violations(
-  { protocol, scenario }: OwnSimulation,
+  { protocol, scenario }: SimulationModule,
   seed: number,
   bug?: string,
 ): readonly string[] {

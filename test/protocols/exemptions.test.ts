@@ -11,7 +11,7 @@ const CAUSE = {
 
 describe.each(['saga', 'messaging', 'notification', 'redlock', 'zookeeper'])('%s', (name) => {
   const excuse = (faults: string[], evidence?: object) =>
-    PROTOCOL_LOADERS[name]!().excuse!(null, 'p', faults, true, evidence);
+    PROTOCOL_LOADERS[name]!().findExemption!(null, 'p', faults, true, evidence);
 
   it('excuses only a violation that names a broken assumption', () => {
     const all = [CAUSE, { violation: {} }, { operations: [] }, undefined];
@@ -27,7 +27,7 @@ it('RedLock lets its monitor explain a missed liveness bound', () => {
     explainLiveness: ({ clients }) => (clients[0] === 3 ? { reason: 'an orphan' } : null),
   };
   const excuse = (client: number) =>
-    PROTOCOL_LOADERS['redlock']!().excuse!(monitor, 'liveness', [], false, {
+    PROTOCOL_LOADERS['redlock']!().findExemption!(monitor, 'liveness', [], false, {
       missedBound: { clients: [client] },
     });
   expect([excuse(3), excuse(4)]).toEqual(['an orphan', null]);

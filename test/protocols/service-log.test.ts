@@ -24,7 +24,7 @@ function readLog<Config, Monitor>(
   };
   const file = new URL(`../../scenarios/${scenario}.yaml`, import.meta.url);
   runWithMonitor(instrumented, readFileSync(file, 'utf8'));
-  const { length, at } = protocol.lane!()(programs[0]!, String)!.lists![LOG_FIELD]!;
+  const { length, at } = protocol.createLaneReader!()(programs[0]!, String)!.lists![LOG_FIELD]!;
   return Array.from({ length }, (_, index) => at(index));
 }
 

@@ -4,7 +4,7 @@ import { expect } from 'vitest';
 
 import type { Installed } from './installed.ts';
 
-const PROGRAM = `import { check, Retry, simulate, simulation, type NodeEnv } from 'splitbrain';
+const PROGRAM = `import { check, simulate, simulation, type NodeEnv } from 'splitbrain';
 import * as bun from 'splitbrain/bun';
 import * as jest from 'splitbrain/jest';
 import * as node from 'splitbrain/node-test';
@@ -14,7 +14,7 @@ import * as vitest from 'splitbrain/vitest';
 
 export const idOf = (env: NodeEnv): number => env.id;
 export const library = [check, simulate, simulation];
-export const oneClass: typeof resilience.Retry = Retry;
+export const oneClass = resilience.Retry;
 export const withRedis = simulation({ name: 'cache', services: { cache: redis() } });
 export const tests = [bun, jest, node, vitest].map(({ simTest, campaign }) => [simTest, campaign]);
 `;

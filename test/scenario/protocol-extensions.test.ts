@@ -68,7 +68,7 @@ const protocol: ProtocolDefinition<number, Tally> = {
     tally.seenUs = nowUs();
     return tally;
   },
-  unfinished: (tally) =>
+  listPending: (tally) =>
     tally.open === 0
       ? []
       : [{ invariant: 'all-done', sentence: 'a job is left', because: [], nodes: [0] }],
@@ -79,7 +79,7 @@ const protocol: ProtocolDefinition<number, Tally> = {
   bugs: [],
   model: null,
   operations: ['do', 'read'],
-  valueFor: (f, key, keys, stream) =>
+  generateValue: (f, key, keys, stream) =>
     f === 'read' ? null : `${key} of ${keys.join()} ${stream.below(1)}`,
   messageTypes: ['job'],
   marks: [],

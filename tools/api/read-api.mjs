@@ -49,7 +49,6 @@ function describeExport(symbol, checker) {
   const target = checker.getAliasedSymbol(symbol);
   const [specifier] = symbol.declarations;
   const tags = [symbol, target].flatMap((one) => one.getJsDocTags(checker));
-  const deprecated = tags.find(({ name }) => name === 'deprecated');
   return {
     name: symbol.name,
     /** The name in the declarations, which differs if two types have the same name. */
@@ -63,7 +62,6 @@ function describeExport(symbol, checker) {
     examples: tags
       .filter(({ name }) => name === 'example')
       .map(({ text }) => ts.displayPartsToString(text).replaceAll(/^```\w*\n|\n```$/g, '')),
-    deprecation: deprecated && ts.displayPartsToString(deprecated.text),
   };
 }
 

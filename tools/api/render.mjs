@@ -22,15 +22,11 @@ const MAIN_EXPORTS = [
   'simulation',
 ];
 
-/** The current name of each export that has two. The library page shows only that one. */
-const CURRENT_NAMES = new Map([
+/** The exported name of each type that is declared under another one. */
+const EXPORTED_NAMES = new Map([
   ['Figure', 'Metric'],
   ['FigureSeries', 'MetricSeries'],
   ['HttpAnswer', 'HttpResponse'],
-  ['judge', 'evaluate'],
-  ['Judged', 'Evaluation'],
-  ['OwnSimulation', 'SimulationModule'],
-  ['RunnerFace', 'TestRunnerAdapter'],
 ]);
 
 const PURPOSES = {
@@ -61,15 +57,12 @@ const MAIN_MEMBERS = {
 };
 
 const describesValues = ({ name }) => VALUE_TYPES.includes(name);
-const isCurrent = ({ deprecation }) => deprecation === undefined;
 
-/** Returns one message for each export that lacks a doc comment, an example or a replacement. */
+/** Returns one message for each export that lacks a doc comment or an example. */
 export function findUndocumented({ entries }) {
   return entries.flatMap(({ name: entry, exports }) =>
-    exports.flatMap(({ name, comment, examples, deprecation }) => {
+    exports.flatMap(({ name, comment, examples }) => {
       const report = (problem) => [`${name} in ${entry} ${problem}`];
-      if (deprecation === '') return report('is deprecated: name its replacement after the tag');
-      if (deprecation !== undefined) return [];
       if (comment === '') return report('has no doc comment: add one above its declaration');
       if (MAIN_EXPORTS.includes(name) && examples.length === 0)
         return report('has no example: add `@example` to its doc comment');
@@ -82,9 +75,7 @@ export function renderReport({ entries, declarations }) {
   const lists = entries.map(({ name, exports }) => {
     const lines = exports.map(
       (one) =>
-        `${one.kind} ${one.name}` +
-        (one.declaredName === one.name ? '' : ` = ${one.declaredName}`) +
-        (isCurrent(one) ? '' : ' (deprecated)'),
+        `${one.kind} ${one.name}` + (one.declaredName === one.name ? '' : ` = ${one.declaredName}`),
     );
     return `## ${name}\n\n\`\`\`text\n${lines.join('\n')}\n\`\`\``;
   });
@@ -107,10 +98,7 @@ export function renderLibraryPage({ entries }) {
   const find = (entry) => entries.find(({ name }) => name === entry).exports;
   // The other test runner entry points export the same functions as the one for vitest.
   const sections = ['', '/services', '/resilience', '/vitest'].map((path) =>
-    renderEntry(
-      `splitbrain${path}`,
-      find(`splitbrain${path}`).filter((one) => isCurrent(one) && !CURRENT_NAMES.has(one.name)),
-    ),
+    renderEntry(`splitbrain${path}`, find(`splitbrain${path}`)),
   );
   return `# Library reference
 
@@ -161,7 +149,7 @@ function renderValue({ name, comment, signature, throws, examples }) {
   const description = [formatProse(comment.split('\n\n')[0]), ...errors].join(' ');
   const declaration = selectMembers(name, signature).replaceAll(
     /\w+/g,
-    (word) => CURRENT_NAMES.get(word) ?? word,
+    (word) => EXPORTED_NAMES.get(word) ?? word,
   );
   const source = [declaration, ...examples.map((example) => `// Example\n${example}`)].join('\n\n');
   return `### ${name}\n\n${description}\n\n\`\`\`ts\n${source}\n\`\`\``;

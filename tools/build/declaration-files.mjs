@@ -8,7 +8,6 @@ import { edited, nodesIn } from '../syntax-tree.mjs';
 
 const INTERNAL_TYPE =
   /@internal\b(?:(?!\*\/)[^])*\*\/\s*(?:export )?(?:abstract )?(?:class|interface|type) (\w+)/g;
-const DEPRECATION = /@deprecated[^]*?(?=\s*\*\/)/;
 
 /** Returns the declaration file that a relative import in `importer` refers to. */
 export function resolveImport(importer, path) {
@@ -45,7 +44,7 @@ export class DeclarationFiles {
     return edited(text, edits);
   }
 
-  /** Returns `{ origin, deprecation, isTypeOnly }`, or undefined if `file` lacks the export. */
+  /** Returns `{ origin, isTypeOnly }`, or undefined if `file` lacks the export. */
   findExport(file, name) {
     const { exports, internalNames, starFiles } = this.#parse(file);
     if (internalNames.has(name)) return { origin: [file, name] };
@@ -93,8 +92,8 @@ function parseModule(file, sourceFile) {
   const imports = new Map();
   const exports = new Map();
   const starFiles = [];
-  for (const [index, statement] of program.body.entries()) {
-    const { type, source, specifiers, declaration, exportKind, start } = statement;
+  for (const statement of program.body) {
+    const { type, source, specifiers, declaration, exportKind } = statement;
     const target = isRelative(source) ? resolveImport(file, source.value) : undefined;
     if (type === 'ImportDeclaration' && target !== undefined)
       for (const { local, imported } of specifiers)
@@ -103,11 +102,9 @@ function parseModule(file, sourceFile) {
     if (type !== 'ExportNamedDeclaration') continue;
     for (const { id } of declaration?.declarations ?? (declaration ? [declaration] : []))
       exports.set(id.name, {});
-    const comment = text.slice(program.body[index - 1]?.end ?? 0, start);
     for (const specifier of specifiers)
       exports.set(specifier.exported.name, {
         origin: source && !target ? undefined : [target ?? file, specifier.local.name],
-        deprecation: DEPRECATION.exec(comment)?.[0].replaceAll(/\n *\* ?/g, '\n'),
         isTypeOnly: exportKind === 'type' || specifier.exportKind === 'type',
       });
   }

@@ -78,13 +78,12 @@ async function bundleFolder(folder, files) {
   );
 }
 
-/** Bundling loses the `@deprecated` comment and the `type` modifier of a re-export. */
+/** Bundling loses the `type` modifier of a re-export. */
 function restoreExportList(text, files, entry) {
   const restore = (item) => {
     const specifier = item.replace(/^type /, '');
-    const { deprecation, isTypeOnly } = files.findExport(entry, specifier.split(' ').at(-1));
-    const comment = deprecation === undefined ? '' : `  /** ${deprecation} */\n`;
-    return `${comment}  ${isTypeOnly ? 'type ' : ''}${specifier},\n`;
+    const { isTypeOnly } = files.findExport(entry, specifier.split(' ').at(-1));
+    return `  ${isTypeOnly ? 'type ' : ''}${specifier},\n`;
   };
   return text.replace(
     /^export \{ (.*) \};$/m,

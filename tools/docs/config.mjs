@@ -50,19 +50,21 @@ function mergeEqualKeys(rows) {
   return [...merged.values()];
 }
 
-const sections = Object.values(PROTOCOLS).map(({ name, configTable }) => ({
+const sections = Object.values(PROTOCOLS).map(({ name, options }) => ({
   name,
   rows: mergeEqualKeys(
-    Object.entries(configTable)
+    Object.entries(options)
       .flatMap(([key, row]) => {
         const nested = listNestedRows(key, row.schema);
         // The type of a section only lists the keys that follow it.
         const allowed = nested.length > 0 && row.type.startsWith('map ') ? '' : shortenType(row);
         return [[code(key), row.preset, allowed, describeRow(row)], ...nested];
       })
-      .map(([key, preset, allowed, description]) =>
-        [key, allowed === '' ? preset : `${preset} (${allowed})`, description],
-      ),
+      .map(([key, preset, allowed, description]) => [
+        key,
+        allowed === '' ? preset : `${preset} (${allowed})`,
+        description,
+      ]),
   ),
 }));
 

@@ -30,9 +30,9 @@ for (const [name, scenario] of [
     save(`${name}.${ending}`, execFileSync(process.execPath, args, { encoding: 'utf8' }));
   }
 
-const eventsOf = (nodes, lossPpm) => {
-  const network = { latency: { kind: 'uniform', minUs: 1_000, maxUs: 10_000 }, lossPpm };
-  const { history } = simulate({ seed: '1', nodes, durationUs: 3_000_000, network });
+const eventsOf = (nodes, loss) => {
+  const network = { latency: ['1ms', '10ms'], loss };
+  const { history } = simulate({ seed: '1', nodes, duration: '3s', network });
   return writeJsonl(history)
     .trimEnd()
     .split('\n')
@@ -67,18 +67,17 @@ const lists = ({ env, fresh }) => {
 
 for (const hasBug of [false, true]) {
   const suffix = hasBug ? 'stale' : 'ok';
-  const stored = (draw, lossPpm) =>
-    eventsOf(store({ clients: 5, count: 20, draw, hasBug }), lossPpm);
-  const registerEvents = stored(register, 20_000);
+  const stored = (draw, loss) => eventsOf(store({ clients: 5, count: 20, draw, hasBug }), loss);
+  const registerEvents = stored(register, '2%');
   save(`register-${suffix}.jsonl`, registerEvents.map((e) => `${JSON.stringify(e)}\n`).join(''));
   save(`register-${suffix}.json`, FORMATS.jsonArray(registerEvents));
   save(`register-${suffix}.history.txt`, FORMATS.historyText(registerEvents));
   save(`register-${suffix}.jepsen.log`, FORMATS.jepsenLog(registerEvents));
   save(`register-${suffix}.2014.log`, FORMATS.oldJepsenLog(registerEvents));
-  save(`strings-${suffix}.txt`, FORMATS.keyValueLog(stored(strings, 0)));
-  save(`lists-${suffix}.edn`, FORMATS.historyEdn(stored(lists, 20_000)));
+  save(`strings-${suffix}.txt`, FORMATS.keyValueLog(stored(strings, '0%')));
+  save(`lists-${suffix}.edn`, FORMATS.historyEdn(stored(lists, '2%')));
   save(
     `broadcast-${hasBug ? 'lost' : 'ok'}.edn`,
-    FORMATS.historyEdn(eventsOf(gossip({ count: 20, hasBug }), 0)),
+    FORMATS.historyEdn(eventsOf(gossip({ count: 20, hasBug }), '0%')),
   );
 }

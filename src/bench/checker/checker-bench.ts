@@ -6,11 +6,11 @@ import { closeSync, mkdtempSync, openSync, rmSync, writeSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 
-import { median, workerPath } from '../../util/index.ts';
+import { workerPath } from '../../util/index.ts';
 import type { Growth } from './object-growth.ts';
 import { listCheckerBenchCases } from './run-checker-bench.ts';
 import { listTransactionBenchCases } from './transaction-bench.ts';
-import type { CheckerCaseResult, EtcdResult } from './checker-case.ts';
+import type { CheckerCaseResult } from './checker-case.ts';
 import { type Metrics } from '../speed/engine-bench.ts';
 
 const CASE = workerPath('checker-case');
@@ -19,10 +19,9 @@ const CLIENTS = 10;
 
 /**
  * Measures the checking time and peak resident memory of each case, in a fresh process. `quick`
- * skips the cases with a million operations. `logs` are Jepsen etcd logs, which are measured
- * together.
+ * skips the cases with a million operations.
  */
-export function benchChecker(quick: boolean, logs: readonly string[]): Metrics {
+export function benchChecker(quick: boolean): Metrics {
   const metrics: Metrics = {};
   const record = (name: string, result: CheckerCaseResult): void => {
     if (result.parseSeconds > 0) metrics[`${name}.parseSeconds`] = result.parseSeconds;
@@ -47,12 +46,6 @@ export function benchChecker(quick: boolean, logs: readonly string[]): Metrics {
   for (const one of runInProcess<Growth[]>(['objects', ...sizes])) {
     metrics[`${one.name}-${one.operations}.seconds`] = one.seconds;
     metrics[`${one.name}-${one.operations}.definite`] = one.definite ? 1 : 0;
-  }
-  if (logs.length > 0) {
-    const { milliseconds } = runInProcess<EtcdResult>(['etcd', ...logs]);
-    metrics['etcd-logs.count'] = logs.length;
-    metrics['etcd-logs.medianMs'] = median(milliseconds);
-    metrics['etcd-logs.maxMs'] = Math.max(...milliseconds);
   }
   return metrics;
 }

@@ -25,25 +25,6 @@ export interface CheckerCaseResult {
   readonly maxResidentMib: number;
 }
 
-const ETCD_ROUNDS = 5;
-
-/** The time to check each log, as the best of several rounds so that the JIT is warm. */
-export interface EtcdResult {
-  readonly milliseconds: readonly number[];
-}
-
-async function measureEtcd(files: readonly string[]): Promise<EtcdResult> {
-  const histories = await Promise.all(files.map(async (file) => (await readHistory(file)).history));
-  const best = new Array<number>(files.length).fill(Infinity);
-  for (let round = 0; round < ETCD_ROUNDS; round += 1)
-    for (const [index, history] of histories.entries()) {
-      const begin = performance.now();
-      check(history, { model: 'cas-register' });
-      best[index] = Math.min(best[index]!, performance.now() - begin);
-    }
-  return { milliseconds: best };
-}
-
 /** The cost of reading a history and checking one level. */
 export interface LevelResult {
   readonly verdict: string;
@@ -119,5 +100,4 @@ if (name === 'objects')
   process.stdout.write(JSON.stringify([...measureObjectGrowth(seconds, files.map(Number))]));
 else if (name === 'level')
   process.stdout.write(JSON.stringify(await measureLevel(files[0]!, files[1] as Consistency)));
-else if (name === 'etcd') process.stdout.write(JSON.stringify(await measureEtcd(files)));
 else if (name !== undefined) process.stdout.write(JSON.stringify(await measure(name, files[0])));

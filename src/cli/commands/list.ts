@@ -147,9 +147,7 @@ async function listPresets(pattern: string | undefined, json: boolean): Promise<
   );
   const presets = filter(all.map((preset) => [preset, [preset.name]]));
   if (json) {
-    // `says` is the released name of the field.
-    const released = presets.map((preset) => ({ ...preset, says: preset.description }));
-    print(JSON.stringify({ presets: released }, null, 2));
+    print(JSON.stringify({ presets }, null, 2));
     return;
   }
   let group = '';

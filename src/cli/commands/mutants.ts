@@ -4,7 +4,6 @@ import {
   SEARCH_STRATEGIES,
   type SearchStrategy,
 } from '../../search/index.ts';
-import { formatStrategiesTable } from '../../bench/index.ts';
 import {
   describeReplacedWorkers,
   formatKillTable,
@@ -13,13 +12,11 @@ import {
 } from '../../report/index.ts';
 import { PROTOCOLS, toRunSubject } from '../../scenario/index.ts';
 import { CommandError, exitFor } from '../io/exit-codes.ts';
-import { listAllScenarios, readSource, readText } from '../inputs/find-scenarios.ts';
+import { listAllScenarios, readSource } from '../inputs/find-scenarios.ts';
 import { print, printLines, getStdoutStyle, printStderr } from '../io/output.ts';
 import { resolveProtocolNames } from '../inputs/user-code.ts';
 import { ProgressPrinter } from '../io/progress.ts';
 import { catchSignals } from '../io/signals.ts';
-import { writeOutput } from '../../util/index.ts';
-import { MARKED_PAGE, TABLE_MARKERS } from '../io/output-kinds.ts';
 
 export interface MutantsCommandOptions {
   readonly budget: number;
@@ -28,7 +25,6 @@ export interface MutantsCommandOptions {
   readonly strategy: readonly string[];
   readonly compare?: boolean;
   readonly state?: string;
-  readonly docs?: string;
   readonly blackBox: boolean;
   readonly swarm: boolean;
   readonly setups?: boolean;
@@ -63,8 +59,6 @@ export async function mutantsCommand(
       `${protocolNames[0]!} has an adapter, so it cannot declare planted bugs. Select a bug in your code with \`adapter.env\`, and use \`splitbrain fuzz\``,
     );
   const strategies = options.compare === true ? COMPARED : options.strategy;
-  // A page that is missing is reported before the searches.
-  if (options.docs !== undefined) readText(options.docs);
   const subjects = loadAllSubjects();
   const signals = catchSignals();
   const progress = new ProgressPrinter('auto', options.json === true);
@@ -90,8 +84,6 @@ export async function mutantsCommand(
   });
   progress.clear();
   signals.release();
-  if (options.docs !== undefined && !result.interrupted)
-    writeBetweenMarkers(options.docs, formatStrategiesTable(result, options));
   if (options.json === true) print(JSON.stringify(serializeMutationResults(result), null, 2));
   else printLines(formatKillTable(result, getStdoutStyle(options)));
   if (result.replacedWorkers > 0)
@@ -101,21 +93,6 @@ export async function mutantsCommand(
     return signals.exitCode();
   }
   return exitFor([getMutationOutcome(result)]);
-}
-
-function writeBetweenMarkers(file: string, lines: readonly string[]): void {
-  const text = readText(file);
-  const [begin, end] = TABLE_MARKERS;
-  const marked = new RegExp(`${begin}[^]*?${end}`);
-  if (!marked.test(text))
-    throw new CommandError(
-      `${file}: add the lines ${begin} and ${end} to mark where the table goes`,
-    );
-  writeOutput(
-    file,
-    MARKED_PAGE,
-    text.replace(marked, () => `${begin}\n\n${lines.join('\n')}\n\n${end}`),
-  );
 }
 
 /** Loads every scenario. Invalid files are skipped, because other commands report them. */

@@ -17,7 +17,6 @@ import {
   EXPORTED_PAGE,
   HTML_REPORT,
   JUNIT_REPORT,
-  MARKED_PAGE,
   SHRUNK_SCENARIO,
 } from '../io/output-kinds.ts';
 import { getCommandPath } from './flag-combinations.ts';
@@ -33,7 +32,6 @@ interface FileOptions {
   readonly state?: string | false;
   readonly out?: string;
   readonly export?: string;
-  readonly docs?: string;
   readonly known?: string;
   readonly accept?: boolean;
   readonly dir?: string;
@@ -54,10 +52,7 @@ const OUTPUTS: Readonly<Record<string, (options: FileOptions) => readonly NamedO
   explore: ({ out }) => [[out, COUNTEREXAMPLE]],
   report: ({ out }) => [[out, HTML_REPORT]],
   ui: (options) => [[options.export && join(options.export, 'index.html'), EXPORTED_PAGE]],
-  mutants: ({ state, docs }) => [
-    [state, MUTANTS_STATE],
-    [docs, MARKED_PAGE],
-  ],
+  mutants: ({ state }) => [[state, MUTANTS_STATE]],
 };
 
 /**

@@ -41,17 +41,6 @@ export const COUNTEREXAMPLE: OutputKind = {
   flag: '-o',
 };
 
-export const TABLE_MARKERS: readonly [begin: string, end: string] = [
-  '<!-- strategies: begin -->',
-  '<!-- strategies: end -->',
-];
-
-export const MARKED_PAGE: OutputKind = {
-  name: `a page with the lines ${TABLE_MARKERS.join(' and ')}`,
-  start: new RegExp(TABLE_MARKERS.join('[^]*')),
-  flag: '--docs',
-};
-
 /** A scenario is recognized by the expectation next to it, so the caller checks that. */
 export const CORPUS_FILE: OutputKind = {
   name: 'part of a corpus entry',

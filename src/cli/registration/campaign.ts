@@ -8,7 +8,6 @@ import type { ShrinkCommandOptions } from '../commands/shrink.ts';
 import type { MutantsCommandOptions } from '../commands/mutants.ts';
 import { onNextMacrotask } from '../../sim/index.ts';
 import {
-  aliasOption,
   campaignStrategyOption,
   jsonOption,
   parsePercentage,
@@ -104,7 +103,6 @@ function addFuzz(program: Command, setExit: SetExit): void {
       'save the new failures in the folder of --known, and run the campaign again',
     )
     .option('--metrics', 'report the median, 99th percentile and worst seed of each metric')
-    .addOption(aliasOption('--figures', '--metrics'))
     .option('--state <file>', 'state file for --resume (default: in .splitbrain/campaigns/)')
     .option('--no-state', 'do not write a state file')
     .option('--resume', 'continue from the state file')
@@ -257,7 +255,6 @@ Examples:
 function addMutants(program: Command, setExit: SetExit): void {
   program
     .command('mutants')
-    .alias('zoo')
     .description(
       'Run mutation tests: search for every planted bug, and check that the correct code raises no false alarm.',
     )
@@ -276,12 +273,6 @@ function addMutants(program: Command, setExit: SetExit): void {
     ])
     .option('--compare', 'compare the strategies random, pct, guided and exhaustive')
     .option('--state <file>', 'save finished searches in this file, and resume from it')
-    .addOption(
-      new Option(
-        '--docs <file>',
-        'write the comparison table between the strategies markers of this Markdown file',
-      ).hideHelp(),
-    )
     .option('--no-black-box', 'skip the second search, which checks only the client history')
     .option('--no-swarm', 'run the scenarios as written, without random configurations')
     .option('--setups', 'give every strategy the setup that each bug needs, not only directed')
@@ -356,7 +347,6 @@ function addCorpus(program: Command, setExit: SetExit): void {
     'Run each entry, its original run and nearby runs: still failing, fixed or stale.',
     async (options) => (await import('../commands/corpus.ts')).verifyCorpus(options),
   )
-    .alias('run')
     .option('--effort <n>', 'try n times as many nearby runs', parsePositiveNumber)
     .option('--update', 'stop accepting the known failures that are fixed');
   addSubcommand('prune', 'Remove entries whose runs no longer test anything.', async (options) =>

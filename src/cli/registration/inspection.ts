@@ -5,14 +5,7 @@ import type { ExportCommandOptions } from '../commands/export.ts';
 import type { LikelihoodCommandOptions } from '../commands/likelihood.ts';
 import type { ShowCommandOptions } from '../commands/show.ts';
 import { onNextMacrotask } from '../../sim/index.ts';
-import {
-  aliasOption,
-  jsonOption,
-  seedOption,
-  setOption,
-  parseWholeNumber,
-  type SetExit,
-} from './options.ts';
+import { jsonOption, seedOption, setOption, parseWholeNumber, type SetExit } from './options.ts';
 
 /** Registers the commands that inspect a run. */
 export function addInspectionCommands(program: Command, setExit: SetExit): void {
@@ -33,7 +26,6 @@ function addShow(program: Command, setExit: SetExit): void {
       '--timeline',
       'show only faults, role changes, crashes and client operations, and count the rest',
     )
-    .addOption(aliasOption('--story', '--timeline'))
     .option(
       '-e, --event <place>',
       'show the events around an event number, "violation", an operation (#3) or a fault ID',
@@ -168,7 +160,6 @@ function addExport(program: Command, setExit: SetExit): void {
       '--compare-without <id...>',
       'shiviz only: add a second run without these faults, for comparison',
     )
-    .addOption(aliasOption('--twin-without <id...>', '--compare-without'))
     .addHelpText(
       'after',
       `
@@ -207,7 +198,6 @@ function addLikelihood(program: Command, setExit: SetExit): void {
     .argument('<run>', 'last-failed, a run folder, or a failing scenario')
     .addOption(seedOption())
     .option('--points <count>', 'number of events to branch from', parseWholeNumber, 30)
-    .addOption(aliasOption('--cuts <count>', '--points').argParser(parseWholeNumber))
     .option('--runs <count>', 'number of runs from each point', parseWholeNumber, 20)
     .addOption(jsonOption())
     .option('--no-color', 'disable colours')

@@ -8,26 +8,6 @@ import { CommandError } from '../io/exit-codes.ts';
 
 export type SetExit = (code: number) => void;
 
-/**
- * An old spelling of a flag. It sets the same value as the current flag and is hidden from help.
- */
-class AliasOption extends Option {
-  readonly #attribute: string;
-
-  constructor(flags: string, currentFlag: string) {
-    super(flags, `alias of ${currentFlag}`);
-    this.#attribute = new Option(currentFlag).attributeName();
-    this.hideHelp();
-  }
-
-  override attributeName(): string {
-    return this.#attribute;
-  }
-}
-
-export const aliasOption = (flags: string, currentFlag: string): Option =>
-  new AliasOption(flags, currentFlag);
-
 export const seedOption = (): Option =>
   new Option(
     '-s, --seed <seed>',

@@ -74,7 +74,9 @@ export const listPresetGroups = (): readonly PresetGroup[] => [
     title: 'Protocols that model a product',
     where: '`protocol:`',
     presets: Object.values(PROTOCOLS).flatMap(({ name, product }) =>
-      product === undefined ? [] : [{ name, description: product.says, lacks: product.lacks }],
+      product === undefined
+        ? []
+        : [{ name, description: product.description, lacks: product.lacks }],
     ),
   },
 ];

@@ -71,12 +71,12 @@ export function fillDefaults<Monitor>(
   const { model = null, ...members } = flat;
   const { name } = members;
   if (typeof model === 'string') validateModelName(model, name);
-  const table = members.configTable ?? {};
+  const table = members.options ?? {};
   return {
     parseConfig: (input, serverCount) => readConfig(name, table, input, serverCount),
     createMonitor: () => undefined as Monitor,
     view: DEFAULT_VIEW,
-    lane: () => readDefaultLane,
+    createLaneReader: () => readDefaultLane,
     invariants: [],
     bugs: [],
     messageTypes: ANY_NAME,
@@ -88,7 +88,6 @@ export function fillDefaults<Monitor>(
     ...members,
     ...(typeof model === 'object' && model !== null
       ? { model: null, specification: model }
-      : // Widening the type of `model` to the newer names would break programs that read it.
-        { model: model as ProtocolDefinition['model'] }),
+      : { model }),
   };
 }

@@ -38,7 +38,10 @@ export function formatProtocol(protocol: RunSubject): readonly string[] {
     `${name}   ${model === null ? 'checked by its invariants' : `checked with the ${model} model`}`,
     ...(product === undefined
       ? []
-      : [...formatLabelled('simulates', product.says), ...formatLabelled('omits', product.lacks)]),
+      : [
+          ...formatLabelled('simulates', product.description),
+          ...formatLabelled('omits', product.lacks),
+        ]),
     ...formatLabelled('operations', operations.join(', ')),
     ...formatLabelled('marks', marks.join(', ')),
     ...formatLabelled('message types', messageTypes.join(', ')),

@@ -49,7 +49,7 @@ export class StreamingRun implements RunRows {
       if (this.#last.done === true) return;
       next = trace.keptRows();
       // Keep the last payload, because a consumer may compare a row with the previous one.
-      Trace.forgetPayloads(trace, next - 1);
+      trace.forgetPayloads(next - 1);
       this.#last = this.#steps.next();
     }
   }

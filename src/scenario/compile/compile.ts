@@ -16,8 +16,7 @@ import { compileIdle, compileLiveness, compileProgress, compileQuorumCommits } f
 import { StartConditionCompiler } from './start-condition.ts';
 import { checkAdminWeights } from './admin-faults.ts';
 import { checkAutoProfile, compileNemesis } from './nemesis.ts';
-import { compileDisk, compileNetwork, DEFAULT_DISK, DEFAULT_LINK } from './network.ts';
-import type { NumericSpec } from './older-spellings.ts';
+import { compileDisk, compileNetwork } from './network.ts';
 import { resolveDefaultProfile, splitFaults } from '../spec/split-faults.ts';
 import { listProtocolRoles } from './protocol-roles.ts';
 import { compileRequire } from './require.ts';
@@ -28,7 +27,7 @@ import { checkNodeNames, checkRoleNames, expandNames } from './node-names.ts';
 import { repairDocument } from './repair-document.ts';
 import { PROTOCOLS } from '../model/registry.ts';
 import type { Draft } from '../spec/spelling/draft.ts';
-import { suggest, type Path, withFields } from '../../util/index.ts';
+import { suggest, type Path } from '../../util/index.ts';
 import { PARSE_OPTIONS, type Problems } from '../spec/problems.ts';
 import { DECLARABLE_PROPERTIES, resolvePropertyName } from '../model/property-names.ts';
 import { computeRecoveryBound, createRecoveryContext } from './recovery-bound.ts';
@@ -52,7 +51,6 @@ import {
   toRunSubject,
   type RunSubject,
   type Protocols,
-  toDefinition,
   listLinkedNodes,
 } from '../model/subject.ts';
 import type { ScenarioSource } from '../spec/scenario-source.ts';
@@ -152,16 +150,14 @@ function toStoredForm(
 
 /**
  * Compiles a run that has passed the schema. Every entry point ends here.
- * @param numeric Settings that a program wrote in the older notation.
  * @throws ScenarioError with everything that `problems` has collected.
  */
 export function compileSpec(
   document: ScenarioFile,
   subject: RunSubject,
   problems: Problems,
-  numeric: NumericSpec = {},
 ): Scenario {
-  const scenario = new Compilation(document, subject, problems, numeric).compile();
+  const scenario = new Compilation(document, subject, problems).compile();
   problems.throwIfAny();
   return scenario;
 }
@@ -170,22 +166,19 @@ class Compilation {
   readonly #file: ScenarioFile;
   readonly #subject: RunSubject;
   readonly #problems: Problems;
-  readonly #numeric: NumericSpec;
 
-  constructor(file: ScenarioFile, subject: RunSubject, problems: Problems, numeric: NumericSpec) {
+  constructor(file: ScenarioFile, subject: RunSubject, problems: Problems) {
     this.#file = file;
     this.#subject = subject;
     this.#problems = problems;
-    this.#numeric = numeric;
   }
 
   compile(): Scenario {
     const file = this.#file;
     const subject = this.#subject;
-    const numeric = this.#numeric;
     const servers = expandNames(file.topology.servers, 'n');
     const clients = expandNames(file.topology.clients, 'c');
-    const durationUs = numeric.durationUs ?? parseDurationUs(file.duration);
+    const durationUs = parseDurationUs(file.duration);
     checkAutoProfile(file.nemesis, subject.planner !== undefined, this.#problems);
     if (durationUs === 0 && (file.workload ?? file.nemesis) !== undefined)
       this.#problems.add(
@@ -263,15 +256,10 @@ class Compilation {
     checkWorkloadValues(file.workload, subject, this.#problems);
     const { network, links } = compileNetwork(
       file.network ?? {},
-      withFields(DEFAULT_LINK, numeric.network ?? {}),
       [...servers, ...clients],
       this.#problems,
     );
-    const disk = compileDisk(
-      file.disk ?? {},
-      withFields(DEFAULT_DISK, numeric.disk ?? {}),
-      this.#problems,
-    );
+    const disk = compileDisk(file.disk ?? {}, this.#problems);
     const profiles = [network, ...links.map(({ profile }) => profile)];
     const context = createRecoveryContext(file, servers.length, clients, profiles, disk);
     const recovery = computeRecoveryBound(subject, config, context);
@@ -287,7 +275,7 @@ class Compilation {
       ...(file.edited === true && { isEdited: true }),
       file: null,
       defaultSeed: file.seed ?? '1',
-      protocol: toDefinition(subject),
+      protocol: subject.definition ?? subject,
       subject,
       bug: compileBug(file, subject, this.#problems),
       config,

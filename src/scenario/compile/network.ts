@@ -53,17 +53,18 @@ export const DEFAULT_DISK = {
   tornPpm: 0,
 } as const satisfies DiskOptions;
 
-/** Compiles the `disk` section. The settings that it omits come from `base`. */
+/** Compiles the `disk` section. */
 export function compileDisk(
   { sync, unsynced, torn, tornAt }: NonNullable<ScenarioFile['disk']>,
-  base: Required<Omit<DiskOptions, 'tornAt'>>,
   problems: Problems,
 ): DiskOptions {
   return {
     syncLatency:
-      sync === undefined ? base.syncLatency : compileLatency(sync, ['disk', 'sync'], problems),
-    unsynced: unsynced ?? base.unsynced,
-    tornPpm: torn === undefined ? base.tornPpm : parsePercentPpm(torn),
+      sync === undefined
+        ? DEFAULT_DISK.syncLatency
+        : compileLatency(sync, ['disk', 'sync'], problems),
+    unsynced: unsynced ?? DEFAULT_DISK.unsynced,
+    tornPpm: torn === undefined ? DEFAULT_DISK.tornPpm : parsePercentPpm(torn),
     ...(tornAt !== undefined && { tornAt }),
   };
 }
@@ -71,11 +72,10 @@ export function compileDisk(
 /** Compiles the `network` section. Each of its `links` inherits the settings that it omits. */
 export function compileNetwork(
   entry: NonNullable<ScenarioFile['network']>,
-  base: LinkProfile,
   nodes: readonly string[],
   problems: Problems,
 ): Pick<Scenario, 'network' | 'links'> {
-  const network = compileLink(entry, base, ['network'], problems);
+  const network = compileLink(entry, DEFAULT_LINK, ['network'], problems);
   const links = (entry.links ?? []).map((link, index) => {
     const path = ['network', 'links', index];
     for (const end of ['from', 'to'] as const)

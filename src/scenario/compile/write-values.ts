@@ -1,20 +1,8 @@
 import { formatClusterTarget } from './cluster-targets.ts';
-import type {
-  Capacity,
-  DiskOptions,
-  FaultKey,
-  KeyValues,
-  LatencyModel,
-  LinkProfile,
-  ServiceTime,
-  TargetSelector,
-} from '../../sim/index.ts';
-import type { CapacityEntry, ServiceEntry } from '../spec/capacity-schema.ts';
+import type { FaultKey, KeyValues, LatencyModel, TargetSelector } from '../../sim/index.ts';
 import type { WrittenValues } from '../spec/fault-schema.ts';
-import type { LinkEntry, ScenarioFile } from '../spec/schema.ts';
 import type { LatencyEntry, TargetEntry } from '../spec/schema-values.ts';
 import { writeDuration, writePercent } from '../spec/units.ts';
-import { omitUndefined } from '../../util/index.ts';
 import { writeDate } from '../spec/dates.ts';
 
 interface ValueWriter<Value, Written> {
@@ -107,71 +95,6 @@ function toTargetEntry(target: TargetSelector): TargetEntry {
     case 'clients':
       return target.kind;
   }
-}
-
-/**
- * Converts a link to the notation of the `network` section. Compiling the result gives the same
- * link.
- */
-export function toLinkEntry(link: LinkProfile): LinkEntry {
-  const { burst, latency, lossPpm, duplicatePpm, reorderPpm, reorderByUs, fifo } = link;
-  const { bytesPerSecond, queueLimitBytes } = link;
-  return omitUndefined({
-    latency: toLatencyEntry(latency),
-    loss: toPercentEntry(lossPpm),
-    burst: burst && {
-      enter: writePercent(burst.enterPpm),
-      exit: writePercent(burst.exitPpm),
-      loss: writePercent(burst.lossPpm),
-    },
-    duplicate: toPercentEntry(duplicatePpm),
-    reorder: toPercentEntry(reorderPpm),
-    reorderBy: reorderByUs === undefined ? undefined : writeDuration(reorderByUs),
-    fifo,
-    bytesPerSecond,
-    queueBytes: queueLimitBytes,
-  });
-}
-
-/** Converts disk options to the notation of the `disk` section. */
-export function toDiskEntry(disk: DiskOptions): NonNullable<ScenarioFile['disk']> {
-  const { syncLatency, unsynced, tornPpm, tornAt } = disk;
-  return omitUndefined({
-    sync: toLatencyEntry(syncLatency),
-    unsynced,
-    torn: toPercentEntry(tornPpm),
-    tornAt,
-  });
-}
-
-/** Converts capacities to the notation of the `capacity` section. */
-export function toCapacityEntry(capacities: Readonly<Record<string, Capacity>>): CapacityEntry {
-  const nodes = Object.entries(capacities).map(([name, one]) => {
-    const { slots, service, messages, queue, discipline, maxWaitUs } = one;
-    const byType = Object.entries(messages ?? {}).map(([type, time]) => [
-      type,
-      toServiceEntry(time),
-    ]);
-    const station = omitUndefined({
-      slots,
-      service: toServiceEntry(service),
-      messages: messages && (Object.fromEntries(byType) as Record<string, ServiceEntry>),
-      queue: queue === Infinity ? undefined : queue,
-      discipline,
-      maxWait: maxWaitUs === undefined ? undefined : writeDuration(maxWaitUs),
-    });
-    return [name, station] as const;
-  });
-  return { nodes: Object.fromEntries(nodes) };
-}
-
-function toServiceEntry(time: ServiceTime | null): ServiceEntry {
-  if (time === null) return 'none';
-  return time.kind === 'list' ? { list: time.us.map(writeDuration) } : toLatencyEntry(time);
-}
-
-function toPercentEntry(ppm: number | undefined): string | undefined {
-  return ppm === undefined ? undefined : writePercent(ppm);
 }
 
 function toLatencyEntry(model: LatencyModel): LatencyEntry {

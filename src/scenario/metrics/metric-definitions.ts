@@ -30,7 +30,7 @@ export function listMetricNames(
   keyNames: readonly string[],
 ): readonly string[] {
   const names = listMetricDefinitions(protocol, servers, keyNames).map(({ name }) => name);
-  return [...new Set([...(protocol.figureNames ?? []), ...names])];
+  return [...new Set(names)];
 }
 
 /** Appends the common metrics whose names are still free, because the others are more precise. */

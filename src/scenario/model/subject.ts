@@ -5,11 +5,9 @@
 // this file, so it imports nothing from Node.js.
 
 import {
-  withDocumentedNames,
-  withReleasedNames,
+  validateFlat,
   type OperationRequest,
   type ProtocolDefinition,
-  type ProtocolMembers,
 } from '../../protocols/index.ts';
 import type {
   AdminKind,
@@ -84,10 +82,7 @@ interface SearchSettings {
 }
 
 /** The system that a run tests. @internal */
-export interface RunSubject<Monitor = unknown> extends Omit<
-  ProtocolMembers<Monitor>,
-  'selfDriven' | 'needsTrace'
-> {
+export interface RunSubject<Monitor = unknown> extends ProtocolDefinition<unknown, Monitor> {
   /** The result of `defineProtocol()` that this subject was converted from, if any. */
   readonly definition?: ProtocolDefinition;
   /** True if the nodes start their own operations, and false if clients perform the workload. */
@@ -164,36 +159,26 @@ export interface RunSubject<Monitor = unknown> extends Omit<
 }
 
 const subjects = new WeakMap<ProtocolDefinition, RunSubject>();
-const definitions = new WeakMap<RunSubject, ProtocolDefinition>();
 
-/** Returns the subject of a `defineProtocol()` result, or of the `protocol` of a `simulation()`. */
+/**
+ * Returns the subject of a `defineProtocol()` result, or of the `protocol` of a `simulation()`.
+ * @throws TypeError if a spread has added an unknown member.
+ */
 export function toRunSubject(definition: ProtocolDefinition): RunSubject {
-  if (!subjects.has(definition)) link(definition, convertDefinition(definition));
+  if ('createRoles' in definition) return definition as RunSubject;
+  if (!subjects.has(definition)) subjects.set(definition, addDefaults(definition));
   return subjects.get(definition)!;
 }
 
-/** Returns a subject in the released form, which the public API accepts and returns. */
-export function toDefinition(subject: RunSubject): ProtocolDefinition {
-  if (!definitions.has(subject)) link(withReleasedNames(subject as ProtocolMembers), subject);
-  return definitions.get(subject)!;
-}
-
-function link(definition: ProtocolDefinition, subject: RunSubject): void {
-  subjects.set(definition, subject);
-  definitions.set(subject, definition);
-}
-
-function convertDefinition(definition: ProtocolDefinition): RunSubject {
-  const members = withDocumentedNames(definition);
-  // A program may have copied the `protocol` of a simulation.
-  if ('createRoles' in members) return members as RunSubject;
-  const selfDriven = members.selfDriven === true;
+function addDefaults(definition: ProtocolDefinition): RunSubject {
+  validateFlat(definition);
+  const selfDriven = definition.selfDriven === true;
   return {
-    ...members,
+    ...definition,
     definition,
     isBuiltIn: isBuiltIn(definition),
-    needsTrace: members.needsTrace ?? false,
-    hasEventualChecks: () => members.listPending !== undefined,
+    needsTrace: definition.needsTrace ?? false,
+    hasEventualChecks: () => definition.listPending !== undefined,
     serviceNodes: [],
     hasCalendar: false,
     httpMocks: [],
@@ -202,7 +187,7 @@ function convertDefinition(definition: ProtocolDefinition): RunSubject {
     selfDriven,
     ...(selfDriven && { defaultProfile: 'nodes' }),
     createRoles: (hosts) =>
-      selfDriven ? new RoleTracker(hosts) : readRolesFromView(hosts, members.view),
+      selfDriven ? new RoleTracker(hosts) : readRolesFromView(hosts, definition.view),
   };
 }
 

@@ -110,6 +110,6 @@ export interface SimulationSpec {
    * `splitbrain shrink` writes it for a failure.
    */
   readonly experiment?: WrittenScenario['experiment'];
-  /** @deprecated Write the profile under `faults`. */
+  /** A synonym of a profile under `faults`, as in a scenario file. */
   readonly nemesis?: WrittenScenario['nemesis'];
 }

@@ -26,7 +26,7 @@ import { checkNodeNames, expandNames } from '../../scenario/compile/node-names.t
 import { findAgreement } from '../../scenario/model/consistency-levels.ts';
 import { createBuilders, listNodeNames } from '../../scenario/model/node-source.ts';
 import { SUITE_TAG } from '../../scenario/model/scenario.ts';
-import { toRunSubject, type RunSubject, toDefinition } from '../../scenario/model/subject.ts';
+import { toRunSubject, type RunSubject } from '../../scenario/model/subject.ts';
 import { isSqlServer } from '../lifecycle/server-states.ts';
 import { createServiceWatchdog, runtime } from '../lifecycle/service-runtime.ts';
 import type { Problems } from '../../scenario/spec/problems.ts';
@@ -95,7 +95,7 @@ export function createAdapterSimulation(
   checkNodeNames(scenario, problems);
   const { servers, clients } = compileSpec(scenario, subject, problems);
   addPublicNames([scenario.name, ...servers, ...clients]);
-  return { protocol: toDefinition(subject), scenario };
+  return { protocol: subject, scenario };
 }
 
 function createDocument(

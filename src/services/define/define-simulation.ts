@@ -4,7 +4,7 @@ import { checkAdapterOptions, type WorkloadOptions } from './adapter-options.ts'
 import { createAdapterSimulation } from './adapter-simulation.ts';
 import { SERVICE_OPTION_KEYS } from './check-services.ts';
 import type { NodeSources } from '../../scenario/model/node-source.ts';
-import { type RunSubject, toDefinition } from '../../scenario/model/subject.ts';
+import { type RunSubject } from '../../scenario/model/subject.ts';
 import { compileSpec } from '../../scenario/compile/compile.ts';
 import { checkNodeNames } from '../../scenario/compile/node-names.ts';
 import { expandCompose, type ComposeServiceOptions, type Expanded } from './expand-compose.ts';
@@ -82,7 +82,6 @@ const SIMULATION: EntryPoint = {
     seeds: 'pass --seeds to `splitbrain fuzz`',
     sometimes: 'write invariants: { name: { sometimes: check } }',
   },
-  olderKeys: [],
 };
 
 /** The result of `simulation()`. The command line and `campaign()` can run it. */
@@ -153,5 +152,5 @@ export function createSimulation(
   };
   checkNodeNames(scenario, problems);
   compileSpec(scenario, subject, problems);
-  return { protocol: toDefinition(subject), scenario };
+  return { protocol: subject, scenario };
 }

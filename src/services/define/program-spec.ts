@@ -8,11 +8,6 @@ import { compileSpec } from '../../scenario/compile/compile.ts';
 import { listClientNames, listNodeNames } from '../../scenario/model/node-source.ts';
 import type { Scenario } from '../../scenario/model/scenario.ts';
 import { DEFAULT_LIVENESS, toStatedLiveness } from '../../scenario/spec/stated-liveness.ts';
-import {
-  applyNumericSpec,
-  splitOlderSpellings,
-  type NumericSpec,
-} from '../../scenario/compile/older-spellings.ts';
 import { PARSE_OPTIONS, Problems } from '../../scenario/spec/problems.ts';
 import { listKeysAt } from '../../scenario/spec/schema-keys.ts';
 import type { ScenarioFile } from '../../scenario/spec/schema.ts';
@@ -33,13 +28,10 @@ export interface EntryPoint {
   readonly keys: object;
   /** The fix to suggest for options that only other entry points support. */
   readonly advice: Readonly<Record<string, string>>;
-  /** The keys that it also accepts in the older notation. */
-  readonly olderKeys: readonly (keyof NumericSpec | 'seed')[];
 }
 
 export interface ParsedSpec {
   readonly spec: WrittenSpec;
-  readonly numeric: NumericSpec;
   /** Collects the problems that compiling finds later. */
   readonly problems: Problems;
 }
@@ -71,16 +63,22 @@ export function parseSpec(entry: EntryPoint, options: unknown): ParsedSpec {
   for (const [key, value] of Object.entries(options))
     if (value !== undefined && !Object.hasOwn(entry.keys, key))
       written[key] = Object.hasOwn(specShape, key) ? copyDefined(value) : value;
-  const { current, numeric } = splitOlderSpellings(written, entry.olderKeys, problems);
   const listKeys = (path: Path): readonly string[] => [
     ...(path.length === 0 ? Object.keys(entry.keys) : []),
     ...listKeysAt(path, strictSpec),
   ];
-  const issues = strictSpec.safeParse(current, PARSE_OPTIONS).error?.issues ?? [];
+  const issues = strictSpec.safeParse(written, PARSE_OPTIONS).error?.issues ?? [];
   problems.addSchemaIssues(issues, listKeys, entry.advice);
   addOptionProblems(omit(options, ...Object.keys(written)), problems);
   problems.throwIfAny();
-  return { spec: current, numeric, problems };
+  return { spec: written, problems };
+}
+
+/** simulate() and simTest() also accept a number as the seed. */
+export function withStringSeed(options: unknown): unknown {
+  return isMapping(options) && typeof options['seed'] === 'number'
+    ? { ...options, seed: String(options['seed']) }
+    : options;
 }
 
 /**
@@ -129,10 +127,8 @@ export function compileProgram(
   document: ScenarioFile,
   subject: RunSubject,
   problems: Problems,
-  numeric: NumericSpec,
 ): Scenario {
-  const scenario = compileSpec({ maxEvents: Infinity, ...document }, subject, problems, numeric);
-  return applyNumericSpec(scenario, numeric, problems);
+  return compileSpec({ maxEvents: Infinity, ...document }, subject, problems);
 }
 
 /** Returns the compiler's warnings, such as a setting without effect, as notes of a run. */

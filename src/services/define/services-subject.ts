@@ -3,12 +3,7 @@
 // service-checks.ts gives it what the core needs to check, search and explain its runs.
 
 import type { Consistency, Model, ModelName } from '../../checker/index.ts';
-import {
-  fillDefaults,
-  type ClientContext,
-  type ServerContext,
-  withDocumentedNames,
-} from '../../protocols/index.ts';
+import { fillDefaults, type ClientContext, type ServerContext } from '../../protocols/index.ts';
 import { IncarnationEnv, type NodeProgram } from '../../sim/index.ts';
 import { SERVICE_INVARIANTS } from '../checks/service-monitor.ts';
 import {
@@ -56,15 +51,13 @@ export function createServicesSubject(definition: ServicesDefinition): CheckedSu
   const setupNodes = plan?.setupNodes ?? [];
   const startNode = createNodeStarter(definition);
   return {
-    ...withDocumentedNames(
-      fillDefaults<RuleMonitor>({
-        name,
-        ...(model !== undefined && { model }),
-        operations: [],
-        createServer: startNode,
-        createClient: (context) => Object.assign(startNode(context), { perform: () => undefined }),
-      }),
-    ),
+    ...fillDefaults<RuleMonitor>({
+      name,
+      ...(model !== undefined && { model }),
+      operations: [],
+      createServer: startNode,
+      createClient: (context) => Object.assign(startNode(context), { perform: () => undefined }),
+    }),
     ...(watched === undefined ? NODE_MEMBERS : SERVICE_MEMBERS),
     ...(model === null && { withoutModel: () => 'note' }),
     isBuiltIn: false,

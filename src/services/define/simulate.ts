@@ -1,21 +1,16 @@
 import { factText } from '../../checker/index.ts';
 import type { NodeProgram, TraceLevel } from '../../sim/index.ts';
-import { checkKeys, mapValues, type KeySet } from '../../util/index.ts';
+import { checkKeys, type KeySet } from '../../util/index.ts';
 import { ENDS, FAULTS_TOOK_EFFECT, LIVENESS } from '../../scenario/model/property-names.ts';
 import type { NodeSources } from '../../scenario/model/node-source.ts';
-import { addMapView, type OlderSpec } from '../../scenario/compile/older-spellings.ts';
-import {
-  checkRules,
-  type Rule,
-  type Rules,
-  type RunningSimulation,
-} from '../../scenario/spec/rules.ts';
+import type { Rules } from '../../scenario/spec/rules.ts';
 import {
   compileProgram,
   createDocument,
   listWarnings,
   parseSpec,
   withProgramDefaults,
+  withStringSeed,
   type EntryPoint,
 } from './program-spec.ts';
 import type { SimulationSpec } from '../../scenario/spec/simulation-spec.ts';
@@ -29,14 +24,8 @@ import { instantiateRules } from '../checks/rule-monitor.ts';
 import { HISTORY_OPTION_KEYS, resolveLevels, type HistoryOptions } from './history-options.ts';
 import type { SimulatedRun } from '../../scenario/run/simulated-run.ts';
 
-/** {@link Rules} whose argument is also the map of running programs, as in earlier releases. */
-type MapRules = Readonly<
-  Record<string, (sim: RunningSimulation & RunningNodes) => boolean | string>
->;
-
 /** The options of {@link simulate}: the nodes, their rules, and a {@link SimulationSpec}. */
-export interface SimulateOptions
-  extends Omit<SimulationSpec, keyof OlderSpec>, OlderSpec, HistoryOptions {
+export interface SimulateOptions extends SimulationSpec, HistoryOptions {
   /** The nodes by name, in the order of their ids. `c: [Client, 2]` creates the nodes c1 and c2. */
   readonly nodes: NodeSources;
   /** The names of the nodes that are clients. They come last, and random faults spare them. */
@@ -46,18 +35,14 @@ export interface SimulateOptions
    * false, or a message that says what is wrong. The run stops at the first violation, unless
    * `runToEnd` is set.
    */
-  readonly always?: MapRules | (() => MapRules);
+  readonly always?: Rules;
   /** Rules that must become true within `liveness` after the faults have ended. */
   readonly eventually?: Rules;
   /** How much of the trace to keep. @defaultValue `'events'` */
   readonly trace?: TraceLevel;
-  /** @deprecated Use `duration`: `'5s'`. */
-  readonly durationUs?: number;
-  /** @deprecated Use `idle`: `'1s'`. */
-  readonly healUs?: number;
 }
 
-const OPTION_KEYS: KeySet<Omit<SimulateOptions, keyof SimulationSpec | 'durationUs' | 'healUs'>> = {
+const OPTION_KEYS: KeySet<Omit<SimulateOptions, keyof SimulationSpec>> = {
   nodes: true,
   clients: true,
   always: true,
@@ -74,7 +59,6 @@ const SIMULATE: EntryPoint = {
     seeds: 'simulate() runs one `seed`: use simTest() for many',
     sometimes: 'it spans many seeds: call sim.sometimes() in a simTest()',
   },
-  olderKeys: ['seed', 'durationUs', 'healUs', 'network', 'disk', 'capacity', 'faults'],
 };
 
 /** The programs that are running, by node name. A node that is down has no entry. */
@@ -124,20 +108,14 @@ function createRunOptions(scenario: Scenario, { trace = 'events' }: SimulateOpti
 }
 
 function compileOptions(options: SimulateOptions): Scenario {
-  const { spec, numeric, problems } = parseSpec(SIMULATE, options);
+  const { spec, problems } = parseSpec(SIMULATE, withStringSeed(options));
   const { nodes, clients = [], always = {}, eventually = {} } = options;
   checkKeys('simulate(): nodes', nodes, nodes);
-  const createRules = (): Record<string, Rule> =>
-    mapValues(
-      checkRules(typeof always === 'function' ? always() : always),
-      (holds) => (sim) => holds(addMapView(sim)),
-    );
   const { model, consistency } = resolveLevels(options, problems);
-  const rules = { always: createRules, eventually };
-  const program = { name: 'simulate', nodes, clients, ...rules, model, consistency };
+  const program = { name: 'simulate', nodes, clients, always, eventually, model, consistency };
   const complete = withProgramDefaults(spec, instantiateRules(eventually));
   const document = createDocument(program, complete, problems);
-  return compileProgram(document, createServicesSubject(program), problems, numeric);
+  return compileProgram(document, createServicesSubject(program), problems);
 }
 
 /** Adds a note for each setting that had no effect, and for a run that `maxEvents` cut short. */

@@ -9,7 +9,7 @@ export function printLine(host: NodeHost, env: NodeEnv, line: string): void {
   const isLogged = simulation.trace.level === 'full' && host.env === env;
   host.whenThere(() => {
     if (isLogged) simulation.observer?.onLog?.(env.id, line);
-    Trace.recordUnhashed(simulation.trace, {
+    simulation.trace.recordUnhashed({
       timeUs: simulation.nowUs,
       kind: PRINT,
       node: env.id,

@@ -9,7 +9,7 @@ import type { ServiceNodes } from '../define/services.ts';
 import type { SimulationModule } from '../define/define-simulation.ts';
 
 /** The arguments of a `simTest` call. */
-export interface DeclaredTest extends Pick<ParsedSpec, 'spec' | 'numeric'> {
+export interface DeclaredTest extends Pick<ParsedSpec, 'spec'> {
   /** The title, with a number if an earlier test of the file has the same one. */
   readonly name: string;
   readonly scenarioName: string;

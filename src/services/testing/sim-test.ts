@@ -1,12 +1,7 @@
 import { performance } from 'node:perf_hooks';
 
 import { visible, type KeySet } from '../../util/index.ts';
-import {
-  SetupError,
-  type OlderSpec,
-  type Rules,
-  type SimulationSpec,
-} from '../../scenario/index.ts';
+import { SetupError, type Rules, type SimulationSpec } from '../../scenario/index.ts';
 import {
   EndlessEventError,
   firstDivergence,
@@ -53,10 +48,9 @@ import {
   type HistoryOptions,
 } from '../define/history-options.ts';
 import { PackageCache } from '../lifecycle/package-cache.ts';
-import { parseSpec, type EntryPoint } from '../define/program-spec.ts';
+import { parseSpec, withStringSeed, type EntryPoint } from '../define/program-spec.ts';
 import { SERVICE_OPTION_KEYS } from '../define/check-services.ts';
 import { waitForServices } from '../lifecycle/service-runtime.ts';
-import type { MonitoredNodes } from '../checks/service-monitor.ts';
 
 /**
  * The options of `simTest()`: the code under test, the seeds, and a {@link SimulationSpec}.
@@ -80,20 +74,13 @@ import type { MonitoredNodes } from '../checks/service-monitor.ts';
  * ```
  */
 export interface SimTestOptions
-  extends
-    Omit<SimulationSpec, keyof OlderSpec | 'seed'>,
-    OlderSpec,
-    ComposeServiceOptions,
-    HistoryOptions,
-    SeedOptions {
+  extends Omit<SimulationSpec, 'seed'>, ComposeServiceOptions, HistoryOptions, SeedOptions {
   /** Runs only this seed, instead of `seeds`. */
   readonly seed?: string | number | undefined;
   /** Rules that must hold after every event. The body can add more with `sim.always()`. */
   readonly always?: Rules;
   /** Rules that must become true after the faults have ended; see also `sim.eventually()`. */
   readonly eventually?: Rules;
-  /** @deprecated It is derived from `services`. */
-  readonly watched?: MonitoredNodes;
   /**
    * The real time limit of the whole test. No new seed starts after 60% of it has passed.
    * @defaultValue 60000
@@ -110,7 +97,6 @@ const OPTION_KEYS: KeySet<Omit<SimTestOptions, keyof SimulationSpec>> = {
   always: true,
   eventually: true,
   ...HISTORY_OPTION_KEYS,
-  watched: true,
   seeds: true,
   freshSeeds: true,
   timeoutMs: true,
@@ -124,7 +110,6 @@ const SIM_TEST: EntryPoint = {
     sometimes: 'call sim.sometimes(name, rule) in the body',
     bugs: 'define planted bugs with simulation(), and test them with campaign()',
   },
-  olderKeys: ['seed', 'network', 'disk', 'capacity', 'faults'],
 };
 
 function declareTest(
@@ -133,7 +118,7 @@ function declareTest(
   body: DeclaredTest['body'] | undefined,
 ): AnyTest {
   if (hasAdapter(options)) return declareAdapterTest(names, options, body);
-  const { spec, numeric, problems } = parseSpec(SIM_TEST, options);
+  const { spec, problems } = parseSpec(SIM_TEST, withStringSeed(options));
   if (body === undefined)
     throw new TypeError(
       `simTest(): "${names.name}" needs a body, such as (sim) => sim.run('5s'), or an \`adapter\``,
@@ -143,7 +128,6 @@ function declareTest(
     ...names,
     options: { ...stored, ...createServiceNodes(stored, stored.notes) },
     spec,
-    numeric,
     body,
   };
   checkTest(test);

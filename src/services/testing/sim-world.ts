@@ -306,8 +306,6 @@ export class SimWorld implements RunningSimulation {
    * Set if the run used an unsupported feature, so that a body that catches the error cannot pass.
    */
   limit: UnsupportedFeatureError | null = null;
-  /** @deprecated Always false: reading the history does not affect what is checked. */
-  hasReadHistory = false;
   /** The error that the violated rule threw, such as a failed `expect`. */
   thrown: unknown = null;
   /**

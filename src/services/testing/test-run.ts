@@ -21,7 +21,6 @@ import {
   type Experiment,
   type SimulatedRun,
   SERVICE_RECOVERS,
-  toDefinition,
 } from '../../scenario/index.ts';
 import { isAutoProfile, onNextMacrotask, runPromiseJobs } from '../../sim/index.ts';
 import { measureExperimentPlan, nameRun, type Subject } from '../../search/index.ts';
@@ -326,7 +325,7 @@ export function createTestSubject(
   return {
     document: writeTestDocument(test, world),
     file,
-    protocols: { [test.name]: toDefinition(protocol) },
+    protocols: { [test.name]: protocol },
   };
 }
 

@@ -6,8 +6,6 @@ import {
   takeFaultId,
   toFaultEntry,
   writeDuration,
-  writeNumericSpec,
-  type NumericSpec,
   type Scenario,
   type ScenarioFile,
 } from '../../scenario/index.ts';
@@ -22,7 +20,7 @@ import {
   withProgramDefaults,
 } from '../define/program-spec.ts';
 
-const BODY = { name: 'sim.at() or sim.when()', keys: {}, advice: {}, olderKeys: [] };
+const BODY = { name: 'sim.at() or sim.when()', keys: {}, advice: {} };
 
 /**
  * Validates a test when it is declared. If only its body knows the duration, the checks that depend
@@ -38,21 +36,40 @@ export function checkTest(test: DeclaredTest): void {
 
 /** Compiles the run of a body that has reached `sim.run()`. */
 export function compileTest(test: DeclaredTest, world: SimWorld): Scenario {
-  const { document, numeric, problems } = planRun(test, world);
+  const { document, faults, optionalIds, problems } = planRun(test, world);
   const subject = createTestServices(test, world.listRules(), () => ({ world, end: () => [] }));
-  return compileProgram(document, subject, problems, numeric);
+  const scenario = compileProgram(document, subject, problems);
+  return {
+    ...scenario,
+    faults: [...scenario.faults, ...faults],
+    mayMiss: new Set([...scenario.mayMiss, ...optionalIds]),
+  };
 }
 
 /** Returns the same run as a document, whose protocol has the name of the test. */
 export function writeTestDocument(test: DeclaredTest, world: SimWorld): ScenarioFile {
-  const { document, numeric } = planRun(test, world);
-  return { ...writeNumericSpec(document, numeric), name: test.scenarioName };
+  const { document, faults, optionalIds } = planRun(test, world);
+  const entries = faults.map((fault) => ({
+    ...toFaultEntry(fault),
+    ...(optionalIds.includes(fault.id) && { mayMiss: true }),
+  }));
+  return {
+    ...document,
+    ...(entries.length > 0 && { faults: [...(document.faults ?? []), ...entries] }),
+    name: test.scenarioName,
+  };
 }
 
-function planRun(
-  { name, options, spec, numeric }: DeclaredTest,
-  world: SimWorld,
-): { document: ScenarioFile; numeric: NumericSpec; problems: Problems } {
+interface PlannedRun {
+  readonly document: ScenarioFile;
+  /** The faults of the body that need no compiler, and are therefore not in the document. */
+  readonly faults: readonly Fault[];
+  /** The ids of the body's faults that may have no effect. */
+  readonly optionalIds: readonly string[];
+  readonly problems: Problems;
+}
+
+function planRun({ name, options, spec }: DeclaredTest, world: SimWorld): PlannedRun {
   const problems = new Problems('simTest()', { value: options });
   const duration = writeDuration(world.durationUs);
   const complete = withProgramDefaults({ ...spec, duration }, world.eventualRules);
@@ -60,21 +77,20 @@ function planRun(
   // The test runner chooses the seeds.
   delete document.seed;
   if (spec.liveness === undefined && document.liveness === 'none') stopFaultsEarly(document);
-  const { faults: older = [] } = numeric;
-  const taken = new Set([...(document.faults ?? []), ...older].map(({ id }) => id));
+  const taken = new Set(document.faults?.map(({ id }) => id));
   const planned = world.faults.map((fault, index) => ({ ...fault, id: takeFaultId(taken, index) }));
-  const requiredFaults = planned
-    .filter((_, index) => !world.optionalFaults.has(world.faults[index]!))
+  const optionalIds = planned
+    .filter((_, index) => world.optionalFaults.has(world.faults[index]!))
     .map(({ id }) => id);
   const entries = planned
     .filter(needsCompiler)
-    .map((fault) => ({ ...toFaultEntry(fault), mayMiss: !requiredFaults.includes(fault.id) }));
+    .map((fault) => ({ ...toFaultEntry(fault), mayMiss: optionalIds.includes(fault.id) }));
   if (entries.length > 0) {
     parseSpec(BODY, { faults: entries });
     document.faults = [...(document.faults ?? []), ...entries];
   }
-  const faults = [...older, ...planned.filter((fault) => !needsCompiler(fault))];
-  return { document, numeric: { ...numeric, faults, requiredFaults }, problems };
+  const faults = planned.filter((fault) => !needsCompiler(fault));
+  return { document, faults, optionalIds, problems };
 }
 
 /** The compiler expands the names of services and clusters, and checks what these faults need. */

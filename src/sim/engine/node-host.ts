@@ -94,8 +94,6 @@ export class NodeHost {
    * an error.
    */
   ownGlobals?: object | undefined = undefined;
-  /** @deprecated Always undefined: each process has its own built-in objects. */
-  declare readonly additions?: { within(work: () => void): void } | undefined;
   /** The machine's TCP stack. Undefined if the simulation does not use TCP. */
   sockets?: SocketFaults | undefined = undefined;
   /** The program's event loop. If undefined, buffered events are delivered in arrival order. */

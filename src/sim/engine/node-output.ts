@@ -64,7 +64,7 @@ export class NodeOutput {
     for (const line of text.split('\n')) {
       if (trace.level === 'full') simulation.observer?.onLog?.(node, line);
       const digest = simulation.digester.ofString(line);
-      Trace.recordUnhashed(trace, { timeUs, kind: PRINT, node, digest, payload: line });
+      trace.recordUnhashed({ timeUs, kind: PRINT, node, digest, payload: line });
       if (!NodeOutput.isEchoed) continue;
       this.#isEchoing = true;
       try {

@@ -267,43 +267,23 @@ export class Trace {
     return low;
   }
 
-  /**
-   * Releases the payloads of the rows before `before`, which use most of a long run's memory. It is
-   * static so that the instance type stays compatible with traces from earlier releases.
-   */
-  static forgetPayloads(trace: Trace, before: number): void {
-    trace.#payloads?.fill(undefined, trace.#releasedUntil, before);
-    trace.#releasedUntil = Math.max(trace.#releasedUntil, before);
+  /** Releases the payloads of the rows before `before`, which use most of a long run's memory. */
+  forgetPayloads(before: number): void {
+    this.#payloads?.fill(undefined, this.#releasedUntil, before);
+    this.#releasedUntil = Math.max(this.#releasedUntil, before);
   }
 
-  /**
-   * Makes stored rows count their time from `originUs`. Static for the same reason as
-   * {@link forgetPayloads}.
-   */
-  static setOrigin(trace: Trace, originUs: number): void {
-    trace.#originUs = originUs;
+  /** Makes stored rows count their time from `originUs`. */
+  setOrigin(originUs: number): void {
+    this.#originUs = originUs;
   }
 
-  /**
-   * Adds a row that the hash does not cover, such as a log line, which may hold a path or a stack.
-   * Static for the same reason as {@link forgetPayloads}.
-   */
-  static recordUnhashed(
-    trace: Trace,
-    row: Pick<TraceRow, 'timeUs' | 'kind' | 'node' | 'digest' | 'payload'>,
-  ): void {
-    trace.rows += 1;
-    if (trace.#storesRows)
-      trace.#storeRow(
-        row.timeUs,
-        row.kind,
-        row.node,
-        -1,
-        0,
-        row.digest,
-        trace.#tally.draws,
-        row.payload,
-      );
+  /** Adds a row that the hash does not cover, such as a log line, which may hold a path or a stack. */
+  recordUnhashed(row: Pick<TraceRow, 'timeUs' | 'kind' | 'node' | 'digest' | 'payload'>): void {
+    const { timeUs, kind, node, digest, payload } = row;
+    this.rows += 1;
+    if (this.#storesRows)
+      this.#storeRow(timeUs, kind, node, -1, 0, digest, this.#tally.draws, payload);
   }
 
   /** Returns the number of stored rows, which is 0 at level `off`. */

@@ -60,8 +60,6 @@ export interface EffectCounter {
   count: number;
   /** Details of the effect that the fault's kind does not convey. */
   details?: string;
-  /** @deprecated Use `details`. No rule of a link sets either. */
-  words?: string;
 }
 
 /** Extra behavior that a fault applies to links while it is active. */

@@ -204,8 +204,8 @@ export function simulated(index: number, steps: readonly Step[]): readonly strin
   let driver: Driver | null = null;
   const run = simulate({
     seed: String(index),
-    durationUs: 20_000_000,
-    network: { latency: { kind: 'constant', us: 500 }, fifo: true },
+    duration: '20s',
+    network: { latency: '500us', fifo: true },
     nodes: {
       server: (env) => new ZookeeperServer(env, config, [SERVER, RESOURCE], null),
       driver: (env) => (driver = new Driver(env, steps)),

@@ -10,7 +10,9 @@ import SEEDS from './seeds.json';
 import { ROWS } from './table.ts';
 
 it('every protocol that excuses violations has a row', () => {
-  const excusing = Object.keys(PROTOCOLS).filter((name) => PROTOCOLS[name]!.excuse !== undefined);
+  const excusing = Object.keys(PROTOCOLS).filter(
+    (name) => PROTOCOLS[name]!.findExemption !== undefined,
+  );
   expect(new Set(ROWS.map((row) => readBase(row).protocol))).toEqual(new Set(excusing));
 });
 

@@ -58,8 +58,8 @@ describe('a config table', () => {
   });
 });
 
-describe.each(shippedProtocols())('the config keys of $name', ({ configTable = {} }) => {
-  const rows: readonly (readonly [string, ConfigRow])[] = Object.entries(configTable);
+describe.each(shippedProtocols())('the config keys of $name', ({ options = {} }) => {
+  const rows: readonly (readonly [string, ConfigRow])[] = Object.entries(options);
 
   it('parse to the same value when the default is written explicitly', () => {
     const context = { config: { learners: 0 }, servers: 5 };
@@ -75,8 +75,8 @@ describe.each(shippedProtocols())('the config keys of $name', ({ configTable = {
     for (const [key, { sentence, needs }] of rows) {
       expect(sentence, key).toMatch(/^[A-Z].{15,}\.$/);
       const [other, value] = needs?.split(': ') ?? [];
-      if (other !== undefined) expect(configTable, key).toHaveProperty(other);
-      if (value !== undefined) expect(configTable[other!]!.type, key).toContain(value);
+      if (other !== undefined) expect(options, key).toHaveProperty(other);
+      if (value !== undefined) expect(options[other!]!.type, key).toContain(value);
     }
   });
 });

@@ -245,7 +245,9 @@ describe('defineProtocol', () => {
     [{ ...valid, check: {} }, /"check".*"checks"/],
     [{ ...valid, checks: { invariant: [] } }, /"checks\.invariant".*"invariants"/],
     [{ ...valid, model: 'kv' }, /"model".*"checks\.model"/],
-    [{ ...valid, checks: { excuse: () => null } }, /"checks\.excuse".*"checks\.findExemption"/],
+    [{ ...valid, checks: { excuse: () => null } }, /unknown key "checks\.excuse"/],
+    [{ ...valid, report: { product: { says: '', lacks: '' } } }, /"report\.product\.says"/],
+    [{ ...flat, excuse: () => null }, /unknown key "excuse"/],
     [{ ...valid, workload: { operations: 'read' } }, /workload\.operations .*array.*string/],
     [{ ...valid, nodes: { createClient: client } }, /nodes\.createServer is missing/],
     [{ ...valid, checks: { invariants: [{ name: 'a' }] } }, /checks\.invariants\[0\]\.statement/],
@@ -266,9 +268,9 @@ describe('defineProtocol', () => {
     expect(() => define(definition)).toThrow(message);
   });
 
-  it('keeps the extra keys of a flat definition', () => {
-    const extra = { scenarios: [], tags: [], state: {}, config: { size: 3 }, lane: undefined };
-    expect(define({ ...flat, ...extra })).toMatchObject(extra);
+  it('rejects an unknown member of a spread that a scenario uses', async () => {
+    const spread = { ...ballot(true), unfinished: () => [] };
+    await expect(run(spread)).rejects.toThrow('unknown key "unfinished"');
   });
 
   it('returns a copy of every built-in protocol unchanged', () => {

@@ -124,7 +124,7 @@ it.each(['sequential', 'causal', 'leaderless'])('the checkers decide the runs of
 
 it.each(['wall', 'asked'])('regions with clock: %s promise no causal order', (clock) => {
   const config = replication.parseConfig({ writes: 'regions', causal: true, clock }, 3);
-  expect(replication.promises!(config)).toEqual([]);
+  expect(replication.consistency!(config)).toEqual([]);
 });
 
 it('a quorum must fit into the topology', () => {

@@ -69,7 +69,9 @@ describe('the liveness bound', () => {
     const stuck = {
       ...PROTOCOLS.raft,
       name: 'stuck',
-      unfinished: () => [{ invariant: 'logs-converge', sentence: 'stuck', because: [], nodes: [] }],
+      listPending: () => [
+        { invariant: 'logs-converge', sentence: 'stuck', because: [], nodes: [] },
+      ],
       countBacklog: () => count((samples += 1)),
     };
     const result = run('protocol: stuck\nduration: 1s\nworkload: { mix: { write: 1 } }', { stuck });

@@ -9,12 +9,12 @@ import { toy } from '../toy-protocol.ts';
 
 /** Runs the toy protocol with these guaranteed consistency levels. */
 function runWithGuarantees(
-  guaranteed: ReturnType<NonNullable<ProtocolDefinition['promises']>>,
+  guaranteed: ReturnType<NonNullable<ProtocolDefinition['consistency']>>,
   lines: readonly string[],
   more: Partial<typeof toy> = {},
 ): RunResult {
   const scenario = toyScenario(...lines);
-  const protocol = { ...scenario.protocol, ...(more as object), promises: () => guaranteed };
+  const protocol = { ...scenario.protocol, ...(more as object), consistency: () => guaranteed };
   return runScenario({ ...scenario, protocol }, { seed: '1' });
 }
 
@@ -88,7 +88,7 @@ describe('consistency levels that a protocol guarantees', () => {
   it('is checked again after an excused anomaly', () => {
     const seen: number[][] = [];
     const result = runWithGuarantees(['read-your-writes'], ['bug: stale', WORKLOAD], {
-      excuse: (_monitor, _property, _faults, _isUnreliable, { operations }) =>
+      findExemption: (_monitor, _property, _faults, _isUnreliable, { operations }) =>
         seen.push(operations.map(({ index }) => index)) === 1 ? 'only the first' : null,
     });
     expect(seen[1]).not.toEqual(seen[0]);
@@ -100,7 +100,7 @@ describe('consistency levels that a protocol guarantees', () => {
 
   it('can be exempted by the protocol', () => {
     const result = runWithGuarantees(['read-your-writes'], ['bug: stale', WORKLOAD], {
-      excuse: (_monitor, broken) => (broken === 'read-your-writes' ? 'it is a toy' : null),
+      findExemption: (_monitor, broken) => (broken === 'read-your-writes' ? 'it is a toy' : null),
     });
     expect(property(result, 'read-your-writes')).toMatchObject({
       verdict: 'holds',

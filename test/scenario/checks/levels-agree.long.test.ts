@@ -42,7 +42,7 @@ properties: { ${declared} }
 `;
   const scenario = compileScenario(text, 'levels-agree.yaml', PROTOCOLS);
   // Turn off exemptions, which a run applies but `check` does not know.
-  const protocol = { ...scenario.protocol, excuse: () => null };
+  const protocol = { ...scenario.protocol, findExemption: () => null };
   return runScenario({ ...scenario, protocol }, { seed: String(seed) });
 }
 

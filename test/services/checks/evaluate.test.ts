@@ -33,7 +33,7 @@ const forgetful: NodeBuilder = (env, record) => ({
 });
 
 const run = (node: NodeBuilder, always: Record<string, () => boolean> = {}): SimulatedRun =>
-  simulate({ seed: '1', nodes: { n1: node }, durationUs: 10_000, always });
+  simulate({ seed: '1', nodes: { n1: node }, duration: '10ms', always });
 
 describe('evaluate()', () => {
   it.each([

@@ -1,13 +1,7 @@
 import { expect, it } from 'vitest';
 
-import { toCapacityEntry } from '../../../src/scenario/compile/write-values.ts';
 import { simulate } from '../../../src/services/define/simulate.ts';
 import { runToy, toyScenario } from '../../scenario/run-toy.ts';
-
-const TIMES = [
-  'service: { exponential: { mean: 2ms } }',
-  'messages: { Request: { list: [1ms, 7ms] }, Answer: none }',
-].join(', ');
 
 it('capacity applies to all servers, and per-node settings override it', () => {
   const { capacity } = toyScenario(
@@ -20,14 +14,6 @@ it('capacity applies to all servers, and per-node settings override it', () => {
   });
 });
 
-it('a capacity survives a round trip through the scenario notation', () => {
-  const written = toyScenario(
-    `capacity: { slots: 2, queue: 9, discipline: lifo, maxWait: 20ms, ${TIMES} }`,
-  ).capacity!;
-  const again = toyScenario(`capacity: ${JSON.stringify(toCapacityEntry(written))}`);
-  expect(again.capacity).toEqual(written);
-});
-
 it('a server still processes a request after its client has timed out', () => {
   const lines = ['workload: { mix: { write: 1 }, operations: 1, think: [0ms, 0ms] }'];
   const { operations, stations } = runToy([...lines, 'capacity: { service: 60ms }']).world;
@@ -36,7 +22,7 @@ it('a server still processes a request after its client has timed out', () => {
 });
 
 it('a capacity for an unknown node is rejected', () => {
-  const capacity = { server: { service: null } };
-  const run = () => simulate({ seed: '1', nodes: { a: () => ({}) }, durationUs: 1, capacity });
-  expect(run).toThrow('capacity.server: unknown node "server"');
+  const capacity = { nodes: { server: { slots: 1 } } };
+  const run = () => simulate({ seed: '1', nodes: { a: () => ({}) }, duration: '1us', capacity });
+  expect(run).toThrow('capacity.nodes.server: unknown node "server"');
 });

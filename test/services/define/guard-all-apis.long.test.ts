@@ -271,7 +271,7 @@ async function captureError(run: () => unknown): Promise<unknown> {
   }
 }
 
-const common = { seed: '1', durationUs: 1_000 };
+const common = { seed: '1', duration: '1ms' };
 const ENTRY_POINTS: readonly (readonly [name: string, run: (open: () => unknown) => unknown])[] = [
   [
     'a handler',

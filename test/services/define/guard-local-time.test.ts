@@ -47,7 +47,7 @@ describe.each(ZONES)('on a machine in %s', (zone) => {
       const onStart = (): void => {
         seen.push(evaluate(), evaluate());
       };
-      simulate({ seed: '1', durationUs: 1, nodes: { n: () => ({ onStart }) } });
+      simulate({ seed: '1', duration: '1us', nodes: { n: () => ({ onStart }) } });
       expect(seen).toEqual([expected, expected]);
       expect([local(MADE_BEFORE), Intl.DateTimeFormat().resolvedOptions().timeZone]).toEqual(
         outside,

@@ -93,7 +93,7 @@ describe('an unsupported feature', () => {
         rejectIn(env);
       },
     });
-    expect(() => simulate({ seed: '1', nodes: { node }, durationUs: 1000 })).toThrow(
+    expect(() => simulate({ seed: '1', nodes: { node }, duration: '1ms' })).toThrow(
       UnsupportedFeatureError,
     );
   });

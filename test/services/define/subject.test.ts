@@ -31,7 +31,7 @@ describe('a protocol', () => {
   });
 
   it('that needs the trace keeps it, but does not count as services', () => {
-    const protocols = { toy: { ...toy, asksForCauses: true as const } };
+    const protocols = { toy: { ...toy, needsTrace: true as const } };
     const { scenario } = compileSource(TOY, 'a.yaml', protocols);
     // With services, this seed would select a run of the systematic plan.
     const { plannedRun, trace } = runScenario(scenario, { seed: '1.p1' });
@@ -80,12 +80,12 @@ describe('a set of services', () => {
     });
   });
 
-  it('has the released names of its members, and a copy can override them', () => {
+  it('has the members of a protocol, and a copy can override them', () => {
     const made = simulation({ name: 'own', nodes: { a: () => IDLE }, consistency: ['sequential'] });
-    expect(made.protocol.promises!({})).toEqual(['sequential']);
-    const own = { ...made.protocol, unfinished: () => [], fixedNodes: ['other'] };
+    expect(made.protocol.consistency!({})).toEqual(['sequential']);
+    const own = { ...made.protocol, listPending: () => [], requiredNodes: ['other'] };
     const { subject, protocol } = compileSource(made.scenario, 'a.js', { own }).scenario;
-    expect([subject.listPending, subject.requiredNodes]).toEqual([own.unfinished, ['other']]);
+    expect([subject.listPending, subject.requiredNodes]).toEqual([own.listPending, ['other']]);
     expect(protocol).toBe(own);
   });
 

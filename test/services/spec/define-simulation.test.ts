@@ -44,6 +44,6 @@ it.each<[string, NodeSources]>([
 it('resolves an alias of a consistency level, and rejects an unknown level', () => {
   const define = (level: string) =>
     simulation({ name: 'village', nodes: { n: Honest }, consistency: [level as never] });
-  expect(define('causal').protocol.promises!({})).toEqual(['weak-causal']);
+  expect(define('causal').protocol.consistency!({})).toEqual(['weak-causal']);
   expect(() => define('sequentail')).toThrow(/sequentail[^]*sequential/);
 });

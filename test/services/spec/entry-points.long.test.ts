@@ -211,11 +211,6 @@ describe('rules', () => {
     })();
     expect(endUs).toBeGreaterThanOrEqual(1_500_000);
   });
-
-  test('a rule of simulate() still receives the map of running programs', () => {
-    const always = { both: (running: ReadonlyMap<string, unknown>) => [...running.keys()].join() };
-    expect(simulate({ nodes, always }).broken?.sentence).toBe('n1,n2');
-  });
 });
 
 describe('simTest()', () => {
@@ -253,26 +248,6 @@ describe('simTest()', () => {
 });
 
 describe('simulate()', () => {
-  test('gives the same run in the older notation', () => {
-    const older = simulate({
-      nodes,
-      durationUs: 1_000_000,
-      healUs: 2_000_000,
-      faults: [
-        {
-          id: 'f1',
-          start: { atUs: 300_000 },
-          end: { forUs: 100_000 },
-          action: { kind: 'kill', target: { kind: 'nodes', names: ['n1'] } },
-        },
-      ],
-    });
-    const faults = [{ ...kill, target: 'n1' }];
-    const current = simulate({ nodes, duration: '1s', liveness: '0s', idle: '2s', faults });
-    expect(current.hash).toBe(older.hash);
-    expect(() => simulate({ nodes, duration: '1s', durationUs: 1 })).toThrow('the same setting');
-  });
-
   test('notes the settings that had no effect', () => {
     const faults = [{ ...kill, kind: 'isolate', target: 'n1' } as const];
     const { notes } = simulate({ nodes, network: { reorderBy: '1ms' }, faults });

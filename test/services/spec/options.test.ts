@@ -41,18 +41,13 @@ function createPair() {
 }
 
 describe('the network setting', () => {
-  const constant = { kind: 'constant', us: 5000 } as const;
-
   test.each<[NonNullable<SimulateOptions['network']>, number[]]>([
     [{ latency: '5ms' }, [5000]],
-    [{ latency: constant }, [5000]],
     [{ loss: '100%' }, []],
-    [{ lossPpm: 1_000_000 }, []],
-    [{ latency: constant, loss: '100%' }, []],
     [{ latency: '5ms', links: [{ from: 'a', to: 'b', latency: '70ms' }] }, [70_000]],
   ])('%j has the same effect in simulate() and simTest()', async (network, expected) => {
     const direct = createPair();
-    simulate({ seed: '1', nodes: direct.nodes, durationUs: 1_000_000, network });
+    simulate({ seed: '1', nodes: direct.nodes, duration: '1s', network });
     expect(direct.arrivalsUs).toEqual(expected);
 
     const { nodes, arrivalsUs } = createPair();
@@ -73,17 +68,19 @@ describe('the network setting', () => {
     [{ network: { los: '1%' } }, matchMessage('network.los', '"loss"')],
     [{ network: { latency: 5 } }, /network\.latency: expected a latency/],
     [{ network: { loss: 0.1 } }, /network\.loss: expected a percentage/],
-    [{ network: { loss: '1%', lossPpm: 1 } }, /are the same setting/],
-    [{ network: { latency: { kind: 'constant', ms: 5 } } }, /unknown key "ms"/],
+    [{ network: { lossPpm: 1 } }, /unknown key "lossPpm"/],
+    [{ network: { latency: { kind: 'constant', us: 5 } } }, /network\.latency/],
+    [{ faults: [{ id: 'f', start: { atUs: 0 }, end: null, action: {} }] }, /unknown key "action"/],
+    [{ healUs: 1 }, /unknown key "healUs"/],
+    [{ watched: {} }, /unknown key "watched"/],
     [{ network: { links: [{ from: 'a', to: 'c' }] } }, /unknown node "c"/],
     [{ network: 'slow' }, /network: expected a mapping/],
     [{ disk: { synk: '1ms' } }, /did you mean "sync"/],
     [{ capacity: { a: { service: '2ms' } } }, /capacity\.a: unknown key "a"\s+fix: .*nodes/],
-    [{ capacity: { a: { service: { kind: 'fast' } } } }, /capacity\.a\.service.*: expected/],
     [{ ties: 'random' }, matchMessage('ties', 'fifo', 'shuffled')],
   ])('%j is rejected before the run', (settings, message) => {
     const { nodes } = createPair();
-    expect(() => simulate({ seed: '1', nodes, durationUs: 1, ...(settings as object) })).toThrow(
+    expect(() => simulate({ seed: '1', nodes, duration: '1us', ...(settings as object) })).toThrow(
       message,
     );
     expect(() => {

@@ -57,14 +57,13 @@ const sent = (sim: SimWorld): number =>
 
 describe('simTest', () => {
   it('applies the configured capacity to nodes', async () => {
-    const service = { kind: 'constant', us: 20_000 } as const;
     const error = await outcome(
       async (sim) => {
         await sim.run('1s');
         expect(sent(sim)).toBeGreaterThan(190);
         expect(heard(sim)).toBe(49);
       },
-      { capacity: { counter: { service } } },
+      { capacity: { nodes: { counter: { service: '20ms' } } } },
     );
     expect(error).toBeNull();
   });

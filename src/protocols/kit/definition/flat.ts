@@ -1,6 +1,4 @@
-// The flat form of a protocol, which `defineProtocol` returns. Existing programs write it, read it
-// and override its members by spreading, so it keeps its released names. The simulator reads
-// `ProtocolMembers`, which has the documented names. Both types are derived from the groups.
+// The flat form of a protocol, which `defineProtocol` returns: the members of all groups side by side.
 import type { Model, ModelName } from '../../../checker/index.ts';
 import type { NodeId, NodeProgram } from '../../../sim/index.ts';
 import type { BugDefinition } from './bugs.ts';
@@ -14,93 +12,65 @@ import type { ProtocolReport, ServerView } from './report.ts';
 import type { ProtocolSearch } from './search.ts';
 import type { ProtocolWorkload } from './workload.ts';
 
-/** The flat name of each grouped member that `defineProtocol` copies unchanged. */
-export const FLAT_NAMES = {
-  config: {
-    options: 'configTable',
-    clientKeys: 'clientConfigKeys',
-    serverKeys: 'serverConfigKeys',
-  },
-  monitor: {
-    /** @internal */
-    observe: 'observe',
-    onEvent: 'onEvent',
-    onPhase: 'onPhase',
-    onNodeChange: 'onNodeChange',
-    onEnd: 'onEnd',
-    needsTrace: 'asksForCauses',
-  },
-  nodes: {
-    messageTypes: 'messageTypes',
-    marks: 'marks',
-    onDemandMarks: 'onDemandMarks',
-    createWatchdog: 'watchdog',
-  },
-  workload: {
-    operations: 'operations',
-    readOnlyOperations: 'looks',
-    /** @internal */
-    operationNouns: 'operationNouns',
-    maxConcurrency: 'operationsAtATime',
-    selfDriven: 'asksItself',
-    generateValue: 'valueFor',
-    createFinalWrite: 'createFinalWrite',
-    validateOperation: 'unfit',
-    validateKey: 'unfitKey',
-    validateValue: 'unfitValue',
-  },
-  checks: {
-    initial: 'initialState',
-    consistency: 'promises',
-    withoutModel: 'withoutModel',
-    invariants: 'invariants',
-    checkRun: 'judgeEnd',
-    witness: 'witness',
-    findExemption: 'excuse',
-    listSkipped: 'unasked',
-    hasTestedAbort: 'hasTestedAbort',
-    listDelayBounds: 'listDelayBounds',
-    /** @internal */
-    findUntriedTiming: 'findUntriedTiming',
-  },
-  liveness: {
-    recovery: 'recovery',
-    listPending: 'unfinished',
-    /** @internal */
-    describeWait: 'describeWait',
-    /** @internal */
-    listLagging: 'listLagging',
-    countBacklog: 'countBacklog',
-    readsAfterPending: 'readsAfterPending',
-    quorumCore: 'core',
-    /** @internal */
-    exerciseFeatures: 'exerciseFeatures',
-    idleState: 'idleState',
-  },
-  metrics: { series: 'series' },
-  report: {
-    view: 'view',
-    createLaneReader: 'lane',
-    markTexts: 'markTexts',
-    lockTimeline: 'lockTimeline',
-  },
-  search: {
-    campaign: 'campaign',
-    goals: 'goals',
-    fatalFaults: 'fatal',
-    hasIndependentServers: 'hasIndependentServers',
-    requiredNodes: 'fixedNodes',
-    states: 'states',
-    monitorState: 'monitorMemory',
-  },
+/** The members of each group that `defineProtocol` copies unchanged. */
+export const COPIED_MEMBERS = {
+  config: ['options', 'clientKeys', 'serverKeys'],
+  monitor: ['observe', 'onEvent', 'onPhase', 'onNodeChange', 'onEnd', 'needsTrace'],
+  nodes: ['messageTypes', 'marks', 'onDemandMarks', 'createWatchdog'],
+  workload: [
+    'operations',
+    'readOnlyOperations',
+    'operationNouns',
+    'maxConcurrency',
+    'selfDriven',
+    'generateValue',
+    'createFinalWrite',
+    'validateOperation',
+    'validateKey',
+    'validateValue',
+  ],
+  checks: [
+    'initial',
+    'consistency',
+    'withoutModel',
+    'invariants',
+    'checkRun',
+    'witness',
+    'findExemption',
+    'listSkipped',
+    'hasTestedAbort',
+    'listDelayBounds',
+    'findUntriedTiming',
+  ],
+  liveness: [
+    'recovery',
+    'listPending',
+    'describeWait',
+    'listLagging',
+    'countBacklog',
+    'readsAfterPending',
+    'quorumCore',
+    'exerciseFeatures',
+    'idleState',
+  ],
+  metrics: ['series'],
+  report: ['view', 'createLaneReader', 'markTexts', 'product', 'lockTimeline'],
+  search: [
+    'campaign',
+    'goals',
+    'fatalFaults',
+    'hasIndependentServers',
+    'requiredNodes',
+    'states',
+    'monitorState',
+  ],
 } as const;
 
-type FlatNames = typeof FLAT_NAMES;
-
-/** The members of a group under their flat names. */
-type Flat<Group, Names extends Readonly<Record<string, string>>> = {
-  [Key in keyof Group as Key extends keyof Names ? Names[Key] : never]: Group[Key];
-};
+/** The members of a group that are copied. The shipped declarations lack the internal ones. */
+type Copied<Group, Name extends keyof typeof COPIED_MEMBERS> = Pick<
+  Group,
+  (typeof COPIED_MEMBERS)[Name][number] & keyof Group
+>;
 
 /**
  * A protocol that is ready to run: the result of `defineProtocol`. It has the members of all groups
@@ -111,15 +81,15 @@ type Flat<Group, Names extends Readonly<Record<string, string>>> = {
  */
 export interface ProtocolDefinition<Config = unknown, Monitor = unknown>
   extends
-    Flat<Partial<ProtocolConfig>, FlatNames['config']>,
-    Flat<ProtocolMonitor<Config, Monitor>, FlatNames['monitor']>,
-    Flat<ProtocolNodes, FlatNames['nodes']>,
-    Flat<ProtocolWorkload<Config>, FlatNames['workload']>,
-    Flat<ProtocolChecks<Config, Monitor>, FlatNames['checks']>,
-    Flat<ProtocolLiveness<Config, Monitor>, FlatNames['liveness']>,
-    Flat<ProtocolMetrics<Monitor>, FlatNames['metrics']>,
-    Flat<ProtocolReport<Monitor>, FlatNames['report']>,
-    Flat<ProtocolSearch<Config, Monitor>, FlatNames['search']> {
+    Copied<Partial<ProtocolConfig>, 'config'>,
+    Copied<ProtocolMonitor<Config, Monitor>, 'monitor'>,
+    Copied<ProtocolNodes, 'nodes'>,
+    Copied<ProtocolWorkload<Config>, 'workload'>,
+    Copied<ProtocolChecks<Config, Monitor>, 'checks'>,
+    Copied<ProtocolLiveness<Config, Monitor>, 'liveness'>,
+    Copied<ProtocolMetrics<Monitor>, 'metrics'>,
+    Copied<ProtocolReport<Monitor>, 'report'>,
+    Copied<ProtocolSearch<Config, Monitor>, 'search'> {
   readonly name: string;
 
   // Optional in their groups, and always present here.
@@ -147,17 +117,13 @@ export interface ProtocolDefinition<Config = unknown, Monitor = unknown>
   /** `nodes.createClient` with the classes of `context.bug`. */
   createClient(context: ClientContext<Config, Monitor>): ClientProgram;
   /** `checks.model` if it is a name. */
-  readonly model: 'register' | 'cas-register' | 'kv' | 'queue' | 'lock' | 'counter' | null;
+  readonly model: ModelName | null;
   /** `checks.model` if it is a custom model. */
   readonly specification?: Model;
   /** `metrics.measure` as a list. */
   figures?(monitor: Monitor): readonly Figure[];
   /** `metrics.definitions` as a list. */
   readonly figureTable?: readonly FigureDefinition[];
-  /** Names of metrics that have no definition. */
-  readonly figureNames?: readonly string[];
-  /** `report.product`, with the description under its released name. */
-  readonly product?: { readonly says: string; readonly lacks: string };
   /** `bugs.planted` without the classes. */
   readonly bugs: readonly BugDefinition[];
   /** `bugs.findConflict` by id. */
@@ -170,44 +136,9 @@ export interface ProtocolDefinition<Config = unknown, Monitor = unknown>
   readonly mechanismChecks?: readonly string[];
 }
 
-type DocumentedName<Key, Names = FlatNames[keyof FlatNames]> = Names extends unknown
-  ? { [Name in keyof Names]: Names[Name] extends Key ? Name : never }[keyof Names]
-  : never;
-
-/** The members of a `ProtocolDefinition` under their documented names. */
-export type ProtocolMembers<Monitor = unknown> = {
-  [
-    Key in keyof ProtocolDefinition<unknown, Monitor> as [DocumentedName<Key>] extends [never]
-      ? Key
-      : DocumentedName<Key>
-  ]: ProtocolDefinition<unknown, Monitor>[Key];
-};
-
-const NAME_PAIRS = Object.values(FLAT_NAMES).flatMap((names) => Object.entries<string>(names));
-const DOCUMENTED_NAMES = new Map(
-  NAME_PAIRS.map(([documented, released]) => [released, documented]),
-);
-const RELEASED_NAMES = new Map(NAME_PAIRS);
-
-export function withDocumentedNames<Monitor>(
-  definition: ProtocolDefinition<unknown, Monitor>,
-): ProtocolMembers<Monitor> {
-  return renameKeys(definition, DOCUMENTED_NAMES) as ProtocolMembers<Monitor>;
-}
-
-export function withReleasedNames(members: ProtocolMembers): ProtocolDefinition {
-  return renameKeys(members, RELEASED_NAMES) as ProtocolDefinition;
-}
-
-function renameKeys(members: object, names: ReadonlyMap<string, string>): object {
-  return Object.fromEntries(
-    Object.entries(members).map(([key, value]) => [names.get(key) ?? key, value]),
-  );
-}
-
 type RequiredMember = 'name' | 'createServer' | 'createClient' | 'operations';
 
-/** The flat form as an argument of `defineProtocol`. New protocols use `ProtocolOptions`. */
+/** The flat form as an argument of `defineProtocol`. Members with a default are optional. */
 export type SmallProtocol<Config, Monitor> = Pick<
   ProtocolDefinition<Config, Monitor>,
   RequiredMember

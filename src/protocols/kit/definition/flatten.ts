@@ -3,17 +3,16 @@
 
 import { describeRows, readConfig } from '../config/config-table.ts';
 import type { PlantedBug, ProtocolBugs } from './bugs.ts';
-import { FLAT_NAMES, type ProtocolDefinition, type SmallProtocol } from './flat.ts';
+import { COPIED_MEMBERS, type ProtocolDefinition, type SmallProtocol } from './flat.ts';
 import type { ProtocolMetrics } from './metrics.ts';
 import type { ProtocolMonitor } from './monitor.ts';
 import type { AnyProtocolOptions } from './options.ts';
-import type { ProtocolReport } from './report.ts';
 
 type Members = Partial<ProtocolDefinition>;
 
 /** Translates the grouped form to the flat form. Leaves out the members that are not set. */
 export function flatten(options: AnyProtocolOptions): SmallProtocol<unknown, unknown> {
-  const { name, config, monitor, nodes, workload, checks, metrics, bugs, report } = options;
+  const { name, config, monitor, nodes, workload, checks, metrics, bugs } = options;
   const selectClasses = createClassSelector(nodes.classes ?? {}, bugs);
   return {
     ...copyMembers(options),
@@ -21,7 +20,6 @@ export function flatten(options: AnyProtocolOptions): SmallProtocol<unknown, unk
     ...(monitor && flattenMonitor(monitor)),
     ...(metrics && flattenMetrics(name, metrics)),
     ...(bugs && flattenBugs(bugs)),
-    ...(report?.product && flattenProduct(report.product)),
     name,
     operations: workload.operations,
     ...(checks?.model !== undefined && { model: checks.model }),
@@ -35,10 +33,11 @@ export function flatten(options: AnyProtocolOptions): SmallProtocol<unknown, unk
 
 function copyMembers(options: AnyProtocolOptions): Members {
   const members: Record<string, unknown> = {};
-  for (const [group, names] of Object.entries(FLAT_NAMES)) {
-    const values = options[group as keyof typeof FLAT_NAMES] as Record<string, unknown> | undefined;
-    for (const [key, flatName] of Object.entries(names))
-      if (values?.[key] !== undefined) members[flatName] = values[key];
+  for (const [group, names] of Object.entries(COPIED_MEMBERS)) {
+    const values = options[group as keyof typeof COPIED_MEMBERS] as
+      | Record<string, unknown>
+      | undefined;
+    for (const name of names) if (values?.[name] !== undefined) members[name] = values[name];
   }
   return members;
 }
@@ -58,11 +57,6 @@ function flattenMonitor(monitor: ProtocolMonitor): Members {
     createMonitor: (servers, config, nameOf, report, nowUs, seed, injected) =>
       monitor.create({ servers, config, nameOf, report, nowUs, seed, injected }),
   };
-}
-
-function flattenProduct(product: NonNullable<ProtocolReport['product']>): Members {
-  if (!('description' in product)) return { product };
-  return { product: { says: product.description, lacks: product.lacks } };
 }
 
 function flattenMetrics(protocol: string, metrics: ProtocolMetrics): Members {

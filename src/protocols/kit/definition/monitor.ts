@@ -35,7 +35,7 @@ export interface ProtocolMonitor<Config = unknown, Monitor = unknown> {
   /** Called once when the run stops, even if it stops early. */
   onEnd?(monitor: NoInfer<Monitor>): void;
   /** Set this if the monitor follows causes through the trace. Every run then keeps its trace. */
-  readonly needsTrace?: true;
+  readonly needsTrace?: boolean;
 }
 
 /** The argument of {@link ProtocolMonitor.create}. */

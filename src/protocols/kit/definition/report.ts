@@ -13,9 +13,7 @@ import type { LockTimeline } from '../lock-timeline.ts';
  */
 export interface ProtocolReport<Monitor = unknown> {
   /** For `list --protocols`: the real system that is modeled, and the features that are not. */
-  readonly product?:
-    | { readonly description: string; readonly lacks: string }
-    | { /** @deprecated Use `description`. */ readonly says: string; readonly lacks: string };
+  readonly product?: { readonly description: string; readonly lacks: string };
   /** Reads the role and the state of a running server. */
   readonly view?: ServerView;
   /** Creates the reader that draws a node's timeline. Called once per run, so it may keep state. */

@@ -1,10 +1,10 @@
 // Checks the argument of `defineProtocol` at run time, because protocol files are loaded without a
 // type check. This does not use zod, so that defining a protocol does not load it.
 import { findModelEntry, MODEL_TABLE } from '../../../checker/index.ts';
-import { findNearest, suggest } from '../../../util/index.ts';
+import { suggest } from '../../../util/index.ts';
 import type { PlantedBug } from './bugs.ts';
 import type { InvariantDefinition } from './checks.ts';
-import { FLAT_NAMES } from './flat.ts';
+import { COPIED_MEMBERS } from './flat.ts';
 import type { MetricDefinition } from './metrics.ts';
 import type { AnyProtocolOptions } from './options.ts';
 
@@ -156,8 +156,6 @@ const DERIVED = {
   specification: ['object?', 'checks.model'],
   figures: ['function?', 'metrics.measure'],
   figureTable: ['array?', 'metrics.definitions'],
-  figureNames: ['array?', 'metrics.definitions'],
-  product: ['object?', 'report.product'],
   bugs: ['array?', 'bugs.planted'],
   bugConflict: ['function?', 'bugs.findConflict'],
   findBugObstacle: ['function?', 'bugs.findObstacle'],
@@ -167,16 +165,18 @@ const DERIVED = {
 const FLAT_MEMBERS = new Map<string, readonly [type: Shape[string], path: string]>([
   ['name', ['string', 'name']],
   ...Object.entries(DERIVED),
-  ...Object.entries(FLAT_NAMES).flatMap(([group, names]) =>
-    Object.entries(names).map(([key, flatName]) => {
+  ...Object.entries(COPIED_MEMBERS).flatMap(([group, names]) =>
+    names.map((key) => {
       const type = (GROUPS[group as GroupName] as Shape)[key]!.replace('?', '') as Type;
-      return [flatName, [`${type}?`, `${group}.${key}`]] as const;
+      return [key, [`${type}?`, `${group}.${key}`]] as const;
     }),
   ),
 ]);
 
-/** A shorter key, such as `tags` or `state`, is too likely to resemble a member by accident. */
-const MIN_MISSPELLED_LENGTH = 6;
+/** `extendProtocol` adds the first two keys, and a module's default export may hold its scenarios. */
+const OTHER_FLAT_KEYS = ['basedOn', 'mechanismChecks', 'scenarios'];
+
+const PRODUCT: Shape = { description: 'string', lacks: 'string' };
 
 /** @throws TypeError with the path of the first invalid member */
 export function validateOptions(options: AnyProtocolOptions): void {
@@ -208,6 +208,8 @@ export function validateOptions(options: AnyProtocolOptions): void {
       fail(
         `report.markTexts.${mark} must be a list of strings: write ['votes', 'votes in {term}']`,
       );
+  if (options.report?.product !== undefined)
+    checkShape(options.report.product, PRODUCT, 'report.product', fail);
   const classNames = Object.keys(nodes.classes ?? {});
   for (const [index, bug] of (bugs?.planted ?? []).entries()) {
     const path = `bugs.planted[${index}]`;
@@ -221,8 +223,7 @@ export function validateOptions(options: AnyProtocolOptions): void {
 }
 
 /**
- * Checks the flat form. Existing definitions may carry their own data, such as `scenarios`, so an
- * unknown key is an error only if it is a group or looks like a misspelled member.
+ * Checks the flat form. An unknown key is an error, because a check under it would never run.
  * @throws TypeError
  */
 export function validateFlat(definition: object): void {
@@ -230,17 +231,14 @@ export function validateFlat(definition: object): void {
   const fail = createFail(fields);
   for (const [key, [type]] of FLAT_MEMBERS) checkType(fields[key] ?? undefined, type, key, fail);
   for (const [key, value] of Object.entries(fields)) {
-    if (FLAT_MEMBERS.has(key)) continue;
+    if (FLAT_MEMBERS.has(key) || OTHER_FLAT_KEYS.includes(key)) continue;
     if (isGroup(key, value))
       fail(
         `the group "${key}" cannot be mixed with a top-level createServer: move all members into groups, or use the flat members only`,
       );
-    const nearest =
-      key.length < MIN_MISSPELLED_LENGTH ? null : findNearest(key, FLAT_MEMBERS.keys());
-    if (nearest === null || nearest in fields) continue;
-    if (FLAT_MEMBERS.get(nearest)![0].includes(getType(value)))
-      fail(`unknown key "${key}": did you mean "${nearest}"?`);
+    fail(`unknown key "${key}": ${suggest(key, [...FLAT_MEMBERS.keys()])}`);
   }
+  if (fields['product'] !== undefined) checkShape(fields['product'], PRODUCT, 'product', fail);
 }
 
 /** @throws RangeError */

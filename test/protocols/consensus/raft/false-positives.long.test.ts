@@ -275,7 +275,7 @@ describe('legal behavior is not reported as a violation', () => {
     world.runFor(20_000_000);
     // This is a hundred election timeouts, ten times the bound that applies after healing.
     expect(world.servers.some((id) => world.server(id).currentTerm > 20)).toBe(true);
-    expect(raft.unfinished!(world.monitor!)).toEqual([]);
+    expect(raft.listPending!(world.monitor!)).toEqual([]);
     expect(world.violations).toEqual([]);
     // The bound starts when the faults are healed, and the cluster meets it.
     faults.heal();

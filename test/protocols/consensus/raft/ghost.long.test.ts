@@ -166,7 +166,7 @@ describe('test setups that correct code must be able to pass', () => {
   it.each([{ stickyLeader: true }, { preVote: true }, { reconfigureEvery: '100ms' }])(
     'the quorum core check is skipped with %j',
     (config) => {
-      const core = raft.core!;
+      const core = raft.quorumCore!;
       expect(core.excuse?.(raft.parseConfig(config, 3))).not.toBeNull();
       expect(core.excuse?.(raft.parseConfig({}, 3))).toBeNull();
       expect(

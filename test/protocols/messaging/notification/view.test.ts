@@ -38,7 +38,7 @@ script:
   - { id: two, at: 30ms, client: c1, do: change, key: y }
 ${cut ? 'faults: [{ id: cut, at: 1ms, kind: isolate, target: b2 }]' : ''}`;
   const { result } = runWithMonitor(instrumented, text);
-  const reader = notification.lane!();
+  const reader = notification.createLaneReader!();
   const lanes = new Map<string, LaneState | null>();
   for (const [name, program] of programs)
     lanes.set(
