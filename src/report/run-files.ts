@@ -20,6 +20,7 @@ import {
   realPath,
   writeOutput,
 } from '../util/index.ts';
+import { RUN_FORMAT } from '../upgrade/index.ts';
 import { packageVersion } from './package-version.ts';
 import { toSafeFileName, POINTERS } from './safe-file-name.ts';
 import { findOrigin, formatScenarioArgument, projectPath, type Origin } from './reproduce.ts';
@@ -35,6 +36,7 @@ export const RUNS_FOLDER: string = join(OUTPUT_FOLDER, 'runs');
 export interface RunRecord {
   readonly splitbrain: string;
   readonly node: string;
+  readonly format: typeof RUN_FORMAT;
   readonly environment?: RunEnvironment | undefined;
   readonly scenarioFile: string | null;
   /** Set if `scenarioFile` was derived. Its `file` is a path or the name of a bundled scenario. */
@@ -49,11 +51,11 @@ export interface RunRecord {
   readonly scheduleDigest: string;
   readonly outcome: string;
   /** The user modules that define the scenario's protocol. */
-  readonly modules?: readonly string[];
+  readonly modules: readonly string[];
   /** The variables of the shell that Compose files used. A replay sees only these. */
   readonly hostEnv?: Readonly<Record<string, string>> | undefined;
-  /** The client names. Process `i` of the history is client `i % clients.length`. */
-  readonly clients?: readonly string[];
+  /** Process `i` of the history is client `i % clients.length`. Null if unknown. */
+  readonly clients: readonly string[] | null;
   readonly checkpoints: RunResult['checkpoints'];
   readonly run: Record<string, unknown>;
 }
@@ -104,6 +106,7 @@ export function writeRunFiles(
   const record: RunRecord = {
     splitbrain: packageVersion(),
     node: process.version,
+    format: RUN_FORMAT,
     environment: data.environment,
     scenarioFile: scenarioFile === null ? null : toStoredPath(scenarioFile),
     ...(origin.file !== scenarioFile && {
@@ -140,10 +143,7 @@ export function getRunFolder({ scenarioName, seed, hash }: SavedRun): string {
   return outputPath('runs', toSafeFileName(scenarioName), run);
 }
 
-/**
- * Earlier versions saved the runs of a scenario named `last` at the path of the pointer file. This
- * moves them to their current directory.
- */
+/** A folder at the path of a pointer file holds the runs of a scenario of that name. */
 function freePointers(): void {
   for (const name of POINTERS)
     if (statSync(outputPath('runs', name), { throwIfNoEntry: false })?.isDirectory() === true)

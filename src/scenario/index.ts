@@ -31,7 +31,7 @@ export { SERVER_STATE } from './checks/server-states.ts';
 export { RequirementMonitor } from './monitors/requirement-monitor.ts';
 export { formatClusterTarget } from './compile/cluster-targets.ts';
 export { compileScenario, compileSource, compileStoredDocument } from './compile/compile.ts';
-export { readCompletedDocument } from './compile/complete-document.ts';
+export { listOwnNames, readCompletedDocument } from './compile/complete-document.ts';
 export { CONVERGENCE, listCheckedLevels, SUITE_LEVELS } from './model/consistency-levels.ts';
 export { hasProtocolFile, hasServices } from './compile/has-services.ts';
 export { withDeadline, type Deadline, type Stall } from './runner/watchdog.ts';

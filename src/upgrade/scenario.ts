@@ -17,7 +17,7 @@ type Section = readonly [pattern: Path, names: OldNames];
 /** Matches every key of a mapping, and every item of a list. */
 const ANY = '*';
 
-const OLD_CONFIG: OldNames = {
+export const OLD_CONFIG: OldNames = {
   atATime: 'maxConcurrency',
   warmUpAtATime: 'warmUpConcurrency',
   judgeBelief: 'checkBelief',

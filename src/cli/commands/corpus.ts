@@ -18,7 +18,7 @@ import { toSubjectData } from '../background/jobs.ts';
 import { listCorpusFiles, readExpectation, type CorpusFile } from '../inputs/corpus-files.ts';
 import { createEntryReport, formatEntryReport, type EntryReport } from '../runs/entry-report.ts';
 import { openEntrySource, type EntrySource } from '../runs/entry-source.ts';
-import { saveEntry, writeExpectation } from '../runs/save-entry.ts';
+import { saveEntry, updateEntry } from '../runs/save-entry.ts';
 import { CommandError, EXIT, exitFor, formatSummary } from '../io/exit-codes.ts';
 import { loadScenario, readText, readSource } from '../inputs/find-scenarios.ts';
 import { print, printLines, printStderr } from '../io/output.ts';
@@ -268,7 +268,7 @@ async function verifyAll(
       continue;
     }
     const updated = update === true ? withoutFixed(input.pinned, end.value) : null;
-    if (updated !== null) writeExpectation(file.expectFile, updated);
+    if (updated !== null) updateEntry(file, updated);
     const row: EntryReport = {
       ...createEntryReport(file, source, end.value),
       ...(updated && { expected: updated.expected, asExpected: true, isUpdated: true }),

@@ -18,6 +18,7 @@ import {
   compileSource,
   hasServices,
   PROTOCOLS,
+  toRunSubject,
   type Scenario,
   type ScenarioSource,
 } from '../../scenario/index.ts';
@@ -28,6 +29,7 @@ import {
   ScenarioError,
   TextError,
 } from '../../util/index.ts';
+import { upgradeCorpusScenario } from '../../upgrade/index.ts';
 import { CommandError, EXIT } from '../io/exit-codes.ts';
 import { printStderr } from '../io/output.ts';
 import {
@@ -134,6 +136,28 @@ export function readSource(file: string): ScenarioSource {
   throwLoadFailure(file);
   const fromModule = getModuleScenario(file);
   if (fromModule !== null) return fromModule;
+  const text = readFile(file);
+  const entry = readCorpusEntry(file);
+  return entry === undefined ? text : upgradeCorpusScenario(text, entry, hasClients);
+}
+
+/** Returns false for services and nodes that send their own requests. Their code must be loaded. */
+export function hasClients(protocol: string): boolean {
+  return !Object.hasOwn(PROTOCOLS, protocol) || !toRunSubject(PROTOCOLS[protocol]!).selfDriven;
+}
+
+/** Returns the data of the `.expect.json` next to a scenario file, if there is a valid one. */
+function readCorpusEntry(scenarioFile: string): unknown {
+  const file = scenarioFile.replace(/\.yaml$/, '.expect.json');
+  if (file === scenarioFile || !existsSync(file)) return undefined;
+  try {
+    return JSON.parse(readTextFile(file));
+  } catch {
+    return undefined; // The command that needs the entry reports the error.
+  }
+}
+
+function readFile(file: string): string {
   try {
     return readTextFile(file);
   } catch (error) {

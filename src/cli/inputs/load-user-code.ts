@@ -1,16 +1,14 @@
 import { existsSync } from 'node:fs';
-import { join } from 'node:path';
 
-import type { RunRecord } from '../../report/index.ts';
 import { NodeOutput, restoreHostVariables } from '../../sim/index.ts';
-import { readTextFile, ScenarioError } from '../../util/index.ts';
+import { ScenarioError } from '../../util/index.ts';
 import { resolveCodeFile } from './module-argument.ts';
 import { listCampaignCodeFiles, describeMissingCode } from './recorded-code.ts';
 import { CommandError } from '../io/exit-codes.ts';
 import { printStderr } from '../io/output.ts';
 import { selectModuleScenarios, recordLoadFailure } from './user-code.ts';
 import { detectResultKind } from './result-file.ts';
-import { resolveRecordedPath, resolveRunFolder } from '../runs/run-folder.ts';
+import { readRunRecord, resolveRecordedPath, resolveRunFolder } from '../runs/run-folder.ts';
 import {
   PROJECT_SCENARIOS,
   listScenariosWithProtocolFile,
@@ -77,9 +75,8 @@ function listRecordedModules(argument: string, protocols: readonly string[]): re
   const folder = resolveRunFolder(argument);
   let modules: readonly string[];
   try {
-    const text = readTextFile(join(folder, 'run.json'));
-    const record = JSON.parse(text) as Partial<RunRecord>;
-    modules = record.modules ?? [];
+    const record = readRunRecord(folder);
+    modules = record.modules;
     if (record.hostEnv !== undefined) restoreHostVariables(record.hostEnv);
   } catch {
     // This is not a valid run folder. The command reports that later if it needs one.

@@ -3,27 +3,24 @@ import { basename, relative } from 'node:path';
 
 import type { RecordedSubject } from '../../search/index.ts';
 import { getProtocolFile } from '../../scenario/index.ts';
-import { readTextFile } from '../../util/index.ts';
 import { MODULE_ARGUMENT } from './module-argument.ts';
+import { readFuzzResult } from './result-file.ts';
 
 /** The fields of a campaign result that locate a scenario's code. */
 export interface SubjectSource {
   readonly file: string;
-  readonly recorded?: RecordedSubject;
+  readonly recorded: RecordedSubject;
 }
 
-/**
- * Returns the file that defines a subject's user-defined protocol. Results from older versions
- * record only the scenario's file.
- */
-export function getSubjectCodeFile({ file, recorded }: SubjectSource): string {
-  return recorded?.protocol?.file ?? recorded?.word ?? file;
+/** Returns the file that defines a subject's user-defined protocol. */
+export function getSubjectCodeFile({ recorded }: SubjectSource): string {
+  return recorded.protocol?.file ?? recorded.word;
 }
 
 /** Lists the files that may define the protocols in a `fuzz --json` result. */
 export function listCampaignCodeFiles(file: string): readonly string[] {
   try {
-    const { subjects } = JSON.parse(readTextFile(file)) as {
+    const { subjects } = readFuzzResult(file) as {
       readonly subjects: readonly SubjectSource[];
     };
     return subjects.map((subject) => getSubjectCodeFile(subject));

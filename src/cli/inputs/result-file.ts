@@ -1,6 +1,7 @@
 import { closeSync, openSync, readSync, statSync } from 'node:fs';
 
 import { readTextFile, TextStream } from '../../util/index.ts';
+import { FormatError, upgradeFuzzResult } from '../../upgrade/index.ts';
 import { CommandError } from '../io/exit-codes.ts';
 
 /**
@@ -55,11 +56,13 @@ const MAX_LISTED_RUNS = 10;
 export function rejectResultFile(file: string, command: 'replay' | 'report' = 'replay'): void {
   const kind = detectResultKind(file);
   if (kind !== 'campaign' && kind !== 'verdicts') return;
-  const data = parseResultFile(file);
-  if (kind === 'verdicts')
+  if (kind === 'verdicts') {
+    const data = parseResultFile(file) as { readonly runs: readonly PrintedRun[] };
     throw new CommandError(
       `${file} is the output of \`run --json\`, which has results but not the run itself. In the scenario's project, use:${formatRunCommands(data.runs, command)}`,
     );
+  }
+  const data = readFuzzResult(file) as PrintedCampaign;
   const what = `${file} is the output of \`fuzz --json\` for seeds ${data.seedRange}`;
   throw new CommandError(
     data.buckets.length === 0
@@ -85,11 +88,22 @@ function adaptCommand(command: 'replay' | 'report', reproduce: string): string {
   return reproduce.replace(' replay ', ' report ').replace(/ --expect [0-9a-f]+/, '');
 }
 
-function parseResultFile(file: string): { readonly runs: readonly PrintedRun[] } & PrintedCampaign {
+/**
+ * Reads the output of `fuzz --json` or `merge --json`, without validating it.
+ * @throws CommandError if it is truncated or has another format.
+ */
+export function readFuzzResult(file: string): unknown {
   try {
-    return JSON.parse(readTextFile(file)) as {
-      readonly runs: readonly PrintedRun[];
-    } & PrintedCampaign;
+    return upgradeFuzzResult(parseResultFile(file));
+  } catch (error) {
+    if (!(error instanceof FormatError)) throw error;
+    throw new CommandError(`${file}: ${error.message}`);
+  }
+}
+
+function parseResultFile(file: string): unknown {
+  try {
+    return JSON.parse(readTextFile(file));
   } catch (error) {
     throw new CommandError(
       `${file}: ${(error as Error).message}. It looks like --json output that was truncated`,

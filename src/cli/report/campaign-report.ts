@@ -31,7 +31,7 @@ import {
   type SubjectSource,
 } from '../inputs/recorded-code.ts';
 import { CommandError } from '../io/exit-codes.ts';
-import { readText } from '../inputs/find-scenarios.ts';
+import { readFuzzResult } from '../inputs/result-file.ts';
 import {
   describeEnvironmentChange,
   getRunEnvironment,
@@ -45,7 +45,6 @@ import { traceRun, type ReportParts } from './run-report.ts';
 const MAX_EMBEDDED_RUNS = 12;
 /** Time limit for finding the cause of each failure. */
 const MAX_RERUN_MS = 5_000;
-const FORMAT = 'splitbrain-fuzz/1';
 
 interface ShrunkEntry extends StoredFailure {
   readonly seed: string;
@@ -53,23 +52,22 @@ interface ShrunkEntry extends StoredFailure {
   readonly sentence: string;
   readonly injected?: string;
   readonly file: string;
-  /** Earlier releases wrote only the file. */
-  readonly document?: ScenarioDocument;
+  /** Null if only the file was stored. */
+  readonly document: ScenarioDocument | null;
 }
 
 /** The fields of the `splitbrain fuzz --json` output that the report uses. */
 interface FuzzFile {
-  readonly format: string;
   readonly splitbrain: string;
   readonly verdict: string;
   readonly reasons: readonly string[];
-  readonly notRun?: readonly Omission[];
+  readonly notRun: readonly Omission[];
   readonly seeds: number;
   readonly passed: number;
   readonly failed: number;
   readonly inconclusive: number;
-  readonly swarm?: boolean;
-  readonly strategy?: Strategy;
+  readonly swarm: boolean;
+  readonly strategy: Strategy;
   readonly subjects: readonly (SubjectSource & { readonly document: ScenarioDocument })[];
   readonly buckets: readonly (Bucket & { readonly reproduce: string })[];
   readonly shrunk?: readonly ShrunkEntry[];
@@ -85,7 +83,7 @@ interface FuzzFile {
 
 /** Builds the report of a campaign, with the smallest known run of each failure. */
 export function buildCampaignReport(file: string): Omit<ReportParts, 'file'> {
-  const fuzz = readFuzz(file);
+  const fuzz = readFuzzResult(file) as FuzzFile;
   const missing = fuzz.subjects.filter(
     ({ document }) => PROTOCOLS[document.protocol] === undefined,
   );
@@ -95,7 +93,7 @@ export function buildCampaignReport(file: string): Omit<ReportParts, 'file'> {
   const buckets = fuzz.buckets.map((bucket): CampaignData['buckets'][number] => {
     const { signature, scenario, seed, count, reproduce, assertionSite } = bucket;
     const shrunk = fuzz.shrunk?.find(
-      (one) => isSameFailure(one, bucket) && one.document !== undefined,
+      (one) => isSameFailure(one, bucket) && one.document !== null,
     );
     // An experiment is not changed by shrinking, and has its description in place of faults.
     const { sentence, injected } =
@@ -126,7 +124,7 @@ export function buildCampaignReport(file: string): Omit<ReportParts, 'file'> {
       campaign: {
         text: [
           ...fuzz.reasons,
-          ...describeSkipped(fuzz.notRun ?? []),
+          ...describeSkipped(fuzz.notRun),
           ...listCampaignNotes(tally).map((note) => `Note: ${note}`),
         ],
         seeds: fuzz.seeds,
@@ -159,30 +157,13 @@ export function buildCampaignReport(file: string): Omit<ReportParts, 'file'> {
   };
 }
 
-function readFuzz(file: string): FuzzFile {
-  const text = readText(file);
-  let data: FuzzFile;
-  try {
-    data = JSON.parse(text) as FuzzFile;
-  } catch (error) {
-    throw new CommandError(
-      `${file}: ${(error as Error).message}. Expected the output of \`splitbrain fuzz --json\`; the file may be truncated.`,
-    );
-  }
-  if (data.format !== FORMAT)
-    throw new CommandError(
-      `${file}: format ${data.format}, expected ${FORMAT}: it was written by another version of splitbrain`,
-    );
-  return data;
-}
-
 function traceFirstRun(fuzz: FuzzFile): RunData {
   const subject = fuzz.subjects[0];
   if (subject === undefined)
     throw new CommandError('the campaign ran no scenario, so there is nothing to report');
   const { file, document, recorded } = subject;
   const seed = document.seed ?? '1';
-  if (recorded?.set !== undefined)
+  if (recorded.set !== undefined)
     recordOrigin(file, { file: recorded.word, overrides: recorded.set });
   // `replay` generates the scenario of a suite, so the printed command would give another run.
   const generated = isSuite(document)
@@ -192,7 +173,7 @@ function traceFirstRun(fuzz: FuzzFile): RunData {
 }
 
 function openSubject(
-  { file, document }: FuzzFile['subjects'][number],
+  { file, document }: Pick<FuzzFile['subjects'][number], 'file' | 'document'>,
   seed: string,
 ): Parameters<typeof traceRun>[0] {
   const scenarioText = writeScenario(document);
@@ -254,10 +235,10 @@ function traceBucket(
 }
 
 function selectRecorded(
-  { swarm = false, strategy = 'random' }: FuzzFile,
-  { file, recorded }: SubjectSource,
+  { swarm, strategy }: FuzzFile,
+  { recorded }: SubjectSource,
   seed: string,
 ): RunSelector {
-  const { word: target = file, set, protocol } = recorded ?? {};
+  const { word: target, set, protocol } = recorded;
   return { target, seed, set, protocol: protocol?.file, ...selectGeneration({ swarm, strategy }) };
 }

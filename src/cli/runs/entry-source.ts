@@ -39,7 +39,7 @@ export async function openEntrySource(
   if (recorded.source === undefined)
     return {
       notes: [
-        'This older entry has no source or original run, and matches by signature. Add the failure again to record them',
+        'This entry has no source or original run, and matches by signature. Add the failure again to record them',
       ],
     };
   const source = locateSource(recorded.source, scenarioFile);

@@ -48,7 +48,7 @@ export interface OpenedRun {
   readonly scenarioText: string;
   /** The version of splitbrain that recorded the run, if it is not the current one. */
   readonly otherVersion: string | null;
-  /** That of the recording. Earlier releases stored only the version of Node.js. */
+  /** That of the recording. For a built-in protocol, it has only the version of Node.js. */
   readonly environment?: RunEnvironment | undefined;
 }
 

@@ -7,11 +7,11 @@ import { prepareOutputPath } from '../io/output-path.ts';
 import { OutputError } from '../../util/index.ts';
 
 /**
- * Writes a scenario that another machine shrank, and returns its path. Returns null if the shard is
- * too old to contain the text, or if the file cannot be written.
+ * Writes a scenario that another machine shrank, and returns its path. Returns null if the shard
+ * lacks the text, or if the file cannot be written.
  */
 export function restoreShrunk({ file, text }: ShrunkEntry): string | null {
-  if (text === undefined) return null;
+  if (text === null) return null;
   // A shard does not choose the folder. `win32` accepts the separators of every host.
   const path = prepareOutputPath('shrunk', win32.basename(file));
   try {

@@ -16,9 +16,10 @@ import {
 } from '../../report/index.ts';
 import type { RunSubject } from '../../scenario/index.ts';
 import { adviseOnWriteError, OutputError, readTextFile } from '../../util/index.ts';
+import { FormatError, upgradeRunRecord, upgradeSchedule } from '../../upgrade/index.ts';
 import { MODULE_ARGUMENT } from '../inputs/module-argument.ts';
 import { CommandError, EXIT } from '../io/exit-codes.ts';
-import { readText } from '../inputs/find-scenarios.ts';
+import { hasClients, readText } from '../inputs/find-scenarios.ts';
 import { listScenarioModules } from '../inputs/user-code.ts';
 import { detectResultKind } from '../inputs/result-file.ts';
 import { prepareOutputPath } from '../io/output-path.ts';
@@ -73,7 +74,7 @@ export function resolveRecordedPath(folder: string, file: string): string {
 }
 
 export interface RunFolder {
-  readonly record: RunRecord;
+  readonly record: Omit<RunRecord, 'run'>;
   /** The text of schedule.json, for {@link parseSchedule}. */
   readonly scheduleText: string;
   readonly scheduleFile: string;
@@ -82,25 +83,36 @@ export interface RunFolder {
 
 /** @throws CommandError if a file in the folder is missing or invalid. */
 export function readRunFolder(folder: string): RunFolder {
-  const recordFile = join(folder, 'run.json');
   const scheduleFile = join(folder, 'schedule.json');
-  const record = parseJson(recordFile, readText(recordFile)) as Partial<RunRecord>;
+  const record = readRunRecord(folder);
+  const stored = readText(scheduleFile);
+  return {
+    record,
+    scheduleText: upgradeSchedule(stored),
+    scheduleFile,
+    scheduleEdited: hashJson(parseJson(scheduleFile, stored)) !== record.scheduleDigest,
+  };
+}
+
+/** @throws CommandError if the folder's `run.json` is missing or invalid. */
+export function readRunRecord(folder: string): RunFolder['record'] {
+  const file = join(folder, 'run.json');
+  let record: RunRecord;
+  try {
+    record = upgradeRunRecord(parseJson(file, readText(file)), hasClients) as RunRecord;
+  } catch (error) {
+    if (!(error instanceof FormatError)) throw error;
+    throw new CommandError(`${file}: ${error.message}`);
+  }
   for (const field of ['scenarioText', 'seed', 'hash', 'splitbrain'] as const)
     if (typeof record[field] !== 'string')
       throw new CommandError(
-        `${recordFile}: "${field}" is missing or is not a string. ${EXPECTED_RUN_FILE}`,
+        `${file}: "${field}" is missing or is not a string. ${EXPECTED_RUN_FILE}`,
       );
-  const scheduleText = readText(scheduleFile);
-  const { scenarioFile = null } = record;
+  const { scenarioFile } = record;
   return {
-    record: {
-      checkpoints: [],
-      ...record,
-      scenarioFile: scenarioFile === null ? null : resolveRecordedPath(folder, scenarioFile),
-    } as RunRecord,
-    scheduleText,
-    scheduleFile,
-    scheduleEdited: hashJson(parseJson(scheduleFile, scheduleText)) !== record.scheduleDigest,
+    ...record,
+    scenarioFile: typeof scenarioFile === 'string' ? resolveRecordedPath(folder, scenarioFile) : null,
   };
 }
 

@@ -18,8 +18,9 @@ import {
   type Subject,
 } from '../../search/index.ts';
 import type { Fault } from '../../sim/index.ts';
-import { isInput, omit, realPath, slugify, writeOutput } from '../../util/index.ts';
-import { readExpectation } from '../inputs/corpus-files.ts';
+import { isInput, omit, readTextFile, realPath, slugify, writeOutput } from '../../util/index.ts';
+import { readExpectation, type CorpusFile } from '../inputs/corpus-files.ts';
+import { readText } from '../inputs/find-scenarios.ts';
 import { writeCorpusScenario } from './corpus-scenario.ts';
 import { describeSource } from './run-source.ts';
 import { CORPUS_FILE } from '../io/output-kinds.ts';
@@ -99,8 +100,15 @@ export function saveEntry(failure: OpenedFailure, options: EntryOptions): SavedE
   return { name, file: scenarioFile, violations: expectation.violations!, expectation };
 }
 
-export function writeExpectation(file: string, expectation: Expectation): void {
+function writeExpectation(file: string, expectation: Expectation): void {
   writeOutput(file, CORPUS_FILE, `${JSON.stringify(expectation, null, 2)}\n`);
+}
+
+/** Both files have the version of the expectation, so an upgraded scenario is written with it. */
+export function updateEntry({ scenarioFile, expectFile }: CorpusFile, entry: Expectation): void {
+  const text = readText(scenarioFile);
+  if (text !== readTextFile(scenarioFile)) writeOutput(scenarioFile, CORPUS_FILE, text);
+  writeExpectation(expectFile, entry);
 }
 
 /** Two bugs can have the same violations, so only the same run replaces an entry. */
@@ -113,7 +121,8 @@ function findFreeName({ dir, name }: EntryOptions, added: Expectation): string {
       if (existsSync(scenarioFile) && !isInput(scenarioFile)) continue;
       return candidate;
     }
-    const { hash, violations = added.violations } = readExpectation({ expectFile });
-    if (hash === added.hash && isDeepStrictEqual(violations, added.violations)) return candidate;
+    const { hash, violations } = readExpectation({ expectFile });
+    const hasSameViolations = violations === null || isDeepStrictEqual(violations, added.violations);
+    if (hash === added.hash && hasSameViolations) return candidate;
   }
 }

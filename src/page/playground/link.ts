@@ -3,6 +3,7 @@
 
 import { findClaim, type Chapter, type ScenarioDocument } from '../../search/index.ts';
 import { isMapping } from '../../util/index.ts';
+import { FormatError, LINK_FORMAT, upgradeLink } from '../../upgrade/index.ts';
 import type { PlaygroundScenario } from '../../report/html/playground-data.ts';
 import { decodeBase64, inflate } from '../data/unpack-text.ts';
 import { getLanguage, t } from '../texts/translate.ts';
@@ -44,7 +45,7 @@ export async function formatDataLink(
   documents: readonly ScenarioDocument[],
   atUs: number,
 ): Promise<string> {
-  const json = new Blob([JSON.stringify(documents)]);
+  const json = new Blob([JSON.stringify({ format: LINK_FORMAT, scenarios: documents })]);
   const packed = await new Response(
     json.stream().pipeThrough(new CompressionStream('deflate-raw')),
   ).arrayBuffer();
@@ -112,20 +113,17 @@ async function decode(data: string): Promise<Source[]> {
   try {
     const bytes = await inflate(decodeBase64(data.replaceAll('-', '+').replaceAll('_', '/')));
     if (bytes.length > MAX_JSON_BYTES) throw createSizeError();
-    documents = JSON.parse(new TextDecoder().decode(bytes));
+    const link = upgradeLink(JSON.parse(new TextDecoder().decode(bytes)));
+    documents = (link as { readonly scenarios?: unknown }).scenarios;
   } catch (error) {
     if (error instanceof RangeError) throw error;
+    if (error instanceof FormatError && error.isNewer)
+      throw new Error(t('A newer splitbrain made this link. Open it in a newer playground.'), { cause: error });
   }
   if (!Array.isArray(documents) || documents.length === 0 || !documents.every(isMapping))
     throw new Error(t('This link is damaged. Check that all of it was copied.'));
   // The reader may save the scenario, and the command line would load the file that it names.
   if (documents.some((one) => Object.keys(one).some((key) => /file|service|compose/i.test(key))))
     throw new Error(t('This link refers to code. The playground runs only built-in protocols.'));
-  // Earlier releases marked an edited scenario only by its name.
-  return documents.map((one) => ({
-    document: {
-      ...(String(one['name']).endsWith('-edited') && { edited: true }),
-      ...one,
-    } as ScenarioDocument,
-  }));
+  return documents.map((one) => ({ document: one as ScenarioDocument }));
 }

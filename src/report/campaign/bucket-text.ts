@@ -57,8 +57,8 @@ export function listBucketSections(
   const { tally, subjects } = result;
   const head = `${getVerdictSign(style, 'violated')} ${bucket.scenario}: ${formatFailureName(formatSignature(bucket), bucket)}`;
   // The prefix of numbered nodes, as in n1 and c1, is not a place.
-  const isPrefix = bucket.place?.service?.length === 1;
-  const place = formatPlace(isPrefix ? omit(bucket.place, 'service') : (bucket.place ?? {}));
+  const isPrefix = bucket.place.service?.length === 1;
+  const place = formatPlace(isPrefix ? omit(bucket.place, 'service') : bucket.place);
   const runs = subjects.length === 1 ? tally.runs : countRuns(tally, bucket.scenario);
   const facts = `${bucket.count} of ${runs} runs   shortest: seed ${bucket.seed}, trace ${bucket.hash.slice(0, 8)}`;
   const label = (name: string, text = ''): string[] =>
@@ -134,9 +134,9 @@ export function formatAlsoViolated({ tally }: CampaignResult, isVerbose: boolean
   return ['  Also violated in the failed runs', ...rows, ''];
 }
 
-/** Names the identity of a failure, or its signature if an earlier release stored it. */
+/** Names the identity of a failure, or its signature if it has none. */
 export function nameBucket(bucket: Bucket): string {
-  return bucket.kind === undefined ? bucket.signature : formatIdentity(getIdentity(bucket));
+  return bucket.kind === null ? bucket.signature : formatIdentity(getIdentity(bucket));
 }
 
 /** Starts the signature with the name of what was checked. */

@@ -16,6 +16,7 @@ import {
   type Subject,
 } from '../../search/index.ts';
 import { getProtocolFile, toRunSubject, serializeRoute } from '../../scenario/index.ts';
+import { FUZZ_FORMAT } from '../../upgrade/index.ts';
 import { summarizeMetrics } from './metric-summary.ts';
 import { summarizeOutages } from './outage-summary.ts';
 import { ANY_NAME } from '../../protocols/index.ts';
@@ -63,7 +64,7 @@ export function serializeCampaign(
     omissions,
   } = evaluateCampaign(result, requireCoverage);
   return {
-    format: 'splitbrain-fuzz/1',
+    format: FUZZ_FORMAT,
     splitbrain: header.splitbrain,
     scenarios: header.scenarios,
     seedRange: header.seeds,
@@ -150,7 +151,8 @@ function serializeBucket(result: CampaignResult, bucket: Bucket): Record<string,
     signature: bucket.signature,
     seed: bucket.seed,
     property: bucket.property,
-    ...(bucket.kind !== undefined && { kind: bucket.kind, place: bucket.place }),
+    kind: bucket.kind,
+    place: bucket.place,
     ...(bucket.afterKnown !== undefined && { afterKnown: bucket.afterKnown }),
     count: bucket.count,
     scenario: bucket.scenario,

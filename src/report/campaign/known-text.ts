@@ -30,7 +30,7 @@ export function formatKnownFailures(result: CampaignResult): string[] {
       listUnseenFailures(result).map(nameUnseenFailure),
     ),
     ...formatSection(
-      'older entries, which match in any scenario and place (remove them and run `fuzz --accept`)',
+      'entries with only a signature, which match in any scenario and place (remove them and run `fuzz --accept`)',
       [...loose].flatMap(({ entry }) => entry ?? []),
     ),
   ];

@@ -80,7 +80,7 @@ function describeProgress({
   smallRuns,
   runs,
   maxSampledFaults,
-  coveredFaults = [],
+  coveredFaults,
 }: SmallRunCoverage): Row[] {
   const rows: Row[] = [];
   const count = runs.singles + (completeFaults === 2 ? runs.pairs : 0);
@@ -114,7 +114,7 @@ function describeProgress({
 }
 
 function describeOmissions(coverage: SmallRunCoverage): Row[] {
-  const { unenumeratedFaults = [], omittedFaults, omittedRuns, runs } = coverage;
+  const { unenumeratedFaults, omittedFaults, omittedRuns, runs } = coverage;
   return [
     unenumeratedFaults.length > 0 &&
       `only random seeds inject these: ${unenumeratedFaults.join(', ')}`,

@@ -39,7 +39,8 @@ export interface ReportData {
   readonly live: LiveData | null;
 }
 
-export const REPORT_FORMAT = 'splitbrain-report/1';
+/** A report contains the code that reads its data, so this format needs no upgrade. */
+export const REPORT_FORMAT = 'splitbrain-report/2';
 
 export interface RunData {
   readonly head: RunHead;

@@ -132,7 +132,7 @@ export function findProtocol(
   return nearest === null ? null : toRunSubject(protocols[nearest]!);
 }
 
-function listOwnNames(subject: RunSubject): OwnNames {
+export function listOwnNames(subject: RunSubject): OwnNames {
   return {
     configKeys: Object.keys(subject.configKeys),
     checksAndMetrics: [

@@ -11,9 +11,9 @@ export interface Bucket {
   /** The signature in the shortest run. */
   readonly signature: string;
   readonly property: string;
-  /** Results of earlier releases have no `kind` or `place`. */
-  readonly kind?: string;
-  readonly place?: FailurePlace;
+  /** Null if only the signature is known. The place is then empty. */
+  readonly kind: string | null;
+  readonly place: FailurePlace;
   /** See {@link Failure.isSecondary}. It describes the shortest run. */
   readonly isSecondary?: true;
   /** The property that the shortest run violated first, if that was a known failure. */
@@ -40,26 +40,19 @@ export interface Bucket {
   injected?: string;
 }
 
-/** A failure as any release has stored it. */
 export type StoredFailure = Pick<Bucket, 'scenario' | 'signature' | 'property' | 'kind' | 'place'>;
 
-export function getIdentity({
-  scenario,
-  property,
-  signature,
-  kind = signature,
-  place = {},
-}: StoredFailure): FailureIdentity {
-  return { scenario, property, kind, place };
+export function getIdentity({ scenario, property, signature, kind, place }: StoredFailure): FailureIdentity {
+  return { scenario, property, kind: kind ?? signature, place };
 }
 
 export function toBucketKey(failure: StoredFailure): string {
   return toIdentityKey(getIdentity(failure));
 }
 
-/** Compares by signature if an earlier release stored either of them. */
+/** Compares by signature if either of them has no identity. */
 export function isSameFailure(stored: StoredFailure, other: StoredFailure): boolean {
-  return stored.kind === undefined || other.kind === undefined
+  return stored.kind === null || other.kind === null
     ? stored.scenario === other.scenario && coversSignature(stored.signature, other.signature)
     : isSameIdentity(getIdentity(stored), getIdentity(other));
 }

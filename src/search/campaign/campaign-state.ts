@@ -2,6 +2,7 @@ import { statSync } from 'node:fs';
 
 import type { HostInput } from '../../sim/index.ts';
 import { OutputLog, readTextFile } from '../../util/index.ts';
+import { FormatError, upgradeCampaignState, type CAMPAIGN_FORMAT, type CurrentCampaign } from '../../upgrade/index.ts';
 import {
   findChangedInputs,
   formatInputList,
@@ -17,21 +18,18 @@ import { CAMPAIGN_STATE } from './state-kinds.ts';
 
 /** Identifies a campaign, so that it never resumes from another campaign's state file. */
 export interface CampaignHeader {
-  readonly format: 'splitbrain-campaign/1';
+  readonly format: typeof CAMPAIGN_FORMAT;
   readonly splitbrain: string;
   /** A hash of the scenarios and the run plan. */
   readonly digest: string;
   readonly scenarios: readonly string[];
-  /** A hash of each of `scenarios`. Missing in the files of older versions. @internal */
-  readonly scenarioDigests?: readonly string[];
+  /** A hash of each of `scenarios`. Null if they are unknown. @internal */
+  readonly scenarioDigests: readonly string[] | null;
   readonly seeds: string;
   readonly shard: string | null;
-  /**
-   * The directory that input paths are relative to. Missing if no user code runs, or an older
-   * version wrote the file.
-   */
+  /** The directory that input paths are relative to. Missing if no inputs are recorded. */
   readonly inputBase?: string;
-  /** Some seeds were run by another version, or by one that did not record their inputs. */
+  /** Some seeds were run by another version. */
   readonly hasUnknownInputs?: true;
 }
 
@@ -39,7 +37,7 @@ interface Line {
   readonly ranges: readonly Range[];
   readonly tally: Tally;
   /** The user's files that these seeds were the first to use. */
-  readonly inputs?: InputFingerprints;
+  readonly inputs: InputFingerprints;
 }
 
 /** Minimum time between appends. A crash loses at most this much, plus the runs in progress. */
@@ -63,8 +61,7 @@ export class CampaignState {
   #grownBytes = 0;
 
   /**
-   * If `path` is null, nothing is written. `formerDigests` are the digests that older versions
-   * computed for this campaign.
+   * If `path` is null, nothing is written. `hashed` is what the header's digests stand for.
    * @throws CampaignError if there is nothing to resume, or the file is from another campaign or
    * other code.
    */
@@ -72,12 +69,13 @@ export class CampaignState {
     path: string | null,
     header: CampaignHeader,
     resume: boolean,
-    formerDigests: readonly string[] = [],
+    hashed?: Pick<CurrentCampaign, 'documents' | 'plan'>,
   ) {
     this.#log = path === null ? null : new OutputLog(path, CAMPAIGN_STATE);
     this.#header = header;
     if (path === null) return;
-    if (resume) this.#read(path, formerDigests);
+    const { digest, scenarioDigests } = header;
+    if (resume) this.#read(path, hashed && { ...hashed, digest, scenarioDigests: scenarioDigests! });
   }
 
   /**
@@ -134,11 +132,8 @@ export class CampaignState {
     log.replace(lines.map((line) => `${JSON.stringify(line)}\n`).join(''));
   }
 
-  #read(path: string, formerDigests: readonly string[]): void {
-    const { header: written, lines } = readStateFile(path);
-    const header = formerDigests.includes(written.digest)
-      ? { ...written, digest: this.#header.digest }
-      : written;
+  #read(path: string, current?: CurrentCampaign): void {
+    const { header, lines } = readStateFile(path, current);
     const differing = (['digest', 'seeds', 'shard'] as const).filter(
       (key) => header[key] !== this.#header[key],
     );
@@ -152,8 +147,8 @@ export class CampaignState {
       );
     this.hasUnknownInputs =
       lines.length > 0 &&
-      (written.hasUnknownInputs === true || written.splitbrain !== this.#header.splitbrain);
-    this.#readInputs(path, written, lines);
+      (header.hasUnknownInputs === true || header.splitbrain !== this.#header.splitbrain);
+    this.#readInputs(path, header, lines);
     for (const { ranges, tally } of dropOverlappingLines(lines)) {
       for (const [from, to] of ranges) this.done.add(from, to);
       mergeTally(this.tally, tally);
@@ -164,7 +159,7 @@ export class CampaignState {
     const base = this.#header.inputBase;
     if (base === undefined || lines.length === 0) return;
     this.hasUnknownInputs ||= written.inputBase === undefined;
-    for (const { inputs = {} } of lines)
+    for (const { inputs } of lines)
       mergeFingerprints(this.inputs, relocateFingerprints(inputs, written.inputBase ?? base, base));
     const changes = findChangedInputs(this.inputs, base);
     if (changes.length > 0)
@@ -178,7 +173,7 @@ export class CampaignState {
 /** Says why two campaigns have different digests. */
 function describeDigestChange(before: CampaignHeader, now: CampaignHeader): string {
   const { scenarios, scenarioDigests } = before;
-  if (!Array.isArray(scenarioDigests)) return 'a scenario or an option has changed';
+  if (scenarioDigests === null) return 'a scenario or an option has changed';
   if (String(scenarios) !== String(now.scenarios))
     return `scenarios ${String(scenarios)}, now ${String(now.scenarios)}`;
   const changed = now.scenarios.filter(
@@ -220,7 +215,7 @@ function dropOverlappingLines(lines: readonly Line[]): Line[] {
   });
 }
 
-function readStateFile(path: string): { header: CampaignHeader; lines: Line[] } {
+function readStateFile(path: string, current?: CurrentCampaign): { header: CampaignHeader; lines: Line[] } {
   let text: string;
   try {
     text = readTextFile(path);
@@ -242,10 +237,11 @@ function readStateFile(path: string): { header: CampaignHeader; lines: Line[] } 
       );
     }
   });
-  const [header, ...lines] = rows as [CampaignHeader | undefined, ...Line[]];
-  if (header?.format !== 'splitbrain-campaign/1')
-    throw new CampaignError(
-      `${path}: expected a state file of format splitbrain-campaign/1, got ${JSON.stringify((header as { format?: unknown } | undefined)?.format ?? 'nothing')}`,
-    );
-  return { header, lines };
+  try {
+    const [header, ...lines] = upgradeCampaignState(rows, current) as [CampaignHeader, ...Line[]];
+    return { header, lines };
+  } catch (error) {
+    if (!(error instanceof FormatError)) throw error;
+    throw new CampaignError(`${path}: ${error.message}. Run without --resume to start over`);
+  }
 }

@@ -3,11 +3,11 @@
 // `verdict.ts` turns the sum into a verdict. `campaign-state.ts` checkpoints progress for
 // `--resume`, and `merge.ts` combines shards.
 
-import { createHash } from 'node:crypto';
 import { once } from 'node:events';
 
 import type { BlockingRunner } from '../../scenario/index.ts';
 import { checkOutput, groupBy, isStream, toError } from '../../util/index.ts';
+import { CAMPAIGN_FORMAT } from '../../upgrade/index.ts';
 import { compileDocument, type Subject, hasSmallRuns } from '../documents/document.ts';
 import type { Omission } from '../documents/omission.ts';
 import { countRemainingInLineage } from '../strategies/lineage.ts';
@@ -28,6 +28,7 @@ import {
   type Changes,
   type ChangeSelection,
 } from './changed-runs.ts';
+import { computeDigest, computeScenarioDigest } from './digest.ts';
 import { listOmittedSeeds, omitStalledRun } from './omissions.ts';
 import { limitToPlans, requirePlans, resolveStrategy } from './planned-runs.ts';
 import { estimateRemainingMs, type Milestone } from './remaining-time.ts';
@@ -242,9 +243,10 @@ async function runOnPool(
   const header = createHeader(options, identity, seeds, shard);
   // Without its seeds, an interrupted campaign must not replace the state of an earlier one.
   const stateFile = all === null ? null : (options.stateFile ?? null);
-  const stateStore = new CampaignState(stateFile, header, options.resume ?? false, [
-    computeDigest(options, identity),
-  ]);
+  const stateStore = new CampaignState(stateFile, header, options.resume ?? false, {
+    documents: options.subjects.map(({ document }) => document),
+    plan: identity,
+  });
   const dispatcher = new Dispatcher(options, seeds, stateStore, pool, limit);
   dispatcher.selectedRuns = selectedRuns;
   dispatcher.ownSeeds = listOwnSeeds(options, plan);
@@ -411,29 +413,17 @@ function createHeader(
   shard: Shard | null,
 ): CampaignHeader {
   const inputBase = findInputBase(options.subjects);
+  const documents = options.subjects.map(({ document }) => document);
   return {
-    format: 'splitbrain-campaign/1',
+    format: CAMPAIGN_FORMAT,
     splitbrain: options.version ?? '',
-    // CI repeats more runs but changes none. Ignoring that lets a CI campaign be resumed locally.
-    digest: computeDigest(options, {
-      ...plan,
-      verifyPercent: DEFAULT_PLAN.verifyPercent,
-      builtInVerifyPercent: undefined,
-    }),
-    scenarios: options.subjects.map(({ document }) => document.name),
-    scenarioDigests: options.subjects.map(({ document }) => hashJson(document)),
+    digest: computeDigest(documents, plan),
+    scenarios: documents.map(({ name }) => name),
+    scenarioDigests: documents.map(computeScenarioDigest),
     seeds: seeds.text,
     shard: shard === null ? null : `${shard.index}/${shard.of}`,
     ...(inputBase === null ? {} : { inputBase }),
   };
-}
-
-function computeDigest({ subjects }: CampaignOptions, plan: RunPlan): string {
-  return hashJson([subjects.map(({ document }) => document), plan]);
-}
-
-function hashJson(value: unknown): string {
-  return createHash('sha256').update(JSON.stringify(value)).digest('hex').slice(0, 16);
 }
 
 /**

@@ -49,7 +49,7 @@ export interface CoverageTally extends AdminTally, GoalTally, SkipTally {
   /** Counts keyed by `scenario/property` and `scenario/property/aspect`. */
   aspects?: Record<string, AspectCount>;
   requests?: RequestCounts;
-  /** The requests of each scenario by route. Missing in the results of older versions. */
+  /** The requests of each scenario by route. Missing if there were none. */
   routes?: Record<string, RouteTally>;
 }
 

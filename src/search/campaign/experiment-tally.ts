@@ -14,8 +14,8 @@ interface CheckProgress {
   readonly planned: number;
   readonly finished: readonly Range[];
   readonly covered: readonly Range[];
-  /** The experiments that send each route. Older states lack it. */
-  readonly routes?: Readonly<Record<string, readonly number[]>> | undefined;
+  /** The experiments that send each route. */
+  readonly routes: Readonly<Record<string, readonly number[]>>;
 }
 
 export interface ExperimentTally {
@@ -94,7 +94,7 @@ export function mergeExperiments(
         planned: part.planned,
         finished: RangeSet.from(sum.finished, part.finished).ranges,
         covered: RangeSet.from(sum.covered, part.covered).ranges,
-        routes: part.routes ?? sum.routes,
+        routes: { ...sum.routes, ...part.routes },
       };
     });
   }
@@ -132,7 +132,7 @@ export function listExperimentCoverage(
           check,
           planned: progress.planned,
           covered: RangeSet.from(progress.covered).size,
-          uncoveredRoutes: Object.entries(progress.routes ?? {})
+          uncoveredRoutes: Object.entries(progress.routes)
             .filter(([, own]) => own.some((number) => numbers.includes(number)))
             .filter(([, own]) => !own.some((number) => covered.has(number)))
             .map(([route]) => route)

@@ -11,7 +11,7 @@ const MIN_LEVEL_RUNS = 80;
 export interface GoalTally {
   /** The number of runs that reached each goal, by scenario and goal. */
   goals?: Record<string, Record<string, number>>;
-  /** Indexed like `goals`. The tallies of release 0.3.0 lack it. */
+  /** Indexed like `goals`. */
   goalChances?: Record<string, Record<string, GoalChances>>;
 }
 
@@ -83,7 +83,7 @@ export function isGoalMissed({ runs, applicableRuns, minRuns, isOptional }: Goal
 }
 
 /** Lists the counts, ordered by scenario. */
-export function listGoals({ goals = {}, goalChances }: GoalTally): GoalCount[] {
+export function listGoals({ goals = {}, goalChances = {} }: GoalTally): GoalCount[] {
   return Object.entries(goals)
     .sort(([a], [b]) => compareText(a, b))
     .flatMap(([scenario, counts]) =>
@@ -91,7 +91,7 @@ export function listGoals({ goals = {}, goalChances }: GoalTally): GoalCount[] {
         scenario,
         goal,
         runs,
-        ...(goalChances?.[scenario]?.[goal] ?? { applicableRuns: Math.max(1, runs), minRuns: 1 }),
+        ...goalChances[scenario]![goal]!,
       })),
     );
 }

@@ -1,15 +1,16 @@
 import { z } from 'zod';
 
 import { PROTOCOLS } from '../../scenario/index.ts';
+import { CAMPAIGN_FORMAT, FormatError, FUZZ_FORMAT, upgradeFuzzResult } from '../../upgrade/index.ts';
 import type { RecordedSubject, ScenarioDocument } from '../documents/document.ts';
 import type { Omission } from '../documents/omission.ts';
 import type { CampaignResult } from './campaign.ts';
 import { findDifferingInputs, formatInputList, type InputFingerprints } from './campaign-inputs.ts';
 import { countSelectedRuns } from './changed-runs.ts';
-import { listOmittedSeeds } from './omissions.ts';
+import { computeDigest } from './digest.ts';
 import { DEFAULT_PLAN } from './seed-runner.ts';
 import { STRATEGIES, CampaignError, parseShard } from './seeds.ts';
-import { isSameFailure, listBuckets, type Bucket, type StoredFailure } from './bucket.ts';
+import { isSameFailure, listBuckets, type Bucket } from './bucket.ts';
 import { emptyTally, finishTally, mergeTally, type Tally } from './tally.ts';
 
 const recordedSubject = z.looseObject({
@@ -43,15 +44,18 @@ const changeSelection = z.object({
 const shrunkEntry = z.looseObject({
   scenario: z.string(),
   signature: z.string(),
+  property: z.string(),
+  kind: z.string().nullable(),
+  place: z.looseObject({}),
   file: z.string(),
-  text: z.string().optional(),
+  text: z.string().nullable(),
 });
 
 /** A shrunk failure in the output of `fuzz --json`. */
 export type ShrunkEntry = z.infer<typeof shrunkEntry>;
 
 const shardResult = z.looseObject({
-  format: z.literal('splitbrain-fuzz/1'),
+  format: z.literal(FUZZ_FORMAT),
   splitbrain: z.string(),
   scenarios: z.array(z.string()),
   swarm: z.boolean(),
@@ -60,7 +64,7 @@ const shardResult = z.looseObject({
     z.looseObject({
       file: z.string(),
       document: z.looseObject({ name: z.string() }),
-      recorded: recordedSubject.optional(),
+      recorded: recordedSubject,
     }),
   ),
   seedRange: z.string(),
@@ -73,14 +77,11 @@ const shardResult = z.looseObject({
     .optional(),
   changed: changeSelection.optional(),
   shardedSeeds: z.string().optional(),
-  notRun: z
-    .array(z.looseObject({ kind: z.string(), name: z.string(), reason: z.string() }))
-    .optional(),
-  missing: z.array(z.string()).optional(),
+  notRun: z.array(z.looseObject({ kind: z.string(), name: z.string(), reason: z.string() })),
   ended: z.enum(['complete', 'time', 'interrupted', 'state-file', 'worker-killed', 'bail']),
   elapsedMs: z.number(),
   workers: z.number(),
-  replacedWorkers: z.number().optional(),
+  replacedWorkers: z.number(),
   inputs: z.record(z.string(), z.string()).optional(),
   hasUnknownInputs: z.boolean().optional(),
   shrunk: z.array(shrunkEntry).optional(),
@@ -94,8 +95,10 @@ export type ShardResult = z.infer<typeof shardResult>;
 export function parseShardResult(text: string, file: string): ShardResult {
   let data: unknown;
   try {
-    data = JSON.parse(text);
+    data = upgradeFuzzResult(JSON.parse(text), computeDigest);
   } catch (error) {
+    if (error instanceof FormatError && error.isNewer)
+      throw new CampaignError(`${file}: ${error.message}`);
     throw new CampaignError(
       `${file}: ${(error as Error).message}; expected the output of splitbrain fuzz --json`,
     );
@@ -156,7 +159,7 @@ export function findShrunkEntry(
   bucket: Bucket,
 ): ShrunkEntry | undefined {
   const isSame = (other: Bucket | ShrunkEntry): boolean =>
-    isSameFailure(other as StoredFailure, bucket);
+    isSameFailure(other, bucket);
   const origins = shards.filter(({ result }) =>
     listBuckets(result.tally as unknown as Tally).some(
       (other) => isSame(other) && other.seed === bucket.seed,
@@ -174,15 +177,10 @@ const INHERITED_KINDS: readonly string[] = ['shard', 'file', 'test', 'hook'];
 
 /** Lists what one result left out. It may itself be the result of a merge. */
 function listShardOmissions({ file, result }: ShardFile): Omission[] {
-  const { seedRange, ended, tally, missing = [] } = result;
+  const { ended, tally, notRun } = result;
   if (ended === 'time' && tally.runs === 0)
     return [{ kind: 'seed', name: file, reason: `${file}: no run finished within the time limit` }];
-  // Older versions recorded only how the campaign ended.
-  const omissions = (result.notRun as Omission[] | undefined) ?? [
-    ...listOmittedSeeds(seedRange, ended, Infinity),
-    ...missing.map(omitShard),
-  ];
-  return omissions.flatMap((omission) => {
+  return (notRun as Omission[]).flatMap((omission) => {
     if (omission.kind !== 'seed') return INHERITED_KINDS.includes(omission.kind) ? omission : [];
     return { ...omission, name: file, reason: `${file}: ${omission.reason}` };
   });
@@ -225,10 +223,11 @@ function buildMergedResult(results: readonly ShardResult[], tally: Tally): Campa
   const seeds = Math.round(tally.runs / first.subjects.length);
   return {
     header: {
-      format: 'splitbrain-campaign/1',
+      format: CAMPAIGN_FORMAT,
       splitbrain: first.splitbrain,
       digest: first.digest,
       scenarios: first.subjects.map(({ document }) => document.name),
+      scenarioDigests: null,
       seeds: results.map(({ seedRange }) => seedRange).join(' '),
       shard: null,
     },
@@ -236,8 +235,7 @@ function buildMergedResult(results: readonly ShardResult[], tally: Tally): Campa
       file,
       document: document as unknown as ScenarioDocument,
       protocols: PROTOCOLS,
-      // Older versions recorded only the scenario's path.
-      recorded: (recorded as RecordedSubject | undefined) ?? { word: file },
+      recorded: recorded as RecordedSubject,
     })),
     plan: {
       ...DEFAULT_PLAN,
@@ -255,7 +253,7 @@ function buildMergedResult(results: readonly ShardResult[], tally: Tally): Campa
     resumed: 0,
     sinceNewMs: 0,
     stateError: null,
-    replacedWorkers: results.reduce((sum, { replacedWorkers = 0 }) => sum + replacedWorkers, 0),
+    replacedWorkers: results.reduce((sum, { replacedWorkers }) => sum + replacedWorkers, 0),
     ...mergeInputs(results),
   };
 }

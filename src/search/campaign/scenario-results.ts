@@ -69,7 +69,7 @@ function decideByCounts(
   { holds = 0, notJudged = 0, violated = 0, inconclusive = 0, cutShort = 0 }: VerdictCounts,
   undecidedRuns: number,
 ): Omit<PropertyOutcome, 'name'> {
-  // Earlier releases did not count `cutShort`. Without undecided runs, there is no other cause.
+  // Without undecided runs, a violation is the only possible cause.
   if (inconclusive > cutShort && undecidedRuns > 0)
     return { outcome: 'inconclusive', reason: `inconclusive in ${inconclusive} of the runs` };
   if (inconclusive > 0)

@@ -1,7 +1,7 @@
 import { isExperimentCheck } from '../../scenario/index.ts';
 import type { Tally } from './tally.ts';
 
-/** Totals for the runs of one scenario. A missing count is 0, or unknown in older results. */
+/** Totals for the runs of one scenario. A missing count is 0. */
 export interface ScenarioCounts {
   runs: number;
   /** Number of runs that were inconclusive. */
@@ -18,10 +18,12 @@ export interface ScenarioCounts {
   operations?: number;
   /** Number of faults that had an effect. */
   faults?: number;
+  /** Number of runs that the other counts leave out, because nothing more was stored. */
+  withoutDetails?: number;
 }
 
 export interface ScenarioTally {
-  /** Keyed by the scenario's name. Older versions did not count their runs here. */
+  /** Keyed by the scenario's name. Missing if there were no runs. */
   scenarios?: Record<string, ScenarioCounts>;
 }
 
@@ -32,12 +34,10 @@ export function addScenarioCounts(tally: ScenarioTally, name: string, added: Sce
     sum[key] = (sum[key] ?? 0) + added[key]!;
 }
 
-/** Returns the counts of a scenario. If some runs come from an older version, only `runs` is known. */
-export function countScenario(tally: Tally, name: string): ScenarioCounts {
-  const { scenarios = {} } = tally;
-  const counted = Object.values(scenarios).reduce((sum, { runs }) => sum + runs, 0);
-  if (counted !== tally.runs) return { runs: countRuns(tally, name) };
-  return Object.hasOwn(scenarios, name) ? scenarios[name]! : { runs: 0 };
+/** Returns the counts of a scenario. Those that leave out some runs are omitted. */
+export function countScenario({ scenarios = {} }: Tally, name: string): ScenarioCounts {
+  const counts = Object.hasOwn(scenarios, name) ? scenarios[name]! : { runs: 0 };
+  return counts.withoutDetails === undefined ? counts : { runs: counts.runs };
 }
 
 /** Counts the runs of a scenario that have verdicts. */

@@ -149,7 +149,7 @@ export function withoutLine(signature: string): string {
   return signature.replace(ASSERTION_SITE, '');
 }
 
-/** Whether a stored signature covers this one. Earlier releases stored no line, or no callers. */
+/** Whether a stored signature covers this one. One without a line, or callers, covers any. */
 export function coversSignature(stored: string, signature: string): boolean {
   return (
     [signature, withoutLine(signature)].includes(stored) ||

@@ -15,9 +15,9 @@ export interface SmallRunProgress {
   readonly runs: Readonly<Record<RunCounter, number>>;
   readonly maxSampledFaults: number;
   /** The kinds of fault that strike some step of a small run. */
-  readonly coveredFaults?: readonly string[];
+  readonly coveredFaults: readonly string[];
   /** The faults that some small run tolerates, but that only random seeds inject. */
-  readonly unenumeratedFaults?: readonly string[];
+  readonly unenumeratedFaults: readonly string[];
   /** The kinds of fault that some small run does not tolerate or ask for. */
   readonly omittedFaults: readonly string[];
   /** The small runs that do not fit the scenario's own settings. */
@@ -54,7 +54,7 @@ function addProgress(sum: SmallRunProgress, part: SmallRunProgress): SmallRunPro
     return added;
   };
   const join = (list: 'coveredFaults' | 'unenumeratedFaults' | 'omittedFaults'): string[] =>
-    [...new Set([...(sum[list] ?? []), ...(part[list] ?? [])])].sort(compareText);
+    [...new Set([...sum[list], ...part[list]])].sort(compareText);
   return {
     titles: sum.titles.length > 0 ? sum.titles : part.titles,
     singles: addStage('singles'),

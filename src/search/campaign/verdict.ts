@@ -413,7 +413,7 @@ export function countMarks({
  * Returns true if the nodes generate their own requests, so that the scenario needs no workload.
  */
 function isSelfDriving(subject: Subject): boolean {
-  // Results from older versions do not record this for a protocol whose code is unavailable.
+  // A merged result may have neither the protocol's code nor its description.
   return findRunSubject(subject)?.selfDriven ?? subject.recorded?.protocol?.asksItself ?? true;
 }
 

@@ -2,8 +2,9 @@
 
 import { isDeepStrictEqual } from 'node:util';
 
-import { SetupError, type RunResult, type Scenario } from '../../scenario/index.ts';
+import { listOwnNames, SetupError, type RunResult, type Scenario } from '../../scenario/index.ts';
 import { omit, ScenarioError } from '../../util/index.ts';
+import { upgradeOrigin } from '../../upgrade/index.ts';
 import { type SearchRuns } from '../campaign/search-runs.ts';
 import {
   compileDocument,
@@ -67,7 +68,9 @@ export class EntryRuns {
   #runs: SearchRuns | undefined;
 
   constructor(subject: Subject, recorded: Expectation, now?: Snapshot) {
-    const { seed, settings, source, original, expected } = recorded;
+    const { seed, expected } = recorded;
+    const own = listOwnNames(getRunSubject(subject));
+    const { settings, source, original } = upgradeOrigin(recorded, own);
     this.#runFactor = expected === 'violated' ? OPEN_BUG_FACTOR : 1;
     this.#subject = subject;
     const saved = { ...subject.document, seed };

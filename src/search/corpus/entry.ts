@@ -6,10 +6,9 @@
 import { z } from 'zod';
 
 import { runSourceSchema, storedDocumentSchema } from '../../scenario/index.ts';
+import { CORPUS_FORMAT, FormatError, upgradeCorpusEntry } from '../../upgrade/index.ts';
 import { savedViolation } from '../campaign/identity.ts';
 import { CampaignError } from '../campaign/seeds.ts';
-
-export const CORPUS_FORMAT = 'splitbrain-corpus/1';
 
 /**
  * `violated` means that the run should still fail, as for a planted or open bug. `holds` means that
@@ -36,8 +35,8 @@ const expectation = z.strictObject({
   ),
   /** The number of client operations in the recorded run. */
   operations: z.int(),
-  /** The violations of the saved and the original run. Older entries lack this and the keys below. */
-  violations: z.array(savedViolation).min(1).optional(),
+  /** The violations of the saved and the original run. Null if only `signature` is known. */
+  violations: z.array(savedViolation).min(1).nullable(),
   /** Further violations of the saved run, up to its end. `--known` does not accept these. */
   otherViolations: z.array(savedViolation).optional(),
   /** Set if the scenario declared the violations. */
@@ -60,21 +59,18 @@ const expectation = z.strictObject({
  */
 export type Expectation = z.infer<typeof expectation>;
 
-/** @throws CampaignError if the file is invalid or has another format version. */
+/** @throws CampaignError if the file is invalid or has a newer format. */
 export function parseExpectation(text: string, file: string): Expectation {
   let data: unknown;
   try {
-    data = JSON.parse(text);
+    data = upgradeCorpusEntry(JSON.parse(text));
   } catch (error) {
+    if (error instanceof FormatError && error.isNewer)
+      throw new CampaignError(`${file}: ${error.message}`);
     throw new CampaignError(
       `${file}: ${(error as Error).message}; expected a file written by \`splitbrain corpus add\``,
     );
   }
-  const { format } = data as { format?: unknown };
-  if (format !== CORPUS_FORMAT)
-    throw new CampaignError(
-      `${file}: the format is ${JSON.stringify(format ?? null)}, but this version reads ${CORPUS_FORMAT}: add the scenario again with \`splitbrain corpus add\``,
-    );
   const parsed = expectation.safeParse(data);
   if (parsed.success) return parsed.data;
   const issue = parsed.error.issues[0]!;

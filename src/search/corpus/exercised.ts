@@ -13,7 +13,7 @@ export function findUndecidedReason(
   const found = properties.find(({ name }) => name === property);
   if (found === undefined)
     return `The run no longer checks ${property}. Restore the check, or remove the entry`;
-  if (found.declared === 'violated' && violations !== undefined && isDeclared !== true)
+  if (found.declared === 'violated' && violations !== null && isDeclared !== true)
     return `The scenario now declares that ${property} is violated. Remove that declaration, or the entry`;
   if (found.notJudged !== undefined)
     return `${property} was ${found.excused === true ? 'excused' : 'skipped'}: ${found.notJudged}`;

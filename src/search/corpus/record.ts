@@ -16,7 +16,8 @@ import {
 } from '../documents/document.ts';
 import { fromSnapshot, toSnapshot } from '../documents/snapshot.ts';
 import { ScenarioError } from '../../util/index.ts';
-import { CORPUS_FORMAT, type Expectation, type Expected } from './entry.ts';
+import { CORPUS_FORMAT } from '../../upgrade/index.ts';
+import type { Expectation, Expected } from './entry.ts';
 import { pickSystemSettings } from './settings.ts';
 
 export interface RecordOptions extends Partial<RunOrigin> {

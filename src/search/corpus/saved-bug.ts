@@ -18,7 +18,8 @@ export class SavedBug {
   constructor(entry: Expectation, open: readonly Expectation[]) {
     this.#entry = entry;
     this.#open = open;
-    const { violations = [], property } = entry;
+    const { property } = entry;
+    const violations = entry.violations ?? [];
     this.parts = violations
       .filter(({ isSecondary }, index) => index === 0 || isSecondary !== true)
       .flatMap((one) => {
@@ -35,7 +36,7 @@ export class SavedBug {
 
   isShownBy(failure: Failure, isBesideOtherBug: boolean, isSavedRun: boolean): boolean {
     const { violations } = this.#entry;
-    if (violations === undefined)
+    if (violations === null)
       return hasSignature(this.#entry, failure) || this.#mayBeRenamed(failure, isSavedRun);
     // Two bugs can have the same consequence.
     const isExplained =
@@ -56,10 +57,10 @@ export class SavedBug {
     return this.#isCovered(failure, []);
   }
 
-  /** Whether the saved run has gained it since it was saved. An older entry cannot tell. */
+  /** Whether the saved run has gained it since it was saved. A signature alone cannot tell. */
   isNew(failure: Failure): boolean {
     const { violations, otherViolations = [] } = this.#entry;
-    if (violations === undefined || failure.isSecondary === true) return false;
+    if (violations === null || failure.isSecondary === true) return false;
     const recorded = [...violations, ...otherViolations];
     return !this.#isCovered(failure, recorded) && !recorded.some((one) => isVariant(one, failure));
   }
@@ -79,8 +80,8 @@ export class SavedBug {
   }
 
   /**
-   * An older entry has only a signature, whose anomaly a later release may name differently. The
-   * signature of an exception or an assertion comes from the user's code instead.
+   * The anomaly in a signature may have another name now. The signature of an exception or an
+   * assertion comes from the user's code instead.
    */
   #mayBeRenamed(failure: Failure, isSavedRun: boolean): boolean {
     const { property, assertionSite } = failure;
@@ -92,14 +93,14 @@ export class SavedBug {
 
   #followsOtherBug(failure: Failure): boolean {
     return this.#open
-      .flatMap(({ violations = [], otherViolations = [] }) => [...violations, ...otherViolations])
+      .flatMap(({ violations, otherViolations = [] }) => [...(violations ?? []), ...otherViolations])
       .some((one) => one.isSecondary === true && isVariant(one, failure));
   }
 
   #listAccepted(): SavedViolation[] {
     const scenario = this.parts[0]?.scenario;
     return this.#open
-      .flatMap(({ violations = [] }) => violations)
+      .flatMap(({ violations }) => violations ?? [])
       .filter((one) => scenario === undefined || one.scenario === scenario);
   }
 
@@ -107,7 +108,7 @@ export class SavedBug {
     const saved = [...own, ...this.#listAccepted()].map((one) => ({ ...one, scenario: '' }));
     return (
       isAccepted({ ...failure, scenario: '' }, saved) ||
-      this.#open.some((entry) => entry.violations === undefined && hasSignature(entry, failure))
+      this.#open.some((entry) => entry.violations === null && hasSignature(entry, failure))
     );
   }
 }

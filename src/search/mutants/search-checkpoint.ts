@@ -2,14 +2,17 @@ import { createHash } from 'node:crypto';
 import { existsSync } from 'node:fs';
 
 import { isStream, OutputLog, readTextFile } from '../../util/index.ts';
+import { FormatError, MUTANTS_FORMAT, upgradeMutantsLine } from '../../upgrade/index.ts';
 import type { Subject } from '../documents/document.ts';
 import type { BugSearchResult, BugSearchTask } from './bug-search.ts';
+import { CampaignError } from '../campaign/seeds.ts';
 import { MUTANTS_STATE } from '../campaign/state-kinds.ts';
 
 interface Line {
   /** A hash of the scenarios that were searched. */
   readonly digest: string;
   readonly part: BugSearchResult;
+  readonly format: typeof MUTANTS_FORMAT;
 }
 
 /**
@@ -28,7 +31,7 @@ export class SearchCheckpoint {
     this.#log = path === null ? null : new OutputLog(path, MUTANTS_STATE);
     const documents = JSON.stringify(subjects.map(({ document }) => document));
     this.#digest = createHash('sha256').update(documents).digest('hex').slice(0, 16);
-    if (path !== null && existsSync(path) && !isStream(path)) this.#read(readTextFile(path));
+    if (path !== null && existsSync(path) && !isStream(path)) this.#read(path);
   }
 
   find(task: BugSearchTask): BugSearchResult | undefined {
@@ -44,24 +47,26 @@ export class SearchCheckpoint {
     // A killed process may have left a partial line.
     const begin = this.#isTorn ? '\n' : '';
     this.#isTorn = false;
-    const line: Line = { digest: this.#digest, part };
+    const line: Line = { digest: this.#digest, part, format: MUTANTS_FORMAT };
     this.#log.append(`${begin}${JSON.stringify(line)}\n`);
     this.#log.close();
   }
 
-  #read(text: string): void {
+  #read(path: string): void {
+    const text = readTextFile(path);
     this.#isTorn = text !== '' && !text.endsWith('\n');
     for (const row of text.split('\n')) {
-      const line = parseLine(row);
+      const line = parseLine(row, path);
       if (line?.digest === this.#digest) this.#parts.set(JSON.stringify(line.part.task), line.part);
     }
   }
 }
 
-function parseLine(row: string): Line | null {
+function parseLine(row: string, path: string): Line | null {
   try {
-    return JSON.parse(row) as Line;
-  } catch {
+    return upgradeMutantsLine(JSON.parse(row)) as Line;
+  } catch (error) {
+    if (error instanceof FormatError) throw new CampaignError(`${path}: ${error.message}`);
     return null;
   }
 }

@@ -2,7 +2,7 @@
 export interface OutputKind {
   /** Completes "it is not ...", as in `a JUnit report of splitbrain`. */
   readonly name: string;
-  /** Matches the start of such a file, including those of earlier releases. */
+  /** Matches the start of such a file, in any version of its format. */
   readonly start: RegExp;
   /** Whether it is YAML that ends with a checksum, and is only replaced while that is right. */
   readonly isSealed?: boolean;

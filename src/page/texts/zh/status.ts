@@ -8,6 +8,8 @@ export const STATUS: Readonly<Record<string, string>> = {
     '此链接包含 {n} 个场景，但最多只能同时显示 {n2} 个。',
   'This playground has no scenario {name}. Search for it below.':
     '演练场中没有场景 {name}。请在下方搜索。',
+  'A newer splitbrain made this link. Open it in a newer playground.':
+    '此链接由更新版本的 splitbrain 生成。请在更新版本的演练场中打开。',
   'This link is damaged. Check that all of it was copied.': '链接已损坏。请检查是否复制完整。',
   'This link refers to code. The playground runs only built-in protocols.':
     '此链接引用了代码。演练场只运行内置协议。',

@@ -1,0 +1,28 @@
+import { isMapping } from '../util/index.ts';
+import { withDefaults, type Data } from './data.ts';
+import { renameFailure } from './failure.ts';
+import { keepClientsIdle, type HasClients } from './idle-clients.ts';
+import { readVersion } from './version.ts';
+
+export const CORPUS_FORMAT = 'splitbrain-corpus/2';
+
+/**
+ * Upgrades the `.expect.json` of a corpus entry.
+ * @throws FormatError
+ */
+export function upgradeCorpusEntry(data: unknown): unknown {
+  if (readVersion(data, CORPUS_FORMAT) === 2) return data;
+  // Releases up to 0.3.0 stored only a signature, from which no identity follows.
+  const entry = withDefaults(renameFailure(data as Data), { violations: null });
+  return { ...entry, format: CORPUS_FORMAT };
+}
+
+/** Upgrades the scenario file of a corpus entry. It has the version of its `.expect.json`. */
+export function upgradeCorpusScenario(
+  text: string,
+  entry: unknown,
+  hasClients: HasClients,
+): string {
+  const isOld = isMapping(entry) && entry['format'] === 'splitbrain-corpus/1';
+  return isOld ? keepClientsIdle(text, hasClients) : text;
+}
