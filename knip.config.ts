@@ -46,6 +46,7 @@ export default {
     'tools/release/gate.mjs',
     'tools/bench/*.mjs',
     'tools/compat/record.mjs',
+    'tools/compat/record-old-names.mjs',
     'tools/docs/store-scenarios.mjs',
     'tools/histories/{etcd,record,redis}.mjs',
     'tools/peers/measure.mjs',

@@ -18,14 +18,20 @@ export interface CurrentCampaign {
  * `current` if they stand for the same scenarios and plan.
  * @throws FormatError
  */
-export function upgradeCampaignState(rows: readonly unknown[], current?: CurrentCampaign): readonly unknown[] {
+export function upgradeCampaignState(
+  rows: readonly unknown[],
+  current?: CurrentCampaign,
+): readonly unknown[] {
   const [first, ...lines] = rows;
   if (readVersion(first, CAMPAIGN_FORMAT) === 2) return rows;
   const header = withDefaults(asMapping(first), { scenarioDigests: null });
   const upgradeLine = ifMapping((line) =>
     withDefaults(changeFields(line, { tally: ifMapping(upgradeTally) }), { inputs: {} }),
   );
-  return [{ ...header, ...(current && upgradeDigests(header, current)), format: CAMPAIGN_FORMAT }, ...lines.map((line) => upgradeLine(line))];
+  return [
+    { ...header, ...(current && upgradeDigests(header, current)), format: CAMPAIGN_FORMAT },
+    ...lines.map((line) => upgradeLine(line)),
+  ];
 }
 
 function upgradeDigests(header: Data, current: CurrentCampaign): Data {

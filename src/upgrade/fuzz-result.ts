@@ -49,7 +49,10 @@ export function upgradeFuzzResult(data: unknown, computeDigest?: ComputeDigest):
     const { protocol, topology } = one;
     const isBuiltIn = userProtocols.get(protocol) === undefined;
     const mayBeIdle = hasClients(protocol) && asMapping(topology)['clients'] !== 0;
-    return upgradeScenario(mayBeIdle ? upgradeStoredScenario(one) : one, isBuiltIn ? BUILT_IN : undefined);
+    return upgradeScenario(
+      mayBeIdle ? upgradeStoredScenario(one) : one,
+      isBuiltIn ? BUILT_IN : undefined,
+    );
   });
   const upgradeSubject = (subject: Data): Data =>
     withDefaults(changeFields(subject, { document }), { recorded: { word: subject['file'] } });

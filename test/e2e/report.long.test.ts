@@ -95,7 +95,7 @@ describe('splitbrain report', () => {
     workshop.write('other.json', '{ "format": "splitbrain-fuzz/9" }');
     expect(await workshop.cli(['report', 'other.json'])).toMatchObject({
       code: 64,
-      stderr: expect.stringContaining('expected splitbrain-fuzz/1') as unknown,
+      stderr: expect.stringContaining('reads splitbrain-fuzz/2') as unknown,
     });
   });
 

@@ -130,7 +130,7 @@ describe('a packed report', () => {
     expect(() => unpackReport(bytes.subarray(0, 3))).toThrow('truncated');
     const other = { ...reportOf('raft/vote-once'), format: 'splitbrain-report/9' };
     expect(() => unpackReport(packReport(other as unknown as ReportData))).toThrow(
-      matchMessage('splitbrain-report/9', 'splitbrain-report/1'),
+      matchMessage('splitbrain-report/9', 'splitbrain-report/2'),
     );
   });
 });

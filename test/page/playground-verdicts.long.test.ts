@@ -1,8 +1,9 @@
+import { deflateRawSync } from 'node:zlib';
 import { expect, test } from 'vitest';
 
 import { buildHeadline } from '../../src/page/model/headline.ts';
 import { JOBS } from '../../src/page/playground/engine/jobs.ts';
-import { formatDataLink, parseLink } from '../../src/page/playground/link.ts';
+import { parseLink } from '../../src/page/playground/link.ts';
 import {
   compileScenario,
   EXPECTATIONS_MET,
@@ -71,6 +72,6 @@ test('a run in which no client gets a response is not exercised', () => {
 test('the link of an earlier release, which has no `edited` key, shows its violation', async () => {
   const { editable } = openBundled('3pc-partition');
   const earlier = { ...editable, edited: undefined, properties: undefined, require: undefined };
-  const { sources } = await parseLink(await formatDataLink([earlier], 0), []);
+  const { sources } = await parseLink(`#data=${deflateRawSync(JSON.stringify([earlier])).toString('base64url')}`, []);
   expect(findAgreement(open(sources[0])).verdict).toBe('violated');
 });

@@ -102,8 +102,7 @@ function isRun(arg: string): boolean {
 
 function usesOwnCode(arg: string): boolean {
   const folder = resolveRunFolder(arg);
-  if (existsSync(join(folder, 'run.json')))
-    return readRunFolder(folder).record.modules.length > 0;
+  if (existsSync(join(folder, 'run.json'))) return readRunFolder(folder).record.modules.length > 0;
   return (
     resolveCodeFile(arg) !== null || selectScenarios([arg]).some(({ file }) => needsCode(file))
   );

@@ -92,9 +92,7 @@ export function buildCampaignReport(file: string): Omit<ReportParts, 'file'> {
   const runs: RunData[] = [];
   const buckets = fuzz.buckets.map((bucket): CampaignData['buckets'][number] => {
     const { signature, scenario, seed, count, reproduce, assertionSite } = bucket;
-    const shrunk = fuzz.shrunk?.find(
-      (one) => isSameFailure(one, bucket) && one.document !== null,
-    );
+    const shrunk = fuzz.shrunk?.find((one) => isSameFailure(one, bucket) && one.document !== null);
     // An experiment is not changed by shrinking, and has its description in place of faults.
     const { sentence, injected } =
       shrunk?.document?.experiment === undefined ? (shrunk ?? bucket) : bucket;

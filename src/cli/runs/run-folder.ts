@@ -112,7 +112,8 @@ export function readRunRecord(folder: string): RunFolder['record'] {
   const { scenarioFile } = record;
   return {
     ...record,
-    scenarioFile: typeof scenarioFile === 'string' ? resolveRecordedPath(folder, scenarioFile) : null,
+    scenarioFile:
+      typeof scenarioFile === 'string' ? resolveRecordedPath(folder, scenarioFile) : null,
   };
 }
 

@@ -122,7 +122,8 @@ function findFreeName({ dir, name }: EntryOptions, added: Expectation): string {
       return candidate;
     }
     const { hash, violations } = readExpectation({ expectFile });
-    const hasSameViolations = violations === null || isDeepStrictEqual(violations, added.violations);
+    const hasSameViolations =
+      violations === null || isDeepStrictEqual(violations, added.violations);
     if (hash === added.hash && hasSameViolations) return candidate;
   }
 }

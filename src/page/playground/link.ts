@@ -118,7 +118,9 @@ async function decode(data: string): Promise<Source[]> {
   } catch (error) {
     if (error instanceof RangeError) throw error;
     if (error instanceof FormatError && error.isNewer)
-      throw new Error(t('A newer splitbrain made this link. Open it in a newer playground.'), { cause: error });
+      throw new Error(t('A newer splitbrain made this link. Open it in a newer playground.'), {
+        cause: error,
+      });
   }
   if (!Array.isArray(documents) || documents.length === 0 || !documents.every(isMapping))
     throw new Error(t('This link is damaged. Check that all of it was copied.'));

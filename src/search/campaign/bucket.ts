@@ -42,7 +42,13 @@ export interface Bucket {
 
 export type StoredFailure = Pick<Bucket, 'scenario' | 'signature' | 'property' | 'kind' | 'place'>;
 
-export function getIdentity({ scenario, property, signature, kind, place }: StoredFailure): FailureIdentity {
+export function getIdentity({
+  scenario,
+  property,
+  signature,
+  kind,
+  place,
+}: StoredFailure): FailureIdentity {
   return { scenario, property, kind: kind ?? signature, place };
 }
 

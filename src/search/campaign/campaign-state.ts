@@ -2,7 +2,12 @@ import { statSync } from 'node:fs';
 
 import type { HostInput } from '../../sim/index.ts';
 import { OutputLog, readTextFile } from '../../util/index.ts';
-import { FormatError, upgradeCampaignState, type CAMPAIGN_FORMAT, type CurrentCampaign } from '../../upgrade/index.ts';
+import {
+  FormatError,
+  upgradeCampaignState,
+  type CAMPAIGN_FORMAT,
+  type CurrentCampaign,
+} from '../../upgrade/index.ts';
 import {
   findChangedInputs,
   formatInputList,
@@ -75,7 +80,8 @@ export class CampaignState {
     this.#header = header;
     if (path === null) return;
     const { digest, scenarioDigests } = header;
-    if (resume) this.#read(path, hashed && { ...hashed, digest, scenarioDigests: scenarioDigests! });
+    if (resume)
+      this.#read(path, hashed && { ...hashed, digest, scenarioDigests: scenarioDigests! });
   }
 
   /**
@@ -215,7 +221,10 @@ function dropOverlappingLines(lines: readonly Line[]): Line[] {
   });
 }
 
-function readStateFile(path: string, current?: CurrentCampaign): { header: CampaignHeader; lines: Line[] } {
+function readStateFile(
+  path: string,
+  current?: CurrentCampaign,
+): { header: CampaignHeader; lines: Line[] } {
   let text: string;
   try {
     text = readTextFile(path);

@@ -1,7 +1,12 @@
 import { z } from 'zod';
 
 import { PROTOCOLS } from '../../scenario/index.ts';
-import { CAMPAIGN_FORMAT, FormatError, FUZZ_FORMAT, upgradeFuzzResult } from '../../upgrade/index.ts';
+import {
+  CAMPAIGN_FORMAT,
+  FormatError,
+  FUZZ_FORMAT,
+  upgradeFuzzResult,
+} from '../../upgrade/index.ts';
 import type { RecordedSubject, ScenarioDocument } from '../documents/document.ts';
 import type { Omission } from '../documents/omission.ts';
 import type { CampaignResult } from './campaign.ts';
@@ -158,8 +163,7 @@ export function findShrunkEntry(
   shards: readonly ShardFile[],
   bucket: Bucket,
 ): ShrunkEntry | undefined {
-  const isSame = (other: Bucket | ShrunkEntry): boolean =>
-    isSameFailure(other, bucket);
+  const isSame = (other: Bucket | ShrunkEntry): boolean => isSameFailure(other, bucket);
   const origins = shards.filter(({ result }) =>
     listBuckets(result.tally as unknown as Tally).some(
       (other) => isSame(other) && other.seed === bucket.seed,

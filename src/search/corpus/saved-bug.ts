@@ -93,7 +93,10 @@ export class SavedBug {
 
   #followsOtherBug(failure: Failure): boolean {
     return this.#open
-      .flatMap(({ violations, otherViolations = [] }) => [...(violations ?? []), ...otherViolations])
+      .flatMap(({ violations, otherViolations = [] }) => [
+        ...(violations ?? []),
+        ...otherViolations,
+      ])
       .some((one) => one.isSecondary === true && isVariant(one, failure));
   }
 

@@ -231,7 +231,8 @@ describe('a corpus', () => {
     await cli('corpus add showcase --name entry');
     const recorded = JSON.parse(read('corpus/entry.expect.json'));
     expectation = JSON.stringify({
-      ...omit(recorded, 'violations', 'settings', 'source', 'original'),
+      ...omit(recorded, 'settings', 'source', 'original'),
+      violations: null,
       property: 'liveness',
       faults: [],
     });

@@ -264,7 +264,7 @@ it('every part of a tally adds up, in any order', () => {
 });
 
 describe('a state file', () => {
-  const HEADER = { format: 'splitbrain-campaign/1', digest: 'd', seeds: '1..9', shard: null };
+  const HEADER = { format: 'splitbrain-campaign/2', digest: 'd', seeds: '1..9', shard: null };
   const toLine = (from: number, to: number) => ({
     ranges: [[from, to]],
     tally: { ...emptyTally(), runs: to - from },

@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest';
 
-import { CORPUS_FORMAT, parseExpectation } from '../../../src/search/corpus/entry.ts';
+import { parseExpectation } from '../../../src/search/corpus/entry.ts';
+import { CORPUS_FORMAT } from '../../../src/upgrade/index.ts';
 import { recordExpectation } from '../../../src/search/corpus/record.ts';
 import { withoutFixed } from '../../../src/search/corpus/update.ts';
 import { verifyEntry } from '../../../src/search/corpus/verify.ts';
@@ -88,8 +89,8 @@ describe('a corpus entry', () => {
   it.each([
     ['{', matchMessage('corpus add')],
     [
-      JSON.stringify({ ...pinned, format: 'splitbrain-corpus/0' }),
-      matchMessage('"splitbrain-corpus/0"', 'splitbrain-corpus/1'),
+      JSON.stringify({ ...pinned, format: 'splitbrain-corpus/3' }),
+      matchMessage('"splitbrain-corpus/3"', 'splitbrain-corpus/2'),
     ],
     [JSON.stringify({ ...pinned, seed: 17 }), matchMessage('x.expect.json:')],
   ])('is rejected if its file is invalid or has another version: %#', (text, message) => {

@@ -37,7 +37,7 @@ it.each([
   [{ notJudged: 'a pause', excused: true }, {}, false, false],
   [{ declared: 'violated' }, {}, false, false],
   [{ declared: 'violated' }, { isDeclared: true }, true, true],
-  [{ declared: 'violated' }, { violations: undefined }, true, true],
+  [{ declared: 'violated' }, { violations: null }, true, true],
 ])(
   'the property %j of the entry %j is decided: %s, and may pass: %s',
   (found, fields, ...expected) => {

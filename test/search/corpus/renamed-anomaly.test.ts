@@ -19,7 +19,7 @@ const renamed = { ...current, signature, violations: [{ ...violation, kind: 'an 
 
 describe.each([
   ['violations', renamed],
-  ['only a signature', omit(renamed, 'violations', 'otherViolations')],
+  ['only a signature', { ...omit(renamed, 'otherViolations'), violations: null }],
 ])('an entry with %s, whose anomaly has another name now', (_, entry) => {
   it('is still failing', () => {
     expect(verifyEntry(subject, entry)).toMatchObject({
