@@ -1,3 +1,5 @@
+import { upgradeName } from '../../src/upgrade/index.ts';
+
 interface Result {
   readonly exitCode: number | null;
   readonly verdicts: Readonly<Record<string, string | number>>;
@@ -34,6 +36,9 @@ export function listDifferences(before: Result, now: Result): Differences {
   if (Object.keys(before.verdicts).length === 0) throw new Error('the record has no verdict');
   const hasFailed = before.exitCode === 1;
   const verdicts = Object.entries(before.verdicts)
+    .map(([name, verdict]) => [name.replace(/\S+$/, upgradeName), verdict] as const)
+    // Releases up to 0.5.0 printed `holds` for a skipped property.
+    .filter(([name, verdict]) => !(verdict === 'holds' && now.verdicts[name] === 'skipped'))
     // A run that a violation ends early no longer claims that its other properties hold.
     .filter(([name, verdict]) => !(hasFailed && verdict === 'holds' && !(name in now.verdicts)))
     .filter(([name, verdict]) => now.verdicts[name] !== verdict)

@@ -65,8 +65,13 @@ export function verdictsOf({ runs, entries, tally, verdict }) {
   return Object.fromEntries(
     runs.flatMap(({ scenario, properties }) =>
       properties
-        .filter(({ verdict }) => verdict === 'holds' || verdict === 'violated')
+        .map((one) => (isSkipped(one) ? { ...one, verdict: 'skipped' } : one))
+        .filter(({ verdict }) => ['holds', 'violated', 'skipped'].includes(verdict))
         .map(({ name, verdict }) => [runs.length > 1 ? `${scenario} ${name}` : name, verdict]),
     ),
   );
+}
+
+function isSkipped({ verdict, procedure }) {
+  return verdict === 'not judged' && procedure !== 'none';
 }

@@ -23,6 +23,7 @@ import { readExpectation, type CorpusFile } from '../inputs/corpus-files.ts';
 import { readText } from '../inputs/find-scenarios.ts';
 import { writeCorpusScenario } from './corpus-scenario.ts';
 import { describeSource } from './run-source.ts';
+import { writeScenarioText } from './scenario-files.ts';
 import { CORPUS_FILE } from '../io/output-kinds.ts';
 
 /** The failing run that `shrink` or `corpus add` starts from. */
@@ -107,7 +108,7 @@ function writeExpectation(file: string, expectation: Expectation): void {
 /** Both files have the version of the expectation, so an upgraded scenario is written with it. */
 export function updateEntry({ scenarioFile, expectFile }: CorpusFile, entry: Expectation): void {
   const text = readText(scenarioFile);
-  if (text !== readTextFile(scenarioFile)) writeOutput(scenarioFile, CORPUS_FILE, text);
+  if (text !== readTextFile(scenarioFile)) writeScenarioText(scenarioFile, text, CORPUS_FILE);
   writeExpectation(expectFile, entry);
 }
 
