@@ -1,7 +1,7 @@
 import { isMapping } from '../util/index.ts';
 import { withDefaults, type Data } from './data.ts';
 import { renameFailure } from './failure.ts';
-import { keepClientsIdle, type HasClients } from './idle-clients.ts';
+import { upgradeScenarioText, type HasClients } from './scenario-text.ts';
 import { readVersion } from './version.ts';
 
 export const CORPUS_FORMAT = 'splitbrain-corpus/2';
@@ -24,5 +24,5 @@ export function upgradeCorpusScenario(
   hasClients: HasClients,
 ): string {
   const isOld = isMapping(entry) && entry['format'] === 'splitbrain-corpus/1';
-  return isOld ? keepClientsIdle(text, hasClients) : text;
+  return isOld ? upgradeScenarioText(text, hasClients) : text;
 }

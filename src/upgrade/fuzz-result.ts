@@ -10,9 +10,9 @@ import {
   type Data,
 } from './data.ts';
 import { renameFailure, upgradeBucket } from './failure.ts';
-import { keepClientsIdle } from './idle-clients.ts';
 import { findOldPlan } from './old-digest.ts';
 import { OLD_CONFIG, upgradeScenario, upgradeStoredScenario, type OwnNames } from './scenario.ts';
+import { upgradeScenarioText } from './scenario-text.ts';
 import { upgradeTally } from './tally.ts';
 import { readVersion } from './version.ts';
 
@@ -60,7 +60,7 @@ export function upgradeFuzzResult(data: unknown, computeDigest?: ComputeDigest):
     withDefaults(
       changeFields(upgradeBucket(entry), {
         document,
-        text: (text) => (typeof text === 'string' ? keepClientsIdle(text, hasClients) : text),
+        text: (text) => (typeof text === 'string' ? upgradeScenarioText(text, hasClients) : text),
       }),
       { document: null, text: null },
     );

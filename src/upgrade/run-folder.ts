@@ -1,6 +1,6 @@
 import { asMapping, withDefaults } from './data.ts';
-import { keepClientsIdle, type HasClients } from './idle-clients.ts';
 import { upgradeName } from './old-names.ts';
+import { upgradeScenarioText, type HasClients } from './scenario-text.ts';
 import { readVersion } from './version.ts';
 
 export const RUN_FORMAT = 'splitbrain-run/2';
@@ -13,7 +13,8 @@ export function upgradeRunRecord(data: unknown, hasClients: HasClients): unknown
   const record = asMapping(data);
   if (record['format'] !== undefined && readVersion(record, RUN_FORMAT) === 2) return data;
   const stored = record['scenarioText'];
-  const scenarioText = typeof stored === 'string' ? keepClientsIdle(stored, hasClients) : stored;
+  const scenarioText =
+    typeof stored === 'string' ? upgradeScenarioText(stored, hasClients) : stored;
   return {
     ...withDefaults(record, { modules: [], clients: null, checkpoints: [] }),
     format: RUN_FORMAT,

@@ -62,7 +62,7 @@ it('verifies a corpus, and changes no file', async () => {
 
 it('keeps the clients idle when it updates an entry', async () => {
   write('corpus/idle.yaml', FILES['corpus/idle.yaml']!.replace('bug: double-vote\n', ''));
-  await json('corpus verify --update --effort 0.01');
+  await json('corpus verify --update');
   expect(JSON.parse(read('corpus/idle.expect.json'))).toMatchObject({
     format: 'splitbrain-corpus/2',
     expected: 'holds',
@@ -76,7 +76,9 @@ it.each([
 ])('accepts a known failure with an old name and %s', async (_, change) => {
   const file = 'corpus/locked.expect.json';
   write(file, JSON.stringify({ ...JSON.parse(read(file)), ...change }));
-  const { failed, knownFailures } = await json(`fuzz locked.yaml ${FUZZ} --no-state --known corpus`);
+  const { failed, knownFailures } = await json(
+    `fuzz locked.yaml ${FUZZ} --no-state --known corpus`,
+  );
   expect(failed).toBe(0);
   expect(knownFailures.map(({ property }) => property)).toContain('service-recovers');
 });
@@ -111,14 +113,14 @@ it.each([
   ['raft.json', 'merge raft.json'],
   ['raft.json', 'report raft.json'],
   ['raft.jsonl', `fuzz raft ${FUZZ} --shard 1/2 --state raft.jsonl --resume`],
-  ['run.json', 'replay last'],
+  ['run.json', 'replay'],
 ])('refuses a newer %s in `%s`', async (name, command) => {
   const file = name === 'run.json' ? `${findRun('idle')}/run.json` : name;
   const newer = read(file)
     .replace(/(splitbrain-\w+)\/1/, '$1/3')
     .replace('"scenarioFile"', '"format": "splitbrain-run/3", $&');
   write(file, newer);
-  const { code, stderr } = await cli(command);
+  const { code, stderr } = await cli(name === 'run.json' ? `${command} ${file}` : command);
   expect(code).toBe(64);
   expect(stderr).toMatch(/\/3.*\/2.*newer splitbrain/);
   expect(read(file)).toBe(newer);

@@ -72,6 +72,9 @@ test('a run in which no client gets a response is not exercised', () => {
 test('the link of an earlier release, which has no `edited` key, shows its violation', async () => {
   const { editable } = openBundled('3pc-partition');
   const earlier = { ...editable, edited: undefined, properties: undefined, require: undefined };
-  const { sources } = await parseLink(`#data=${deflateRawSync(JSON.stringify([earlier])).toString('base64url')}`, []);
+  const { sources } = await parseLink(
+    `#data=${deflateRawSync(JSON.stringify([earlier])).toString('base64url')}`,
+    [],
+  );
   expect(findAgreement(open(sources[0])).verdict).toBe('violated');
 });

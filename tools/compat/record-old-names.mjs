@@ -62,7 +62,10 @@ for (const [command, output] of [
   ['corpus add idle.yaml --seed 8 --name idle'],
   ['corpus add belief.yaml --set config.judgeBelief=true --expect violated --name belief'],
   [`fuzz locked.yaml ${FUZZ} --shard 1/2 --metrics --state locked.jsonl`, 'locked.json'],
-  [`fuzz locked.yaml belief.yaml ${FUZZ} --shard 1/2 --known corpus --state known.jsonl`, 'known.json'],
+  [
+    `fuzz locked.yaml belief.yaml ${FUZZ} --shard 1/2 --known corpus --state known.jsonl`,
+    'known.json',
+  ],
   [`fuzz raft ${FUZZ} --shard 1/2 --state raft.jsonl`, 'raft.json'],
   ['fuzz idle.yaml --seeds 8..8 -j 0 --no-shrink --no-files --json', 'idle.json'],
 ]) {

@@ -169,8 +169,8 @@ describe('shards', async () => {
   it.each([
     [{ notRun: [{ kind: 'test', name: 't', reason: '' }] }, ['test']],
     [{ notRun: [{ kind: 'plan', name: 'p', reason: '' }] }, []],
-    [{ notRun: undefined, ended: 'interrupted' }, ['seed']],
-    [{ notRun: undefined, missing: ['3/3'] }, ['shard']],
+    [{ format: 'splitbrain-fuzz/1', notRun: undefined, ended: 'interrupted' }, ['seed']],
+    [{ format: 'splitbrain-fuzz/1', notRun: undefined, missing: ['3/3'] }, ['shard']],
     [{ ended: 'time', tally: emptyTally() }, ['seed']],
     [{ ended: 'time' }, []],
   ])('keep what one left out: %#', (fields, kinds) => {
@@ -221,6 +221,8 @@ it('every part of a tally adds up, in any order', () => {
           pairs: stage,
           runs: { singles: n, pairs: n, samples: n, beyondBounds: n, tooLong: n },
           maxSampledFaults: n,
+          coveredFaults: [],
+          unenumeratedFaults: [],
           omittedFaults: [`f${n}`],
         },
       },

@@ -21,6 +21,7 @@ export function createResult({ tally = {}, document = {}, ...rest } = {}): Campa
       runs: 10,
       passed: 10,
       operations: { read: { ok: 5, fail: 0, info: 0, okDuringFaults: 1 } },
+      scenarios: { s: { runs: tally.runs ?? 10 } },
       verdicts: { 's/safe': { holds: 10 } },
       ...tally,
     },

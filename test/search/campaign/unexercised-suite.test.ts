@@ -13,9 +13,13 @@ test('the runs of a suite that never reached a goal count as inconclusive', asyn
     subjects: [readSubject(text, 'short.yaml')],
     seeds: parseSeeds('2'),
   });
+  const chances = { short: { goal: { applicableRuns: 2, minRuns: 1 } } };
   const count = (runs: number) =>
     evaluateCampaign(
-      { ...result, tally: { ...result.tally, goals: { short: { goal: runs } } } },
+      {
+        ...result,
+        tally: { ...result.tally, goals: { short: { goal: runs } }, goalChances: chances },
+      },
       false,
     ).counts;
   expect([count(0), count(1)]).toEqual([

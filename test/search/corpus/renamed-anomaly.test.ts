@@ -29,7 +29,8 @@ describe.each([
   });
 
   it('is known by the name of its saved run, and by no other', () => {
-    const accepts = (saved, failure) => isKnown([saved], violation.scenario, failure);
+    const accepts = ({ signature, violations }, failure) =>
+      isKnown([{ signature, violations: violations ?? undefined }], violation.scenario, failure);
     const failure = { ...violation, signature: current.signature };
     const other = { ...violation, kind: 'another', signature: `${violation.property}: another` };
     const migrated = withCurrentNames(entry, subject);
@@ -54,7 +55,10 @@ it.each([
   ['an assertion', { property: 'assertion', place: {}, assertionSite: '' }, [false, false]],
 ])('a signature stands for %s of another name: in its own run, and in others', (_, failure, is) => {
   const { property } = failure;
-  const bug = new SavedBug({ expected: 'violated', property, signature: `${property}: a` }, []);
+  const bug = new SavedBug(
+    { expected: 'violated', violations: null, property, signature: `${property}: a` },
+    [],
+  );
   const now = { ...failure, kind: 'b', signature: `${property}: b` };
   expect([true, false].map((isSavedRun) => bug.isShownBy(now, false, isSavedRun))).toEqual(is);
   expect(bug.isShownBy({ ...now, property: 'other' }, false, true)).toBe(false);

@@ -58,7 +58,7 @@ it.each([
 });
 
 it('an entry without violations is matched by its signature, on any line', () => {
-  const old = { property: 'safe', signature: 'safe: Error at line 3' };
+  const old = { violations: null, property: 'safe', signature: 'safe: Error at line 3' };
   const moved = createFailure({ signature: 'safe: Error at line 9' });
   const other = createFailure({ property: 'other', signature: 'other: Error' });
   const bug = new SavedBug(old, []);

@@ -1,7 +1,7 @@
-import { parse, parseDocument } from 'yaml';
+import { parse, parseDocument, stringify } from 'yaml';
 
 import { asMapping } from './data.ts';
-import { upgradeStoredScenario } from './scenario.ts';
+import { upgradeScenario, upgradeStoredScenario } from './scenario.ts';
 
 /** Tells whether a protocol has clients that follow a workload or a script. Services have none. */
 export type HasClients = (protocol: string) => boolean;
@@ -14,14 +14,17 @@ const SYNONYMS: Readonly<Record<string, readonly string[]>> = {
   script: ['steps', 'operations', 'ops'],
 };
 
-/** Like {@link upgradeStoredScenario}, for YAML. Returns the same text if the run stays the same. */
-export function keepClientsIdle(text: string, hasClients: HasClients): string {
-  const entries = Object.entries(asMapping(tryParse(text)));
+/** Like {@link upgradeStoredScenario}, for YAML. A text that needs no change keeps its layout. */
+export function upgradeScenarioText(text: string, hasClients: HasClients): string {
+  const data = asMapping(tryParse(text));
+  const entries = Object.entries(data);
   const scenario = Object.fromEntries(entries.map(([key, value]) => [toStandardKey(key), value]));
+  // The text of a run with services is generated, and compared with the one that they give now.
+  if (!hasClients(String(scenario['protocol'])))
+    return stringify(data) === text ? stringify(upgradeScenario(data)) : text;
   const isUnchanged =
     upgradeStoredScenario(scenario) === scenario ||
-    asMapping(scenario['topology'])['clients'] === 0 ||
-    !hasClients(String(scenario['protocol']));
+    asMapping(scenario['topology'])['clients'] === 0;
   if (isUnchanged) return text;
   const yaml = parseDocument(text);
   yaml.set('script', []);
