@@ -283,7 +283,9 @@ describe('a check that needs experiments', () => {
     experimentRuns: tried,
     notCarriedOut: tried - covered,
     experiments: {
-      s: { [CHECK]: { planned, finished: toRanges(tried), covered: toRanges(covered) } },
+      s: {
+        [CHECK]: { planned, finished: toRanges(tried), covered: toRanges(covered), routes: {} },
+      },
     },
     verdicts: {
       ...(runs > tried && { 's/safe': { holds: runs - tried } }),
