@@ -78,8 +78,7 @@ export { listShellSecrets } from './secrets/shell-secrets.ts';
 export { addFileSecrets, addFolderSecrets } from './secrets/secret-files.ts';
 export { hashFnv, hashKey, hashWithSeed, mixFnv, rehash, sortByHash } from './seeded-hash.ts';
 export { compareText } from './text/compare.ts';
-export { decodeText, isGzip, readTextFile } from './text/decode-text.ts';
-export { parseDotenv } from './text/parse-dotenv.ts';
+export { decodeLeniently, decodeText, readTextFile, TextError } from './text/decode-text.ts';
 export { fromPosixPath, isInside, nodePath, realPath, toPosixPath } from './text/paths.ts';
 export {
   capitalizeUnlessName,
@@ -98,7 +97,6 @@ export {
   measureWidth,
   truncateToWidth,
 } from './text/table.ts';
-export { EncodingError, TextError, TextStream } from './text/text-stream.ts';
 export { visible } from './text/visible.ts';
 export { isError, toError } from './to-error.ts';
 export { TimeZone } from './time-zone.ts';

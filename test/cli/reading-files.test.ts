@@ -41,7 +41,7 @@ describe('an input file', () => {
 
   it('is rejected with a line number if it is not UTF-8', () => {
     const file = writeTemporary('latin1.yaml', Buffer.from('name: a\ntitle: caf\xe9\n', 'latin1'));
-    expect(() => readText(file)).toThrow(matchMessage('latin1.yaml:2', '0xe9', '"title: caf"'));
+    expect(() => readText(file)).toThrow(matchMessage('latin1.yaml:2', '"title: caf"'));
   });
 
   it('is accepted as a campaign state file after being saved as UTF-16', () => {

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 
-import { alignRuns, alignByLcs } from '../../src/page/model/align-runs.ts';
+import { alignRuns } from '../../src/page/model/align-runs.ts';
 import { findOutages } from '../../src/page/model/outages.ts';
 import { filterRows } from '../../src/page/model/filter-rows.ts';
 import { computeMetrics, findUnavailablePeriods } from '../../src/page/model/metrics.ts';
@@ -175,12 +175,12 @@ describe('metrics', () => {
 
 describe('two runs side by side', () => {
   it('are realigned after they differ', () => {
-    const pairs = alignByLcs([1, 2, 3, 4], [1, 9, 3, 4, 5], (a, b) => a === b);
-    expect(pairs.filter(({ same }) => same).map(({ left }) => left)).toEqual([1, 3, 4]);
-    expect(pairs.filter(({ left }) => left >= 0).map(({ left }) => left)).toEqual([1, 2, 3, 4]);
-    expect(pairs.filter(({ right }) => right >= 0).map(({ right }) => right)).toEqual([
-      1, 9, 3, 4, 5,
-    ]);
+    const other = collectScenario('raft/showcase', '2').open.model;
+    const pairs = alignRuns(model, other, [0, 0], 0, 50);
+    const rows = Array.from({ length: 50 }, (_, row) => row);
+    expect(pairs.map(({ left }) => left).filter((row) => row >= 0)).toEqual(rows);
+    expect(pairs.map(({ right }) => right).filter((row) => row >= 0)).toEqual(rows);
+    expect(pairs.some(({ left, right, same }) => same && left !== right)).toBe(true);
   });
 
   it('match row by row if they are the same run', () => {

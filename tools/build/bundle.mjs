@@ -47,8 +47,13 @@ export async function bundle(root, entries, folder, { plugins = [], ...output } 
     input: entries,
     platform: 'node',
     external: EXTERNAL,
-    // Unlike its CommonJS build for Node.js, this one can be tree-shaken, and V8 parses it once.
-    resolve: { alias: { yaml: join(root, 'node_modules/yaml/browser/index.js') } },
+    // Unlike their CommonJS builds for Node.js, these can be tree-shaken, and V8 parses them once.
+    resolve: {
+      alias: {
+        yaml: join(root, 'node_modules/yaml/browser/index.js'),
+        'jsonc-parser': join(root, 'node_modules/jsonc-parser/lib/esm/main.js'),
+      },
+    },
     preserveEntrySignatures: 'allow-extension',
     // The CommonJS copy has no `explore`, which alone takes snapshots.
     plugins: isCommonJs ? plugins : [...plugins, snapshotFields(join(root, 'src')), ESCAPE_FACTS],

@@ -36,7 +36,7 @@ export async function report(args: readonly string[], options: ReportOptions): P
   writePage(file, HTML_REPORT, html);
   print(`Report  ${file}  (${formatSize(html.length)})`);
   print(`        ${pathToFileURL(resolve(file)).href}`);
-  if (options.open === true) openInBrowser(resolve(file));
+  if (options.open === true) await openInBrowser(resolve(file));
   for (const line of parts.warnings) printStderr(line);
   return parts.nondeterministic ? EXIT.nondeterministic : EXIT.ok;
 }

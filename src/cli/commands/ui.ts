@@ -85,7 +85,7 @@ async function publish(label: string, render: () => string, options: UiOptions):
   const url = `http://${HOST}:${await listen(server, options.port)}/`;
   const signals = catchSignals();
   print(`${label}  ${url}  (press Ctrl-C to stop)`);
-  if (options.open) openInBrowser(url);
+  if (options.open) void openInBrowser(url);
   await once(signals.signal, 'abort');
   signals.release();
   server.close().closeAllConnections();

@@ -1,6 +1,6 @@
 import { closeSync, openSync, readSync, statSync } from 'node:fs';
 
-import { readTextFile, TextStream } from '../../util/index.ts';
+import { decodeLeniently, readTextFile } from '../../util/index.ts';
 import { FormatError, upgradeFuzzResult } from '../../upgrade/index.ts';
 import { CommandError } from '../io/exit-codes.ts';
 
@@ -24,13 +24,8 @@ export function detectResultKind(file: string): ResultKind | null {
   const descriptor = openSync(file, 'r');
   const size = readSync(descriptor, bytes, 0, SNIFFED_BYTES, 0);
   closeSync(descriptor);
-  const head = bytes.subarray(0, size);
-  try {
-    const text = new TextStream(head).write(head).toString('utf8');
-    return PREFIXES.find(([, prefix]) => prefix.test(text))?.[0] ?? null;
-  } catch {
-    return null; // The file is not text. The command that reads it reports that.
-  }
+  const text = decodeLeniently(bytes.subarray(0, size));
+  return PREFIXES.find(([, prefix]) => prefix.test(text))?.[0] ?? null;
 }
 
 /** The fields that both kinds of printed result have for a run. */

@@ -1,8 +1,6 @@
-import { spawn } from 'node:child_process';
-
 import { printStderr } from '../io/output.ts';
 import { catchSignals } from '../io/signals.ts';
-import { writeOutput, type OutputKind } from '../../util/index.ts';
+import { toError, writeOutput, type OutputKind } from '../../util/index.ts';
 
 export function writePage(file: string, kind: OutputKind, html: string): void {
   // A signal must not end the process while the temporary file exists.
@@ -16,16 +14,11 @@ export function writePage(file: string, kind: OutputKind, html: string): void {
 }
 
 /** Starts the operating system's opener without waiting for the browser. */
-export function openInBrowser(location: string): void {
-  const [command, ...args] =
-    process.platform === 'darwin'
-      ? ['open']
-      : process.platform === 'win32'
-        ? ['cmd', '/c', 'start', '']
-        : ['xdg-open'];
-  const child = spawn(command, [...args, location], { detached: true, stdio: 'ignore' });
-  child.on('error', () => {
-    printStderr(`could not start ${command}: open the page in a browser manually`);
-  });
-  child.unref();
+export async function openInBrowser(location: string): Promise<void> {
+  const { default: open } = await import('open');
+  try {
+    await open(location);
+  } catch (error) {
+    printStderr(`could not start a browser (${toError(error).message}): open the page manually`);
+  }
 }

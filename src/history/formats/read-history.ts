@@ -8,8 +8,9 @@ import { statSync } from 'node:fs';
 import { open } from 'node:fs/promises';
 import { pipeline, Readable } from 'node:stream';
 import { createGunzip, gunzipSync } from 'node:zlib';
-import { EncodingError, isGzip, TextStream } from '../../util/index.ts';
+import { TextError } from '../../util/index.ts';
 import { upgradeCasFail } from '../../upgrade/index.ts';
+import { ChunkDecoder } from './chunk-decoder.ts';
 import { detectFormat, type HistoryFormat } from './detect-format.ts';
 import { EdnReader } from './edn/edn-reader.ts';
 import type { ReaderOptions } from './event-record.ts';
@@ -165,7 +166,7 @@ export async function readHistory(path: string, options: ReadOptions = {}): Prom
  */
 export function parseHistory(text: string | Uint8Array, options: ReadOptions = {}): ReadResult {
   const parser = new HistoryParser(options);
-  const bytes = typeof text === 'string' ? Buffer.from(text) : Buffer.from(text);
+  const bytes = Buffer.from(text);
   try {
     parser.push(isGzip(bytes) ? gunzipSync(bytes) : bytes);
     return parser.finish();
@@ -181,7 +182,7 @@ class HistoryParser {
   #bytes = 0;
   #head: Buffer = Buffer.alloc(0);
   #reader: FormatReader | undefined;
-  #text: TextStream | undefined;
+  #decoder: ChunkDecoder | undefined;
   #format: HistoryFormat = 'jsonl';
   /** Dialect settings that the file declares in a comment. */
   #declared: Partial<Dialect> = {};
@@ -195,7 +196,7 @@ class HistoryParser {
   push(chunk: Buffer): void {
     this.#bytes += chunk.length;
     if (this.#reader !== undefined) {
-      this.#feed(this.#reader, (text) => text.write(chunk));
+      this.#reader.push(this.#decode(chunk));
       return;
     }
     this.#head = Buffer.concat([this.#head, chunk]);
@@ -212,7 +213,7 @@ class HistoryParser {
 
   finish(): ReadResult {
     const reader = this.#reader ?? this.#start();
-    this.#feed(reader, (text) => text.end());
+    reader.push(this.#decode(Buffer.alloc(0)));
     reader.end();
     if (this.#builder.length === 0)
       throw new HistoryError(
@@ -246,7 +247,7 @@ class HistoryParser {
 
   #start(): FormatReader {
     const requested = this.#options.format ?? 'auto';
-    const { text: head, wrong } = this.#decodeHead();
+    const head = this.#decode(this.#head);
     this.#format =
       requested === 'auto' ? detectFormat(head, this.#options.file, this.#fields) : requested;
     if (this.#format === 'edn')
@@ -257,41 +258,23 @@ class HistoryParser {
       assume: true,
     });
     this.#reader.push(head);
-    if (wrong !== undefined) throw this.#notText(wrong, this.#reader.line);
     return this.#reader;
   }
 
-  /**
-   * Decodes the first bytes. An encoding error is returned instead of thrown, so that earlier lines
-   * are parsed first.
-   */
-  #decodeHead(): { text: Buffer; wrong?: EncodingError } {
+  #decode(chunk: Buffer): Buffer {
     try {
-      this.#text = new TextStream(this.#head);
-      return { text: this.#text.write(this.#head) };
+      return (this.#decoder ??= new ChunkDecoder(chunk)).decode(chunk);
     } catch (error) {
-      if (!(error instanceof EncodingError)) throw error;
-      if (error.before.length === 0) throw this.#notText(error, 1);
-      return { text: error.before, wrong: error };
+      if (!(error instanceof TextError)) throw error;
+      const line = (this.#reader?.line ?? 1) + error.line - 1;
+      const { problem, expected, fix } = error;
+      throw new HistoryError({ file: this.#options.file, line }, problem, expected, fix);
     }
   }
+}
 
-  #feed(reader: FormatReader, next: (text: TextStream) => Buffer): void {
-    let text: Buffer;
-    try {
-      text = next(this.#text!);
-    } catch (error) {
-      if (!(error instanceof EncodingError)) throw error;
-      reader.push(error.before);
-      throw this.#notText(error, reader.line);
-    }
-    reader.push(text);
-  }
-
-  #notText(error: EncodingError, line: number): HistoryError {
-    const { problem, expected, fix } = error.at(line);
-    return new HistoryError({ file: this.#options.file, line }, problem, expected, fix);
-  }
+function isGzip(bytes: Uint8Array): boolean {
+  return bytes[0] === 0x1f && bytes[1] === 0x8b;
 }
 
 /** Yields the chunks of a file in one reused buffer. A caller that keeps a chunk must copy it. */

@@ -1,3 +1,5 @@
+import escapeRegExp from 'escape-string-regexp';
+
 import type { RunHead } from '../../report/html/report-data.ts';
 import type { FailureStory, StoryStep } from '../../scenario/index.ts';
 import { excerpt, shortenIds } from '../../report/text/excerpt.ts';
@@ -97,9 +99,7 @@ function renderSentence(text: string, values: readonly string[]): (Node | string
 /** Marks the values that the story follows. */
 function highlight(text: string, values: readonly string[]): (Node | string)[] {
   if (values.length === 0) return [escapeControls(text)];
-  const patterns = [...values, ...values.map(shortenIds)].map((value) =>
-    value.replaceAll(/[$()*+.?[\\\]^{|}]/g, '\\$&'),
-  );
+  const patterns = [...values, ...values.map(shortenIds)].map(escapeRegExp);
   return text
     .split(new RegExp(`(?<![\\w-])(${patterns.join('|')})(?![\\w-])`))
     .map((part, index) =>

@@ -1,5 +1,7 @@
 import { join, resolve, sep } from 'node:path';
 
+import wildcardMatch from 'wildcard-match';
+
 import { findNearest, packagePath } from '../../util/index.ts';
 import { PROJECT_SCENARIOS, listYamlFiles } from './yaml-files.ts';
 
@@ -106,8 +108,5 @@ export function describeNotFound(arg: string, words: readonly string[]): string 
 
 /** Returns a matcher for a name, in which `*` matches any text. */
 export function compileNamePattern(pattern: string): (name: string) => boolean {
-  if (!pattern.includes('*')) return (name) => name === pattern;
-  const parts = pattern.split('*').map((part) => part.replace(/[.+?^${}()|[\]\\]/g, '\\$&'));
-  const expression = new RegExp(`^${parts.join('.*')}$`);
-  return (name) => expression.test(name);
+  return wildcardMatch(pattern, false);
 }

@@ -1,5 +1,7 @@
 // Reads and edits the HTTP/1 requests that `findRecordedRequest` writes, whose header names are in lower case.
 
+import { parseCookie } from 'cookie';
+
 /** @standard The IETF's draft of the Idempotency-Key header */
 const IDEMPOTENCY_KEY = /^((?:x-)?idempotency-key: ).*$/m;
 /** @guess Chooses the requests whose repeat a control run tests. */
@@ -39,9 +41,10 @@ export function withPath(bytes: Buffer, path: string): Buffer {
   return editHead(bytes, (head) => head.replace(/ \S+/, () => ` ${path}`));
 }
 
-/** Lists the cookies as `name=value`. */
+/** Lists the cookies as `name=value`, with their values still encoded. */
 export function listCookies({ head }: ParsedRequest): string[] {
-  return COOKIES.exec(head)?.[1]!.split(/; */) ?? [];
+  const cookies = parseCookie(COOKIES.exec(head)?.[1] ?? '', { decode: String });
+  return Object.entries(cookies).map((cookie) => cookie.join('='));
 }
 
 export function withCookies(bytes: Buffer, cookies: readonly string[]): Buffer {

@@ -5,6 +5,8 @@
 
 import { relative, sep } from 'node:path';
 
+import escapeRegExp from 'escape-string-regexp';
+
 import type { AdapterTestOptions } from './adapter-test.ts';
 import { createCampaignTest } from './campaign-test.ts';
 import type { CampaignTestOptions } from './check-campaign.ts';
@@ -72,8 +74,8 @@ export function campaignWith(adapter: TestRunnerAdapter): CampaignTest {
  * `npx jest -t "one holder" lock.test.ts`.
  */
 export function formatRerunCommand(command: readonly string[], name: string, file = ''): string {
-  // Runners treat the name as a regular expression, so special characters are escaped.
-  const pattern = name.replace(/[\\^$.*+?()[\]{}|]/g, '\\$&');
+  // Runners treat the name as a regular expression. A hyphen needs no escape there.
+  const pattern = name.split('-').map(escapeRegExp).join('-');
   const path = file === '' ? [] : [relative(process.cwd(), file).replaceAll(sep, '/')];
   return [...command, pattern, ...path].map((arg) => quoteShellArgument(arg)).join(' ');
 }

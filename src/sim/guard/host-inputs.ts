@@ -1,6 +1,8 @@
 import { createHash } from 'node:crypto';
 import { readdirSync, readFileSync, statSync } from 'node:fs';
 
+import wildcardMatch from 'wildcard-match';
+
 import { compareText, findSecrets, fingerprintSecret } from '../../util/index.ts';
 import { AmbientGuard } from './guard.ts';
 
@@ -92,9 +94,7 @@ export function selectVariables(
   env: Readonly<Record<string, string | undefined>>,
   pattern: string,
 ): [name: string, value: string][] {
-  const escaped = pattern.replaceAll(/[^\w*]/g, '\\$&').replaceAll('*', '.*');
-  const expression = new RegExp(`^${escaped}$`);
-  const names = Object.keys(env).filter((name) => expression.test(name));
+  const names = Object.keys(env).filter(wildcardMatch(pattern, false));
   return names.sort(compareText).map((name) => [name, env[name]!]);
 }
 

@@ -14,6 +14,7 @@ import {
 import { dirname, join, sep } from 'node:path';
 
 import { isInside } from '../text/paths.ts';
+import { decodeLeniently } from '../text/decode-text.ts';
 import { describeFileError, isSystemError } from './file-error.ts';
 import { OutputError, type OutputKind } from './output-kind.ts';
 import { findStandardStream, isSameFile, isStream, resolveTarget } from './output-target.ts';
@@ -112,8 +113,7 @@ function readStart(path: string): string {
     const bytes = Buffer.allocUnsafe(MAX_START_BYTES);
     const start = bytes.subarray(0, readSync(descriptor, bytes));
     // An editor or Git may have converted the encoding and the line ends.
-    const encoding = start[0] === 0xff && start[1] === 0xfe ? 'utf-16le' : 'utf-8';
-    return new TextDecoder(encoding).decode(start).replaceAll('\r\n', '\n');
+    return decodeLeniently(start).replaceAll('\r\n', '\n');
   } finally {
     closeSync(descriptor);
   }

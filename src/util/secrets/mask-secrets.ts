@@ -2,6 +2,8 @@
 // `find-secrets.ts` picks the secrets, and the functions that print or write call `maskSecrets`.
 // A run itself always sees the real values, and a stored run has their fingerprints.
 
+import escapeRegExp from 'escape-string-regexp';
+
 import { findSecrets, isOrdinaryText, isPublicName } from './find-secrets.ts';
 import { listEncodedForms, SecretMatcher } from './secret-matcher.ts';
 
@@ -100,7 +102,7 @@ function createMask(): (text: string) => string {
   );
   const words = [...ordinary]
     .filter((secret) => secret.length >= MIN_LABELLED_LENGTH)
-    .map((secret) => secret.replaceAll(/[\\^$.*+?()[\]{}|]/g, '\\$&'));
+    .map(escapeRegExp);
   // A name of one word, such as `KEY`, could be any field.
   const ownLabels = [...entries.values()].flatMap(([name, value]) =>
     ordinary.has(value) && findSecrets(name, value).length > 0 && /^\w+_\w+$/.test(name)

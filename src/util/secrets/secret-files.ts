@@ -2,8 +2,9 @@
 import { readdirSync, readFileSync, statSync } from 'node:fs';
 import { basename, join, sep } from 'node:path';
 
-import { decodeText } from '../text/decode-text.ts';
-import { parseDotenv } from '../text/parse-dotenv.ts';
+import { parse } from 'dotenv';
+
+import { decodeLeniently } from '../text/decode-text.ts';
 import { addVariables } from './mask-secrets.ts';
 
 const MAX_BYTES = 1_000_000;
@@ -18,18 +19,7 @@ export function addFileSecrets(file: string, bytes: Uint8Array): void {
   if (file.includes(`${sep}node_modules${sep}`)) return;
   const text = decodeLeniently(bytes);
   if (!ENV_FILE_NAME.test(basename(file)) && !FIRST_ASSIGNMENT.test(text)) return;
-  const entries = parseDotenv(text.replaceAll(/\r\n?/g, '\n'));
-  addVariables(entries.map(({ name, value }) => [name, value]));
-}
-
-function decodeLeniently(bytes: Uint8Array): string {
-  try {
-    // Only text is decoded, and never a compressed file.
-    if (bytes[0] !== 0x1f) return decodeText(bytes);
-  } catch {
-    // The service sees replacement characters too.
-  }
-  return new TextDecoder().decode(bytes);
+  addVariables(Object.entries(parse(text, { fast: true })));
 }
 
 /**

@@ -1,26 +1,54 @@
-import { Buffer } from 'node:buffer';
+// Text is UTF-8, unless a byte-order mark says that it is UTF-16. The mark is removed.
+
 import { readFileSync } from 'node:fs';
-import { gunzipSync } from 'node:zlib';
+import { TextDecoder } from 'node:util';
+
+import { getBOMEncoding } from '@exodus/bytes/encoding-lite.js';
 
 import { readMemoryFile } from '../output/no-files.ts';
-import { EncodingError, TextStream } from './text-stream.ts';
+
+const SHOWN_CHARACTERS = 24;
+
+/** Thrown when a file is not valid text. */
+export class TextError extends Error {
+  /** The line number, starting at 1. */
+  readonly line: number;
+  readonly problem: string;
+  readonly expected = 'text in UTF-8, or in UTF-16 with a byte-order mark';
+  readonly fix = 'Check that this is the right file, and save it as UTF-8.';
+
+  /** `bytes` are those that a decoder for `encoding` has rejected. */
+  constructor(bytes: Uint8Array, encoding: string) {
+    super();
+    // A chunk of a stream may start inside a valid character.
+    const text = new TextDecoder(encoding).decode(bytes);
+    const lines = text.slice(0, text.search(/[^\ufffd]\ufffd/) + 1).split('\n');
+    const before = lines.at(-1)!.slice(-SHOWN_CHARACTERS);
+    const place =
+      before === '' ? 'the start of the line' : `the text after ${JSON.stringify(before)}`;
+    this.name = 'TextError';
+    this.line = lines.length;
+    this.problem = `${place} is not valid ${encoding.toUpperCase()}`;
+    this.message = `line ${this.line}: ${this.problem}; expected ${this.expected}. ${this.fix}`;
+  }
+}
 
 /**
- * Decodes the bytes of a whole file. It accepts UTF-8 and UTF-16, with or without a byte-order
- * mark, and gzip.
+ * Decodes a whole file. Replacing invalid bytes could make two different values equal.
  * @throws TextError with the line that contains invalid bytes.
  */
 export function decodeText(bytes: Uint8Array): string {
-  const raw = Buffer.from(bytes.buffer, bytes.byteOffset, bytes.byteLength);
-  const plain = isGzip(raw) ? gunzipSync(raw) : raw;
+  const encoding = getBOMEncoding(bytes) ?? 'utf-8';
   try {
-    const stream = new TextStream(plain);
-    const text = stream.write(plain);
-    return text.toString('utf8') + stream.end().toString('utf8');
-  } catch (error) {
-    if (error instanceof EncodingError) throw error.at(countLines(error.before));
-    throw error;
+    return new TextDecoder(encoding, { fatal: true }).decode(bytes);
+  } catch {
+    throw new TextError(bytes, encoding);
   }
+}
+
+/** Replaces invalid bytes, as Node.js does in source files. The bytes may end inside a character. */
+export function decodeLeniently(bytes: Uint8Array): string {
+  return new TextDecoder(getBOMEncoding(bytes) ?? 'utf-8').decode(bytes);
 }
 
 /**
@@ -30,15 +58,4 @@ export function decodeText(bytes: Uint8Array): string {
 export function readTextFile(path: string | URL): string {
   const inMemory = typeof path === 'string' ? readMemoryFile(path) : undefined;
   return inMemory ?? decodeText(readFileSync(path));
-}
-
-export function isGzip(bytes: Uint8Array): boolean {
-  return bytes[0] === 0x1f && bytes[1] === 0x8b;
-}
-
-/** Returns the number of the line on which `before` ends. */
-function countLines(before: Buffer): number {
-  let line = 1;
-  for (let at = before.indexOf(0x0a); at >= 0; at = before.indexOf(0x0a, at + 1)) line++;
-  return line;
 }

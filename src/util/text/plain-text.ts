@@ -1,4 +1,4 @@
-// Overview: Text handling for input files and output. text-stream.ts decodes UTF-8 and UTF-16
+// Overview: Text handling for input files and output. decode-text.ts decodes UTF-8 and UTF-16
 // strictly, and table.ts aligns columns by display width. This file escapes untrusted text for each
 // kind of output: a terminal or CI log, a GitHub workflow command, Markdown and a spreadsheet.
 // Callers build single lines with `visible()`, and apply these functions last.

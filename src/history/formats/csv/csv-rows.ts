@@ -58,7 +58,7 @@ export function startsWithCsvHeader(text: string, reader: FieldReader): boolean 
 
 function parseHeader(line: string, reader: FieldReader): Header | undefined {
   for (const separator of SEPARATORS) {
-    const scan = scanRow(`${line.replace(/^\ufeff/, '')}\n`, 0, separator);
+    const scan = scanRow(`${line}\n`, 0, separator);
     if (scan.kind !== 'row') continue;
     const columns = scan.cells.map((cell, index) => (cell === '' ? `#${index + 1}` : cell));
     const names = columns.map(normalizeFieldName);

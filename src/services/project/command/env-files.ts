@@ -3,7 +3,9 @@
 import { statSync } from 'node:fs';
 import { parseEnv } from 'node:util';
 
-import { addVariables, isInside, listAncestors, parseDotenv } from '../../../util/index.ts';
+import { parse as parseDotenv } from 'dotenv';
+
+import { addVariables, isInside, listAncestors } from '../../../util/index.ts';
 import {
   createNotFoundError,
   getKind,
@@ -34,6 +36,7 @@ const DOTENV_PACKAGE = /dotenv|^(?:@nestjs\/config|@fastify\/env|env-schema)$/;
 /** Matches an assignment, whose quoted value may span lines, or a comment. */
 const NODE_ENTRY =
   /^[ \t]*(?:(?:export[ \t]+)?[\w.-]+[ \t]*=[ \t]*(?:"[^"]*"|'[^']*'|`[^`]*`)?|#).*$/gm;
+const DOTENV_ENTRY_START = /^[ \t]*(?:export[ \t]+)?([\w.-]+)[ \t]*[=:][ \t]*('?)/gm;
 
 /** Returns the syntax of the project that a directory belongs to. */
 export function chooseEnvSyntax(folder: string): EnvSyntax {
@@ -60,7 +63,9 @@ export function readAssignments(file: string, syntax: EnvSyntax): Assignment[] {
     throw new ProjectError('the file is larger than 1 MB', 'Check the path.', showPath(file));
   const text = readText(file);
   const locate = (offset: number): string => `${showPath(file)}:${getLine(text, offset)}`;
-  const parse = { node: parseNodeFile, dotenv: parseDotenv, 'env-cmd': parseEnvCmdFile }[syntax];
+  const parse = { node: parseNodeFile, dotenv: parseDotenvFile, 'env-cmd': parseEnvCmdFile }[
+    syntax
+  ];
   const entries: readonly Entry[] = parse(text, locate);
   addVariables(entries.map(({ name, value }) => [name, value]));
   return entries.map(({ offset, ...entry }) => ({ ...entry, locate: () => locate(offset) }));
@@ -80,6 +85,15 @@ function parseNodeFile(text: string, locate: (offset: number) => string): Entry[
       ([name, value = '']) => ({ name, value, offset }),
     ),
   );
+}
+
+/** dotenv returns only values. Errors also need the line, and dotenvx the kind of quotes. */
+function parseDotenvFile(text: string): Entry[] {
+  const starts = new Map([...text.matchAll(DOTENV_ENTRY_START)].map((start) => [start[1], start]));
+  return Object.entries(parseDotenv(text, { fast: true })).map(([name, value]) => {
+    const start = starts.get(name);
+    return { name, value, isSingleQuoted: start?.[2] === "'", offset: start?.index ?? 0 };
+  });
 }
 
 /** A value ends with its line, and a quoted one at the last quote. */

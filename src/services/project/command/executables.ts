@@ -1,7 +1,7 @@
 import { closeSync, openSync, readSync, realpathSync } from 'node:fs';
 import { dirname, join, resolve } from 'node:path';
 
-import { listAncestors } from '../../../util/index.ts';
+import { decodeLeniently, listAncestors } from '../../../util/index.ts';
 import type { CommandPlan } from '../../runtime/index.ts';
 import {
   getKind,
@@ -60,5 +60,5 @@ function readShebang(file: string): string[] {
   const descriptor = openSync(file, 'r');
   const length = readSync(descriptor, head);
   closeSync(descriptor);
-  return /^\uFEFF?#!(.*)/.exec(head.toString('utf8', 0, length))?.[1]!.match(/\S+/g) ?? [];
+  return /^#!(.*)/.exec(decodeLeniently(head.subarray(0, length)))?.[1]!.match(/\S+/g) ?? [];
 }

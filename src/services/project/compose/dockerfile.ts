@@ -2,6 +2,8 @@
 
 import { join, posix } from 'node:path';
 
+import wildcardMatch from 'wildcard-match';
+
 import { suggest } from '../../../util/index.ts';
 import { rejectAt, type Place } from './compose-value.ts';
 import { expandShellVariables } from './interpolate.ts';
@@ -282,12 +284,6 @@ function createStageSource(stage: Image, context: string): PathSource {
   };
 }
 
-/** Returns true if a file name matches a pattern with `*` and `?`. */
-export function matchesGlob(name: string, pattern: string): boolean {
-  const escaped = pattern.replaceAll(/[^\w*?]/g, '\\$&');
-  return new RegExp(`^${escaped.replaceAll('*', '.*').replaceAll('?', '.')}$`).test(name);
-}
-
 function createCopySource(source: string, to: string, locate: PathSource): PathSource {
   const name = posix.basename(source);
   return (path) => {
@@ -297,7 +293,7 @@ function createCopySource(source: string, to: string, locate: PathSource): PathS
       /[*?]/.test(name) || locate(source).some((candidate) => getKind(candidate) === 'file');
     if (!isFile) return locate(posix.join(source, inside));
     if (inside === '') return posix.extname(to) === '' ? [] : locate(source);
-    const isCopied = !inside.includes('/') && matchesGlob(inside, name);
+    const isCopied = !inside.includes('/') && wildcardMatch(name, false)(inside);
     return isCopied ? locate(posix.join(posix.dirname(source), inside)) : [];
   };
 }

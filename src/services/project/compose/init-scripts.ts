@@ -3,10 +3,11 @@
 import { readdirSync } from 'node:fs';
 import { basename, dirname, join, posix } from 'node:path';
 
+import wildcardMatch from 'wildcard-match';
+
 import { recordInput } from '../../../sim/index.ts';
 import { UnsupportedSetting, type Place } from './compose-value.ts';
 import type { Container } from './container.ts';
-import { matchesGlob } from './dockerfile.ts';
 import { expandShellVariables } from './interpolate.ts';
 import type { ComposeMount } from './mounts.ts';
 import { getKind } from '../files/index.ts';
@@ -41,7 +42,7 @@ export function listInitScripts(
       getKind(from) === 'folder' ? [from, '*'] : [dirname(from), basename(from)];
     recordInput('listing', folder);
     for (const name of getKind(folder) === 'folder' ? readdirSync(folder) : [])
-      if (matchesGlob(name, pattern)) addFile(name, join(folder, name));
+      if (wildcardMatch(pattern, false)(name)) addFile(name, join(folder, name));
   };
   for (const { from, to } of image.copies) add(from, to);
   for (const { kind, source, target, value } of mounts)

@@ -1,16 +1,20 @@
-import { statSync } from 'node:fs';
+import { readFileSync, statSync } from 'node:fs';
+import { gunzipSync } from 'node:zlib';
 
 import { recordInput } from '../../../sim/index.ts';
-import { readTextFile, TextError } from '../../../util/index.ts';
+import { decodeText, readTextFile, TextError } from '../../../util/index.ts';
 import { rejectAt } from './compose-value.ts';
 
 const MAX_FILE_BYTES = 1_000_000;
 
-/** Reads a text file in any common encoding, with `\n` as its line ending. */
+/** Reads a text file, or a gzipped init script, with `\n` as its line ending. */
 export function readInput(file: string): string {
   recordInput('content', file);
   try {
-    return readTextFile(file).replaceAll(/\r\n?/g, '\n');
+    const text = file.endsWith('.sql.gz')
+      ? decodeText(gunzipSync(readFileSync(file)))
+      : readTextFile(file);
+    return text.replaceAll(/\r\n?/g, '\n');
   } catch (error) {
     const place = { file, line: 0, column: 1, path: '' };
     if (error instanceof TextError)

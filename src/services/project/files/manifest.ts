@@ -32,7 +32,7 @@ export interface Files {
  */
 export function readJson(file: string, files: Files): object | null {
   if (files.kind(file) !== 'file') return null;
-  const text = files.read(file).replace(/^\uFEFF/, '');
+  const text = files.read(file);
   try {
     return Object(JSON.parse(text)) as object;
   } catch (error) {

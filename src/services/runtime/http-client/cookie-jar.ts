@@ -1,5 +1,7 @@
 // Not `tough-cookie`: its jar expires cookies by the host's clock, and this one needs the simulated clock.
 
+import { parseSetCookie, type SetCookie } from 'cookie';
+
 interface Cookie {
   readonly name: string;
   readonly value: string;
@@ -18,17 +20,16 @@ export class CookieJar {
 
   /** Stores the `set-cookie` headers of a response to a request for `path`. */
   store(service: string, path: string, headers: readonly string[], nowMs: number): void {
-    for (const header of headers) {
-      const [[name, value], ...rest] = splitFields(header);
-      if (name === '') continue;
-      const attributes = new Map(rest.map(([key, text]) => [key.toLowerCase(), text]));
-      const scope = attributes.get('path') ?? '';
+    for (const { name, value = '', domain, path: scope = '', maxAge, expires } of parseHeaders(
+      headers,
+    )) {
       const cookie: Cookie = {
         name,
         value,
-        service: attributes.has('domain') ? null : service,
+        service: domain === undefined ? service : null,
         path: scope.startsWith('/') ? scope : path.slice(0, path.lastIndexOf('/')) || '/',
-        expiresAtMs: getExpiryMs(attributes, nowMs),
+        expiresAtMs:
+          maxAge === undefined ? (expires?.getTime() ?? Infinity) : nowMs + maxAge * 1_000,
       };
       const others = this.#cookies.filter(
         (old) => old.name !== name || old.service !== cookie.service || old.path !== cookie.path,
@@ -52,22 +53,11 @@ export class CookieJar {
 
 /** Returns the names and values in `set-cookie` headers. */
 export function readCookies(headers: readonly string[]): Record<string, string> {
-  const pairs = headers.map((header) => splitFields(header)[0]);
-  return Object.fromEntries(pairs.filter(([name]) => name !== ''));
+  return Object.fromEntries(parseHeaders(headers).map(({ name, value = '' }) => [name, value]));
 }
 
-type Field = readonly [name: string, value: string];
-
-function splitFields(header: string): readonly [Field, ...Field[]] {
-  return header.split(';').map((field): Field => {
-    const [name = '', ...value] = field.split('=');
-    return [name.trim(), value.join('=').trim()];
-  }) as [Field, ...Field[]];
-}
-
-function getExpiryMs(attributes: ReadonlyMap<string, string>, nowMs: number): number {
-  const maxAge = attributes.get('max-age') ?? '';
-  if (/^-?\d+$/.test(maxAge)) return nowMs + Number(maxAge) * 1_000;
-  const expiresAtMs = Date.parse(attributes.get('expires') ?? '');
-  return Number.isNaN(expiresAtMs) ? Infinity : expiresAtMs;
+/** Values stay encoded, because a client sends them back unchanged. */
+function parseHeaders(headers: readonly string[]): SetCookie[] {
+  const cookies = headers.map((header) => parseSetCookie(header, { decode: String }));
+  return cookies.filter(({ name }) => name !== '');
 }

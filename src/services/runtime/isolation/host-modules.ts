@@ -4,6 +4,8 @@
 import { createRequire } from 'node:module';
 import type util from 'node:util';
 
+import wildcardMatch from 'wildcard-match';
+
 import { withOverrides } from '../built-ins/with-overrides.ts';
 import type { Boundary } from './boundary.ts';
 import { createPathModule, createUrlFunctions } from '../../node-internals/index.ts';
@@ -110,12 +112,8 @@ export class HostModules {
     const process = this.#deps.process();
     const host = loadHost('util') as unknown as typeof util;
     const debuglog = (section: string, onReady?: (log: unknown) => void): unknown => {
-      const sections = (process.env['NODE_DEBUG'] ?? '').replace(/[|\\{}()[\]^$+?.]/g, '\\$&');
-      const pattern = new RegExp(
-        `^(?:${sections.replaceAll('*', '.*').replaceAll(',', '|')})$`,
-        'i',
-      );
-      const enabled = pattern.test(section);
+      const sections = (process.env['NODE_DEBUG'] ?? '').split(',');
+      const enabled = wildcardMatch(sections, { separator: false, flags: 'i' })(section);
       const state = { isReady: false };
       const write = (...args: unknown[]): void => {
         if (enabled)

@@ -265,7 +265,7 @@ export function createCommonJsLoader(deps: CommonJsDeps): CommonJs {
   Module._extensions['.js'] = compileScript;
   Module._extensions['.json'] = (module, filename) => {
     try {
-      module.exports = JSON.parse(files.read(paths.toHost(filename)).replace(/^\uFEFF/, ''));
+      module.exports = JSON.parse(files.read(paths.toHost(filename)));
     } catch (error) {
       (error as Error).message = `${filename}: ${(error as Error).message}`;
       throw error;

@@ -53,7 +53,7 @@ export class Packages {
 function parse(path: string, text: string): PackageJson {
   let data: unknown;
   try {
-    data = JSON.parse(text.replace(/^\uFEFF/, ''));
+    data = JSON.parse(text);
   } catch (error) {
     throw moduleError(
       'ERR_INVALID_PACKAGE_CONFIG',

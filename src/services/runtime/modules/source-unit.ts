@@ -98,7 +98,7 @@ export class Compiler {
     const content = transpiled === null ? text : text + transpiled.code;
     const hasProbes = wantsProbes && mode !== 'unmapped';
     return this.#units.get(`${format} ${mode} ${hasProbes} ${path}`, content, () => {
-      const code = transpiled?.code ?? text.replace(/^\uFEFF/, '');
+      const code = transpiled?.code ?? text;
       const source = { path, code, mode, getMap: transpiled?.getMap ?? null };
       const probed = hasProbes ? addProbes(source) : null;
       if (probed === null) return this.#createUnit(source, format);

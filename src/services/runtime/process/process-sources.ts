@@ -5,7 +5,7 @@ import { createSystemError } from '../../node-internals/index.ts';
 import { HostFiles, type ModuleFiles } from '../modules/module-files.ts';
 import { findCompileJobs } from '../modules/find-compile-jobs.ts';
 import type { ProcessContext } from '../process-context.ts';
-import { fromPosixPath, toPosixPath } from '../../../util/index.ts';
+import { decodeLeniently, fromPosixPath, toPosixPath } from '../../../util/index.ts';
 
 /** Shared by all processes in this thread, so that each source file is read once. */
 const project = new HostFiles();
@@ -121,7 +121,7 @@ export class ProcessSources implements ModuleFiles {
       return AmbientGuard.runUnguarded(() => project.read(onHost));
     const written = this.#findWritten(path);
     if (written?.kind !== 'file') throw createSystemError('ENOENT', 'open', [path]);
-    return Buffer.from(written.bytes.read(0, written.bytes.size)).toString();
+    return decodeLeniently(written.bytes.read(0, written.bytes.size));
   }
 
   #findWritten(path: string): Inode | null {

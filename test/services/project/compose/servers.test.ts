@@ -1,3 +1,5 @@
+import { gzipSync } from 'node:zlib';
+
 import { describe, expect, it } from 'vitest';
 
 import { readProject, type Files } from './read-project.ts';
@@ -164,6 +166,13 @@ describe('init scripts', () => {
       'init/a.js': "db.createUser({ user: 'app', pwd: process.env.P });",
     }).options();
     expect(password).toBe('a');
+  });
+
+  it('may be gzipped', () => {
+    const files = { 'init/1.sql.gz': gzipSync('select 1;') };
+    expect(readServer(`image: postgres, ${mount}`, files).options()['schema']).toContain(
+      'select 1;',
+    );
   });
 
   it('may be copied into an image, and may change the delimiter', () => {

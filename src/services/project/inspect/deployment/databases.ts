@@ -2,8 +2,9 @@
 
 import { posix } from 'node:path';
 
+import escapeRegExp from 'escape-string-regexp';
+
 import type { Deployment, Program, Variables } from './deployment.ts';
-import { escapePattern } from './source-index.ts';
 
 export type Dialect = 'postgres' | 'mysql' | 'sqlite';
 
@@ -35,7 +36,7 @@ function toDialect(name: string): Dialect[] {
 
 /** Returns the part of a configuration that applies, if it has one for each `NODE_ENV`. */
 function selectSection(text: string, env: Variables): string {
-  const name = escapePattern(env['NODE_ENV'] ?? 'production');
+  const name = escapeRegExp(env['NODE_ENV'] ?? 'production');
   const match = new RegExp(`\\b${name}["']?\\s*:\\s*\\{`).exec(text);
   if (match === null) return text;
   let depth = 0;

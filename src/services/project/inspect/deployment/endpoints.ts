@@ -1,8 +1,9 @@
 import { isIP } from 'node:net';
 
+import escapeRegExp from 'escape-string-regexp';
+
 import type { Deployment, Program } from './deployment.ts';
 import { isFromExample } from './environment.ts';
-import { escapePattern } from './source-index.ts';
 
 /** An address that a program finds in its environment. */
 export interface Endpoint {
@@ -42,7 +43,7 @@ export function isRead(deployment: Deployment, { program, variable }: Endpoint):
   // A computed name, or a library that reads all variables, may lead to any of them.
   return (
     hasHiddenSource ||
-    sources.has(new RegExp(`\\b${escapePattern(variable)}\\b|env\\[\`|\\bnconf\\b`))
+    sources.has(new RegExp(`\\b${escapeRegExp(variable)}\\b|env\\[\`|\\bnconf\\b`))
   );
 }
 

@@ -1,13 +1,14 @@
 import { existsSync, readdirSync, statSync } from 'node:fs';
 import { join, posix } from 'node:path';
 
+import escapeRegExp from 'escape-string-regexp';
+
 import { chooseEnvSyntax, readAssignments, type Assignment } from '../../command/env-files.ts';
 import { expandReferences } from '../../command/expand-references.ts';
 import { findComposeFile } from '../../compose/select-files.ts';
 import { compareText, TimeZone } from '../../../../util/index.ts';
 import { readOrEmpty, tryRead } from '../try-read.ts';
 import type { Deployment, Variables } from './deployment.ts';
-import { escapePattern } from './source-index.ts';
 
 const NAMES = ['.env', '.env.development', '.env.local'];
 /** Files that the code has to name, such as `.env.stage.dev`. */
@@ -62,7 +63,7 @@ export function findEnvExample(folder: string): string | undefined {
 /** Whether a variable of an environment file comes from the example beside it. */
 export function isFromExample({ folder }: Deployment, file: string, variable: string): boolean {
   const parent = join(folder, posix.dirname(file));
-  const assignment = new RegExp(`^(?:export )?${escapePattern(variable)} *=`, 'm');
+  const assignment = new RegExp(`^(?:export )?${escapeRegExp(variable)} *=`, 'm');
   return listExamples(parent).some((name) => assignment.test(readOrEmpty(join(parent, name))));
 }
 

@@ -1,5 +1,7 @@
 import { posix } from 'node:path';
 
+import escapeRegExp from 'escape-string-regexp';
+
 import type { Package } from '../packages.ts';
 import { hasDevelopmentSection } from './databases.ts';
 import type { Deployment, Variables } from './deployment.ts';
@@ -12,7 +14,6 @@ import {
   ROLE_SCRIPT,
 } from './package-kinds.ts';
 import { reportBuild } from './prerequisites.ts';
-import { escapePattern } from './source-index.ts';
 import {
   chooseStart,
   listFileCommands,
@@ -142,7 +143,7 @@ function chooseScript(
   const isLacking = (name: string): boolean =>
     !/^(?:NODE_|DEBUG|npm_)/.test(name) &&
     !(name in { ...variables, ...first.env }) &&
-    deployment.sources.has(new RegExp(`\\benv\\.${escapePattern(name)}\\b`), folder);
+    deployment.sources.has(new RegExp(`\\benv\\.${escapeRegExp(name)}\\b`), folder);
   const isSameFile = other.processes.at(-1) === first.processes.at(-1);
   return isSameFile && Object.keys(other.env).some(isLacking) ? other : first;
 }

@@ -1,6 +1,8 @@
 import { statSync } from 'node:fs';
 import { join, posix } from 'node:path';
 
+import escapeRegExp from 'escape-string-regexp';
+
 import { getKind, readText } from '../../files/index.ts';
 import { tryRead } from '../try-read.ts';
 
@@ -13,10 +15,6 @@ const MAX_FILE_BYTES = 500_000;
 /** Whether a path of the project is in a folder, which may be `.`. */
 export function isInside(folder: string, path: string): boolean {
   return folder === '.' || path.startsWith(`${folder}/`);
-}
-
-export function escapePattern(text: string): string {
-  return text.replace(/[^\w/]/g, '\\$&');
 }
 
 /** Searches the code and the configuration files of a project, apart from their comment lines. */
@@ -51,7 +49,7 @@ export class SourceIndex {
 
   /** Whether a file names one of these packages, or a module inside it. */
   importsPackage(names: readonly string[]): boolean {
-    const choices = names.map(escapePattern).join('|');
+    const choices = names.map(escapeRegExp).join('|');
     return this.has(new RegExp(`(?:from|import|require) ?\\(?['"](?:${choices})['"/]`));
   }
 
@@ -59,7 +57,7 @@ export class SourceIndex {
   isImported(file: string): boolean {
     const name = posix.basename(file.replace(/(?:\/index)?\.\w+$/, ''));
     const pattern = new RegExp(
-      `(?:from|import|require) ?\\(?['"](?:[.~#]|@/|src/)[^'"]*\\b${escapePattern(name)}(?:/index)?(?:\\.\\w+)?['"]`,
+      `(?:from|import|require) ?\\(?['"](?:[.~#]|@/|src/)[^'"]*\\b${escapeRegExp(name)}(?:/index)?(?:\\.\\w+)?['"]`,
     );
     return this.search(pattern).some((other) => other.file !== file);
   }

@@ -2,7 +2,7 @@ import { SourceMap, type SourceMapping, type SourceMapPayload } from 'node:modul
 import { dirname, isAbsolute, join, resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
 
-import { listAncestors } from '../../../../util/index.ts';
+import { decodeLeniently, listAncestors } from '../../../../util/index.ts';
 import { DISK } from '../typescript/source-files.ts';
 import type { Position } from './text-lines.ts';
 
@@ -43,8 +43,8 @@ export function loadAttachedMap(
         ? read(mapPath)
         : inline[1] === undefined
           ? decodeURIComponent(inline[2]!)
-          : Buffer.from(inline[2]!, 'base64').toString();
-    const payload = JSON.parse(json.replace(/^\uFEFF/, '')) as Partial<SourceMapPayload>;
+          : decodeLeniently(Buffer.from(inline[2]!, 'base64'));
+    const payload = JSON.parse(json) as Partial<SourceMapPayload>;
     const root = (payload.sourceRoot ?? '').replace(/(?<=[^/])$/, '/');
     return createLookup(payload as SourceMapPayload, (source) =>
       findSource(isAbsolute(source) ? source : root + source, dirname(mapPath)),

@@ -31,7 +31,7 @@ export function readSources(
   for (const file of [...candidates].sort(compareText)) {
     if (DISK.kind(file) !== 'file' || (configs.find(file)?.path ?? null) !== project.configPath)
       continue;
-    const text = DISK.read(file).replace(/^\uFEFF/, '');
+    const text = DISK.read(file);
     const isNeeded = isDeclarationFile(file)
       ? !/^(?:import|export)\b/m.test(text) || text.includes('declare global')
       : wasNeeded.has(file) || findFeature(text, !project.options.useDefineForClassFields) !== null;

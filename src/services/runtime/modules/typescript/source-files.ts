@@ -1,13 +1,13 @@
 import { readFileSync, realpathSync, statSync } from 'node:fs';
 import { basename, join, sep } from 'node:path';
 
-import { decodeText, listAncestors } from '../../../../util/index.ts';
+import { decodeLeniently, listAncestors } from '../../../../util/index.ts';
 
 /** Read access to a project's files. All paths are absolute. */
 export interface SourceFiles {
   /** Returns the type of the entry, following symlinks, or null if it does not exist. */
   kind(path: string): 'file' | 'folder' | null;
-  /** Reads a file as text. Throws the same errors as `readFileSync`. */
+  /** Reads a file as text, without its byte-order mark. Throws the same errors as `readFileSync`. */
   read(path: string): string;
   realPath(path: string): string;
 }
@@ -37,14 +37,7 @@ export const DISK: SourceFiles = {
       throw error;
     }
   },
-  read(path) {
-    const bytes = readFileSync(path);
-    // Unlike Node.js, TypeScript accepts UTF-16.
-    const isUtf16 = bytes[0] === 0xff || bytes[0] === 0xfe || bytes[0] === 0 || bytes[1] === 0;
-    return isUtf16 && (isTypeScript(path) || /tsconfig[^\\/]*\.json$/.test(path))
-      ? decodeText(bytes)
-      : bytes.toString();
-  },
+  read: (path) => decodeLeniently(readFileSync(path)),
   realPath: (path) => realpathSync(path),
 };
 

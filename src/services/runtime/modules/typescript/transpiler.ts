@@ -62,9 +62,8 @@ export class Transpiler {
   }
 
   /** Like {@link transpile}, but returns a job if the file needs the project's compiler. */
-  plan(path: string, text: string): Transpiled | CompileJob {
-    return this.#plans.get(path, text, () => {
-      const source = text.replace(/^\uFEFF/, '');
+  plan(path: string, source: string): Transpiled | CompileJob {
+    return this.#plans.get(path, source, () => {
       const config = this.configs.find(path);
       const compiler = findCompiler(this.#files, dirname(path), config);
       const options = getEmitOptions(config, compiler);

@@ -1,4 +1,8 @@
+// Not `get-tsconfig`: it reads the disk itself, but a run must record each file that it depends on.
+
 import { dirname, isAbsolute, join, resolve, sep } from 'node:path';
+
+import wildcardMatch from 'wildcard-match';
 
 import { isRecord } from '../../../../util/index.ts';
 import { formatPath, getPackageName, sourceError } from '../module-error.ts';
@@ -191,15 +195,7 @@ function mergeLayers(path: string, layers: readonly Layer[]): TsConfig {
 }
 
 function includes({ path, include }: TsConfig, file: string): boolean {
-  const wildcards: Readonly<Record<string, string>> = {
-    '**/': '(?:.*/)?',
-    '*': '[^/]*',
-    '?': '[^/]',
-  };
-  return (include ?? [dirname(path)]).some((pattern) => {
-    const source = pattern
-      .replaceAll(sep, '/')
-      .replace(/\*\*\/|[*?.+^$|()[\]{}\\]/g, (text) => wildcards[text] ?? `\\${text}`);
-    return new RegExp(`^${source}(?:/|$)`).test(file.replaceAll(sep, '/'));
-  });
+  const patterns = (include ?? [dirname(path)]).map((pattern) => pattern.replaceAll(sep, '/'));
+  // A pattern that matches a directory includes all of its files.
+  return wildcardMatch(patterns.map((pattern) => `${pattern}/**`))(file);
 }

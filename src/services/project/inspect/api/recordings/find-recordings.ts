@@ -2,6 +2,7 @@ import { Buffer } from 'node:buffer';
 import { closeSync, openSync, readSync } from 'node:fs';
 import { join, posix } from 'node:path';
 
+import { decodeLeniently } from '../../../../../util/index.ts';
 import { listProjectFiles } from '../../list-files.ts';
 
 /** Folders that the list of a project's files leaves out. */
@@ -32,8 +33,7 @@ function isCollection(file: string): boolean {
     } finally {
       closeSync(descriptor);
     }
-    // Without its zero bytes, ASCII text reads the same in UTF-16.
-    return COLLECTION_START.test(start.toString('latin1').replaceAll('\0', ''));
+    return COLLECTION_START.test(decodeLeniently(start));
   } catch {
     return false;
   }

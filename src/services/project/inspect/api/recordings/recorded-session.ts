@@ -1,10 +1,12 @@
 // Finds out which requests of a recording create the session, and where their values come from.
 
+import { parseCookie } from 'cookie';
+
 import { groupBy } from '../../../../../util/index.ts';
 import { isLoginPath } from '../unique-fields.ts';
 import type { Recording, Source } from './recording.ts';
 import { getRecordedValues, ResponseIndex } from './response-index.ts';
-import { decodeText, listFieldTags, listLeaves, parseCookies } from './response-values.ts';
+import { decodeText, listFieldTags, listLeaves } from './response-values.ts';
 import { isOpaque, isSecretName, isToken } from './secret-values.ts';
 import { isWrite, selectRequests, type ApiRequest } from './select-requests.ts';
 import type { Variables } from './variables.ts';
@@ -209,5 +211,8 @@ function listFields({ path, query, headers, body }: ApiRequest): Field[] {
 }
 
 export function listCookies({ headers }: ApiRequest): (readonly [string, string])[] {
-  return headers.flatMap(([name, value]) => (/^cookie$/i.test(name) ? parseCookies(value) : []));
+  return headers
+    .filter(([name]) => /^cookie$/i.test(name))
+    .flatMap(([, header]) => Object.entries(parseCookie(header, { decode: String })))
+    .map(([name, value = '']) => [name, value]);
 }

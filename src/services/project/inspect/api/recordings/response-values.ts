@@ -1,5 +1,7 @@
 // Lists the places of a response that a later request may take a value from.
 
+import { parseSetCookie } from 'cookie';
+
 import { getValueAt, type Path } from '../../../../../util/index.ts';
 import { parsePairs } from './bodies.ts';
 import type { Pair, ResponsePart, Source } from './recording.ts';
@@ -33,7 +35,8 @@ export function toResponseValues(body: unknown, headers: readonly Pair[]): Respo
   const cookies = lower
     .filter(([name]) => name === 'set-cookie')
     // Some browsers record several cookies as the lines of one header.
-    .flatMap(([, value]) => value.split('\n').flatMap((line) => parseCookies(line).slice(0, 1)));
+    .flatMap(([, value]) => value.split('\n').map((line) => parseSetCookie(line)))
+    .filter(({ name }) => name !== '');
   const fields = listFieldTags(typeof body === 'string' ? body : '').flatMap(
     ({ name, type, value, content }) =>
       name === undefined ? [] : [[name, type === 'hidden' ? value : content] as const],
@@ -42,7 +45,7 @@ export function toResponseValues(body: unknown, headers: readonly Pair[]): Respo
   return {
     body,
     header,
-    cookie: Object.fromEntries(cookies.map(([name, value]) => [name, decodeText(value)])),
+    cookie: Object.fromEntries(cookies.map(({ name, value = '' }) => [name, value])),
     // The first form of a page wins.
     html: Object.fromEntries(fields.reverse()),
     location: {
@@ -77,13 +80,6 @@ export function listResponseValues(values: ResponseValues): ResponseValue[] {
 
 export function readSource(values: ResponseValues, { part = 'body', path }: Source): unknown {
   return getValueAt(values[part], path);
-}
-
-export function parseCookies(header: string): Pair[] {
-  return [...header.matchAll(/(?:^|;) *([^=;]+)=([^;]*)/g)].map(([, name, value]) => [
-    name!,
-    value!,
-  ]);
 }
 
 /** Removes the origin and the fragment. */
