@@ -7,10 +7,14 @@ import { getBOMEncoding } from '@exodus/bytes/encoding-lite.js';
 
 import { TextError } from '../../util/index.ts';
 
+const CR = 0x0d;
+const LF = 0x0a;
+
 /** The streaming form of `decodeText`. It returns whole characters, in UTF-8. */
 export class ChunkDecoder {
   readonly #hasMark: boolean;
   readonly #decoder: TextDecoder;
+  #isAfterCr = false;
 
   /** `head` is the start of the file. The caller must also pass it to {@link decode}. */
   constructor(head: Buffer) {
@@ -23,10 +27,21 @@ export class ChunkDecoder {
   }
 
   /**
-   * An empty chunk ends the file.
+   * An empty chunk ends the file. A lone CR becomes an LF in place, because readers look only for
+   * LF: a comment would otherwise hide the events after it.
    * @throws TextError whose line counts from the start of the chunk.
    */
   decode(chunk: Buffer): Buffer {
+    const text = this.#toUtf8(chunk);
+    if (text.length === 0) return text;
+    const start = this.#isAfterCr && text[0] === LF ? 1 : 0;
+    this.#isAfterCr = text.at(-1) === CR;
+    for (let at = text.indexOf(CR); at >= 0; at = text.indexOf(CR, at + 1))
+      if (text[at + 1] !== LF) text[at] = LF;
+    return text.subarray(start);
+  }
+
+  #toUtf8(chunk: Buffer): Buffer {
     try {
       if (this.#hasMark || !isUtf8(chunk))
         return Buffer.from(this.#decoder.decode(chunk, { stream: chunk.length > 0 }));

@@ -29,6 +29,9 @@ import { isTimedOperation, findTimeFields, type Fields } from './timed-operation
  */
 const NEVER_RETURNS = 9223372036854775000n;
 
+/** Spreadsheets write `0,5` in many languages. `1,250` could also mean 1250, so it does not match. */
+const DECIMAL_COMMA = /^(?![1-9]\d{0,2},\d{3}$)(\d+),(\d+)$/;
+
 /** Placeholders for a missing value in spreadsheets and data frames. */
 const NO_CLIENT = /^(?:|-|#?n\/a|nan|nil|none|undefined|#[a-z].*[!?])$/i;
 
@@ -154,7 +157,7 @@ export class PorcupineJsonReader {
         'numbers in one unit or dates, with the end not before the start',
         isBackward
           ? 'Take both times from the same clock, on one machine.'
-          : `Use the same format for both times. Omit "${end}" for an operation that never completed.`,
+          : `Use the same format for both times, without commas in numbers. Omit "${end}" for an operation that never completed.`,
       );
     }
     const isEtcd = isEtcdRequest(fields['input']);
@@ -227,7 +230,9 @@ export class PorcupineJsonReader {
    * mixes dates with numbers.
    */
   #parseTime(value: unknown): Numeric | undefined {
-    const number = toNumeric(value);
+    const number = toNumeric(
+      typeof value === 'string' ? value.replace(DECIMAL_COMMA, '$1.$2') : value,
+    );
     if (number !== undefined && normalizeReturnTime(number) === Infinity) return number;
     this.#hasDates ??= number === undefined;
     if (!this.#hasDates) return number;

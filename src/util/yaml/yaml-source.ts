@@ -32,12 +32,13 @@ export class YamlSource {
 
   /** @throws ScenarioError with every YAML syntax error. */
   constructor(text: string, file: string) {
-    this.#text = text;
+    // The library lacks YAML's rule that a lone CR is a line break.
+    this.#text = text.replaceAll(/\r(?!\n)/g, '\n');
     this.value = tryParseJson(text);
     if (this.value !== undefined) return;
     const { errors } = this.#document;
     if (errors.length > 0) {
-      const { commas, others } = findMissingCommas(text, errors);
+      const { commas, others } = findMissingCommas(this.#text, errors);
       throw new ScenarioError(file, [
         ...commas.map((comma) => this.#createCommaProblem(comma)),
         ...others.map((error) => this.#createYamlProblem(error)),
@@ -140,7 +141,8 @@ export function describeSyntaxError(
   { code, message, pos }: SyntaxProblem,
   text: string,
 ): Pick<ScenarioProblem, 'message' | 'fix'> {
-  if (code === 'TAB_AS_INDENT')
+  const lineStart = text.lastIndexOf('\n', pos[0]) + 1;
+  if (code === 'TAB_AS_INDENT' || (code === 'BAD_INDENT' && text[lineStart] === '\t'))
     return { message: 'the line is indented with a tab', fix: 'indent with spaces' };
   if (message.includes('call stack'))
     return { message: 'brackets are nested too deeply', fix: 'check for an unclosed bracket' };

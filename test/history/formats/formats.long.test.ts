@@ -11,7 +11,7 @@ const ENCODINGS: readonly ((text: string) => Buffer)[] = [
   (text) => Buffer.from(`\ufeff${text.replaceAll('\n', '\r\n')}`),
   (text) => Buffer.from(`\ufeff${text}`, 'utf16le'),
   (text) => Buffer.from(`\ufeff${text}`, 'utf16le').swap16(),
-  (text) => gzipSync(Buffer.from(`\ufeff${text}`, 'utf16le')),
+  (text) => gzipSync(Buffer.from(`\ufeff${text.replaceAll('\n', '\r')}`, 'utf16le')),
 ];
 
 describe.each(WRITERS)('a random history written as %s', (_, write, hasTimes) => {

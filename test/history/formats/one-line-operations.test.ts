@@ -64,6 +64,12 @@ describe('a CSV table of operations', () => {
     expect(plain(operationsOf(text))).toEqual(plain(expected));
   });
 
+  it('may have decimal commas in its times, unless they could separate thousands', () => {
+    const text = 'client;op;value;start;end\n1;write;1;0,5;1,25\n2;read;1;1,5;1234,567\n';
+    expect(operationsOf(text)).toEqual(operationsOf(text.replaceAll(',', '.')));
+    expect(() => operationsOf(text.replace('1,25', '1,250'))).toThrow(/^line 2.*"1,250"/);
+  });
+
   it('is read in the format of `export`, and errors give the line', () => {
     const exported =
       'operation,process,f,key,input,status,output,error,invoke_us,complete_us\r\n' +

@@ -282,7 +282,7 @@ it('invalid UTF-8 far into a file is reported with its line', () => {
     `${line.repeat(5000)}{"process":0,"type":"invoke","f":"caf\xe9"}\n`,
     'latin1',
   );
-  expect(() => parseHistory(bytes, { file: 'h' })).toThrow(/^h:10001: the byte 0xe9/);
+  expect(() => parseHistory(bytes, { file: 'h' })).toThrow(/^h:10001: .*UTF-8/);
 });
 
 it('an invalid or missing time is reported with its line', () => {

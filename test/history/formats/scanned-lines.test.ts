@@ -15,6 +15,7 @@ describe('the fast line scanner', () => {
     expect(expected).toMatchObject({ operations: { length: 26 } });
     const utf16 = Buffer.from(`\ufeff${text}`, 'utf16le');
     const others = [`\ufeff${text}`, `${text}\n`, utf16, text.replaceAll('\n', '\r\n')];
-    for (const same of others) expect(outcome(same)).toEqual(expected);
+    for (const same of [...others, text.replaceAll('\n', '\r')])
+      expect(outcome(same)).toEqual(expected);
   });
 });

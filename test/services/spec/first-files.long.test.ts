@@ -200,6 +200,7 @@ it.each([
 it.each([
   ['```yaml\nprotocol: raft\n```', '```'],
   ['protocol: raft\nduration:\u00a01s\nseed: 1', 'U+00A0'],
+  ['protocol: raft\nscript:\n  - {\n\tid: a }', 'tab'],
 ])('names what breaks the copied text %j', (text, cause) => {
   expect(findProblems(text).texts.join()).toContain(cause);
 });

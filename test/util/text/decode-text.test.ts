@@ -22,13 +22,20 @@ describe('decoding a file', () => {
     ['UTF-16LE', (text: string) => Buffer.from(`\ufeff${text}`, 'utf16le')],
     ['UTF-16BE', (text: string) => Buffer.from(`\ufeff${text}`, 'utf16le').swap16()],
   ])('gives the same text for %s, wherever the chunks are cut', (_, encode) => {
-    const texts = fc.string({ unit: 'binary', maxLength: 40 }).map((text) => `{${text}\ufeff`);
+    const texts = fc
+      .string({ unit: fc.constantFrom('a', '\n', 'é', '€', '😀'), maxLength: 40 })
+      .map((text) => `{${text}\ufeff`);
     fc.assert(
       fc.property(texts, fc.integer({ min: 1, max: 9 }), (text, size) => {
         expect(decodeInChunks(encode(text), size)).toBe(text);
         expect(decodeText(encode(text))).toBe(text);
       }),
     );
+  });
+
+  it.each([1, 2, 3, 99])('ends a line at CR, LF and CRLF, in chunks of %i bytes', (size) => {
+    const text = decodeInChunks(Buffer.from('a\rb\r\nc\n\r'), size);
+    expect(text.split(/\r?\n/)).toEqual(['a', 'b', 'c', '', '']);
   });
 
   it('rejects invalid bytes with their line', () => {

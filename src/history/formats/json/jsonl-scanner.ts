@@ -1,4 +1,6 @@
-// This scanner is faster than JSON.parse on large files, because it allocates no object per line.
+// Not `JSON.parse`: this scanner allocates no object per line, so a whole `check` takes about half
+// as long as `JSON.parse` alone. See docs/internals/performance.md.
+
 import type { Buffer } from 'node:buffer';
 
 import { ByteStrings } from './byte-strings.ts';

@@ -1,4 +1,5 @@
 // Parses the part of the POSIX shell language that start commands and entrypoint scripts use.
+// Not `unbash`: this grammar is exactly what shell.ts can evaluate, and it loads four times as fast.
 
 import { getLine, ProjectError } from '../files/index.ts';
 
