@@ -14,7 +14,8 @@ const LF = 0x0a;
 export class ChunkDecoder {
   readonly #hasMark: boolean;
   readonly #decoder: TextDecoder;
-  #isAfterCr = false;
+  /** A CR at the end of a chunk is held back, because an LF may follow it. */
+  #holdsCr = false;
 
   /** `head` is the start of the file. The caller must also pass it to {@link decode}. */
   constructor(head: Buffer) {
@@ -32,13 +33,13 @@ export class ChunkDecoder {
    * @throws TextError whose line counts from the start of the chunk.
    */
   decode(chunk: Buffer): Buffer {
-    const text = this.#toUtf8(chunk);
-    if (text.length === 0) return text;
-    const start = this.#isAfterCr && text[0] === LF ? 1 : 0;
-    this.#isAfterCr = text.at(-1) === CR;
+    let text = this.#toUtf8(chunk);
+    if (this.#holdsCr) text = Buffer.concat([Buffer.of(CR), text]);
+    this.#holdsCr = chunk.length > 0 && text.at(-1) === CR;
+    if (this.#holdsCr) text = text.subarray(0, -1);
     for (let at = text.indexOf(CR); at >= 0; at = text.indexOf(CR, at + 1))
       if (text[at + 1] !== LF) text[at] = LF;
-    return text.subarray(start);
+    return text;
   }
 
   #toUtf8(chunk: Buffer): Buffer {

@@ -35,7 +35,7 @@ describe('decoding a file', () => {
 
   it.each([1, 2, 3, 99])('ends a line at CR, LF and CRLF, in chunks of %i bytes', (size) => {
     const text = decodeInChunks(Buffer.from('a\rb\r\nc\n\r'), size);
-    expect(text.split(/\r?\n/)).toEqual(['a', 'b', 'c', '', '']);
+    expect(text).toBe('a\nb\r\nc\n\n');
   });
 
   it('rejects invalid bytes with their line', () => {
