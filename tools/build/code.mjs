@@ -17,7 +17,8 @@ import {
  * core must match no code for services.
  */
 const CHUNKS = [
-  ['util', /src[\\/]util[\\/](?!.*yaml)/],
+  // The core and the TypeScript loader share `wildcard-match`.
+  ['util', /src[\\/]util[\\/](?!.*yaml)|node_modules[\\/]wildcard-match[\\/]/],
   ['manifest', /services[\\/]project[\\/]files[\\/]manifest\.ts$/],
   ['sucrase', /node_modules[\\/]sucrase[\\/]/],
   ['typescript', /modules[\\/].*[\\/](?:transpiler|compilations|source-map)\.ts$/],
