@@ -1,6 +1,6 @@
 import { StringDecoder } from 'node:string_decoder';
 
-import { PRINT, Trace, type NodeEnv, type NodeHost } from '../../sim/index.ts';
+import { PRINT, type NodeEnv, type NodeHost } from '../../sim/index.ts';
 
 /** Adds a line to the node's log and to the trace. */
 export function printLine(host: NodeHost, env: NodeEnv, line: string): void {

@@ -1,7 +1,6 @@
 import { maskSecrets, Replacements } from '../../util/index.ts';
 import { PRINT } from './event-kind.ts';
 import type { Simulation } from './simulation.ts';
-import { Trace } from './trace.ts';
 
 /** The other methods of `console` print through these, or through the streams. */
 const CONSOLE_METHODS = ['log', 'info', 'debug', 'warn', 'error'] as const;
