@@ -28,6 +28,9 @@ interface CommandLine {
   }[];
 }
 
+/** The command-line reference showed this value only as the former name of another. */
+const FORMER_VALUE = '--cas-fail=compare-if-said';
+
 const programs = readPrograms();
 
 requireBuild();
@@ -99,7 +102,9 @@ describe('the documented command line', () => {
   it('has every command and flag', async () => {
     const now = flagsOf((await child.run({ folder }, 'completion fish')).stdout);
     for (const [command, names] of Object.entries(flags))
-      expect(now[command], command).toEqual(expect.arrayContaining([...names]));
+      expect(now[command], command).toEqual(
+        expect.arrayContaining(names.filter((name) => name !== FORMER_VALUE)),
+      );
   });
 
   it.each(json)('prints every JSON field of $args', async ({ args, fields }) => {
