@@ -90,7 +90,7 @@ describe('splitbrain report', () => {
     workshop.write('cut.json', '{ "format": "splitbrain-fuzz/1", "seeds": 4, "buck');
     expect(await workshop.cli(['report', 'cut.json'])).toMatchObject({
       code: 64,
-      stderr: matchMessage('splitbrain fuzz --json'),
+      stderr: matchMessage('cut.json', 'truncated'),
     });
     workshop.write('other.json', '{ "format": "splitbrain-fuzz/9" }');
     expect(await workshop.cli(['report', 'other.json'])).toMatchObject({

@@ -372,7 +372,7 @@ describe('shards', () => {
     shop.write('other.json', '{"runs": []}');
     const { code, stderr } = await shop.cli(['merge', 'other.json']);
     expect(code).toBe(64);
-    expect(stderr).toContain('other.json: format');
+    expect(stderr).toContain('other.json: the format');
   });
 });
 

@@ -113,7 +113,12 @@ describe('--resume', () => {
   it('accepts a state file without fingerprints, and warns that the code was not compared', () => {
     const old = createProject(original);
     const text = readFileSync(old.path('shop.jsonl'), 'utf8');
-    old.write('shop.jsonl', text.replaceAll(/,"inputBase":"[^"]*"|,"inputs":\{[^}]*\}/g, ''));
+    old.write(
+      'shop.jsonl',
+      text
+        .replace('campaign/2', 'campaign/1')
+        .replaceAll(/,"inputBase":"[^"]*"|,"inputs":\{[^}]*\}/g, ''),
+    );
     const { code, stdout } = fuzz(old, 'shop.yaml --state shop.jsonl --resume');
     expect(code).toBe(0);
     expect(stdout).toEqual(matchMessage('version', 'code'));
