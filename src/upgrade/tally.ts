@@ -22,7 +22,7 @@ export function upgradeTally(old: Data): Data {
   const faultKinds = inItems(rename);
   const tally = changeFields(old, {
     faults: renameKeys,
-    verdicts: renameKeys,
+    verdicts: (all) => renameKeys(inValues(ifMapping(separateSkipped))(all)),
     figures: renameKeys,
     aspects: renameKeys,
     skips: inValues(renameKeys),
@@ -43,6 +43,12 @@ export function upgradeTally(old: Data): Data {
     ),
   });
   return { ...tally, ...countScenarios(old), ...addGoalChances(old) };
+}
+
+/** Releases up to 0.5.0 also counted the runs that skipped a property in `holds`. */
+function separateSkipped({ holds, ...others }: Data): Data {
+  const held = Number(holds ?? 0) - Number(others['notJudged'] ?? 0);
+  return held > 0 ? { holds: held, ...others } : others;
 }
 
 /** Releases up to 0.2.0 did not count by scenario. The verdicts give only the number of runs. */

@@ -18,7 +18,7 @@ interface Stored {
   readonly invariants: readonly { readonly protocol: string; readonly name: string }[];
 }
 
-/** The old names that the schema no longer offers. `test/upgrade` shows that they are read. */
+/** The old names that the schema no longer offers. `old-names.long.test.ts` shows that they are read. */
 const UPGRADED =
   /atatime|judgebelief|lookevery|lostanswerrate|failingnames|faultsbite|astold|promises|figures/i;
 

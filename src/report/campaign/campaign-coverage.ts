@@ -153,12 +153,12 @@ export function runsBuiltIn({ document, protocols }: Subject): boolean {
 }
 
 /** Returns true if the property was skipped or exempt in every run. */
-export function isNeverChecked({ notJudged, holds, ...others }: VerdictCounts): boolean {
-  return notJudged === holds && Object.keys(others).length === 0;
+export function isNeverChecked(counts: VerdictCounts): boolean {
+  return Object.keys(counts).every((key) => key === 'notJudged');
 }
 
-function countChecked({ holds = 0, notJudged = 0, violated = 0 }: VerdictCounts): number {
-  return holds - notJudged + violated;
+function countChecked({ holds = 0, violated = 0 }: VerdictCounts): number {
+  return holds + violated;
 }
 
 /**

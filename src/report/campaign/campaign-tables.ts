@@ -87,7 +87,7 @@ function formatPropertyCounts({ tally, subjects }: CampaignResult): string[] {
   if (hasUnchecked) head.push('not checked');
   const counts = listed.map(([, verdicts], index) => {
     const { holds = 0, violated = 0, inconclusive = 0, vacuous = 0, notJudged = 0 } = verdicts;
-    const cells = [names[index]!, holds - notJudged, violated, inconclusive, vacuous];
+    const cells = [names[index]!, holds, violated, inconclusive, vacuous];
     return hasUnchecked ? [...cells, notJudged] : cells;
   });
   const lines = ['', ...formatCounts(head, counts)];

@@ -116,8 +116,8 @@ function listBlockedChecks({ tally }: CampaignResult, { document }: Subject): Om
   return Object.keys(properties)
     .map(resolvePropertyName)
     .filter((name) => {
-      const { cutShort, holds, violated } = tally.verdicts[`${scenario}/${name}`] ?? {};
-      return cutShort !== undefined && holds === undefined && violated === undefined;
+      const { cutShort, holds, notJudged, violated } = tally.verdicts[`${scenario}/${name}`] ?? {};
+      return cutShort !== undefined && (holds ?? notJudged ?? violated) === undefined;
     })
     .map((name) => ({
       kind: 'check',

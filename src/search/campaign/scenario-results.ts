@@ -66,7 +66,7 @@ function decideProperty(
 }
 
 function decideByCounts(
-  { holds = 0, notJudged = 0, violated = 0, inconclusive = 0, cutShort = 0 }: VerdictCounts,
+  { holds = 0, violated = 0, inconclusive = 0, cutShort = 0 }: VerdictCounts,
   undecidedRuns: number,
 ): Omit<PropertyOutcome, 'name'> {
   // Without undecided runs, a violation is the only possible cause.
@@ -75,9 +75,9 @@ function decideByCounts(
   if (inconclusive > 0)
     return {
       outcome: 'skipped',
-      reason: `cut short in ${inconclusive} of the runs, and held in ${holds - notJudged}`,
+      reason: `cut short in ${inconclusive} of the runs, and held in ${holds}`,
     };
-  return holds - notJudged + violated > 0
+  return holds + violated > 0
     ? { outcome: 'passed' }
     : { outcome: 'skipped', reason: 'not checked in any run' };
 }

@@ -47,8 +47,8 @@ export function countRuns({ verdicts }: Tally, scenario: string): number {
   return rows
     .filter((row) => row === ordinary || isExperimentRow(row[0]))
     .map(
-      ([, { holds = 0, violated = 0, inconclusive = 0, vacuous = 0 }]) =>
-        holds + violated + inconclusive + vacuous,
+      ([, { holds = 0, notJudged = 0, violated = 0, inconclusive = 0, vacuous = 0 }]) =>
+        holds + notJudged + violated + inconclusive + vacuous,
     )
     .reduce((sum, count) => sum + count, 0);
 }

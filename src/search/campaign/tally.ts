@@ -59,8 +59,8 @@ interface OperationTally {
 }
 
 /**
- * Number of runs by verdict. `notJudged` counts the runs within `holds` in which the property was
- * not checked, and `cutShort` those within `inconclusive` that ended before it was decided.
+ * Number of runs by verdict. `notJudged` counts the runs in which the property was not
+ * checked, and `cutShort` those within `inconclusive` that ended before it was decided.
  */
 export type VerdictCounts = Partial<Record<PropertyVerdict | 'notJudged' | 'cutShort', number>>;
 
@@ -406,8 +406,8 @@ function addVerdicts(
 ): void {
   for (const { name, verdict, notJudged, cutShort } of properties) {
     const sum = (verdicts[`${scenario}/${name}`] ??= {});
-    sum[verdict] = (sum[verdict] ?? 0) + 1;
-    if (notJudged !== undefined) sum.notJudged = (sum.notJudged ?? 0) + 1;
+    const key = notJudged === undefined ? verdict : 'notJudged';
+    sum[key] = (sum[key] ?? 0) + 1;
     if (cutShort === true) sum.cutShort = (sum.cutShort ?? 0) + 1;
   }
 }

@@ -278,8 +278,8 @@ function listUnexercised({ tally, selection }: CampaignResult): [name: string, r
   // `listUnexercisedExperimentChecks` decides for a plan of experiments.
   const isPlanned = (name: string): boolean =>
     isExperimentRow(name) && tally.experiments?.[name.slice(0, name.indexOf('/'))] !== undefined;
-  for (const [name, { vacuous = 0, holds, violated }] of Object.entries(tally.verdicts))
-    if (vacuous > 0 && holds === undefined && violated === undefined && !isPlanned(name))
+  for (const [name, { vacuous = 0, holds, notJudged, violated }] of Object.entries(tally.verdicts))
+    if (vacuous > 0 && (holds ?? notJudged ?? violated) === undefined && !isPlanned(name))
       runs.set(name, vacuous);
   // A run with a violation has no control run, because the violation shows that the bug acts.
   for (const { scenario } of Object.values(tally.known ?? {}))

@@ -52,7 +52,7 @@ describe('a run', () => {
 
   it.each([
     ['holds', {}, [2, 0, 0], { holds: 2 }],
-    ['holds', { notJudged: 'off' }, [2, 0, 0], { holds: 2, notJudged: 2 }],
+    ['holds', { notJudged: 'off' }, [2, 0, 0], { notJudged: 2 }],
     ['vacuous', {}, [2, 2, 0], { vacuous: 2 }],
     ['inconclusive', {}, [0, 0, 2], { inconclusive: 2 }],
   ])('with the verdict %s %j', (verdict, more, [passed, vacuous, inconclusive], counts) => {

@@ -55,8 +55,8 @@ it.each([
     { known: FAILED.buckets, verdicts: FAILED.verdicts },
     'passed 10/0/0 skipped',
   ],
-  ['a skipped property', withVerdicts({ holds: 10, notJudged: 10 }), 'passed 10/0/0 skipped'],
-  ['one checked run', withVerdicts({ holds: 10, notJudged: 9 }), 'passed 10/0/0 passed'],
+  ['a skipped property', withVerdicts({ notJudged: 10 }), 'passed 10/0/0 skipped'],
+  ['one checked run', withVerdicts({ holds: 1, notJudged: 9 }), 'passed 10/0/0 passed'],
   [
     'a check that was cut short',
     withVerdicts({ holds: 9, inconclusive: 1, cutShort: 1 }),

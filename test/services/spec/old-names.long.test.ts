@@ -1,12 +1,12 @@
 import { stringify } from 'yaml';
 import { describe, expect, it } from 'vitest';
 
-import { check, parseHistory, PROTOCOLS, simulation } from '../../src/api/index.ts';
-import { gateway, http } from '../../src/api/services.ts';
-import { readSubject } from '../../src/search/documents/document.ts';
-import { compileServicesFile } from '../../src/services/define/service-file.ts';
-import { upgradeName, upgradeScenario } from '../../src/upgrade/index.ts';
-import { findProblems, scenarioText, unmark } from '../scenario/spec/marked-file.ts';
+import { check, parseHistory, PROTOCOLS, simulation } from '../../../src/api/index.ts';
+import { gateway, http } from '../../../src/api/services.ts';
+import { readSubject } from '../../../src/search/documents/document.ts';
+import { compileServicesFile } from '../../../src/services/define/service-file.ts';
+import { upgradeName, upgradeScenario } from '../../../src/upgrade/index.ts';
+import { findProblems, scenarioText, unmark } from '../../scenario/spec/marked-file.ts';
 
 const REDLOCK =
   'protocol: redlock\ntopology: { servers: 4, clients: 1 }\nworkload: { mix: { read: 1 } }';
