@@ -4,7 +4,7 @@ import { isMapping } from '../util/index.ts';
 import { upgradeName } from './old-names.ts';
 
 export type Data = Readonly<Record<string, unknown>>;
-export type Change = (value: unknown) => unknown;
+type Change = (value: unknown) => unknown;
 
 /** Changes the fields that are present. */
 export function changeFields(data: Data, changes: Readonly<Record<string, Change>>): Data {

@@ -9,7 +9,7 @@ const SIZE_FIELD = 8;
 
 /**
  * Node.js 26 reads or writes a whole file in one trip to the thread pool. Here each step is still
- * an event of its own, as in earlier releases, so that a process can be killed between two steps.
+ * an event of its own, so that a process can be killed between two steps.
  */
 export function createFileJobs(binding: Calls): Readonly<Record<string, unknown>> {
   const call = (name: string, args: readonly unknown[], done: Done): void => {
