@@ -15,7 +15,7 @@ export const RUN_JSON = z.object({
         .array(
           z.object({
             name: z.string(),
-            verdict: z.enum(['holds', 'violated', 'inconclusive', 'vacuous']),
+            verdict: z.enum(['holds', 'violated', 'inconclusive', 'vacuous', 'not judged']),
             declared: z.enum(['holds', 'violated']),
           }),
         )

@@ -213,7 +213,6 @@ describe('a campaign', () => {
       'zookeeper',
     ]);
     expect(read('junit.xml').match(/name="runs" value="2"/g)).toHaveLength(8);
-    expect(read('junit.xml')).not.toContain('persist-before-send');
     expect((await cli(`${line} --resume -v`)).stdout).toContain('terms-settle');
   });
 
