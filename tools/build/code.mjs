@@ -26,7 +26,7 @@ const CHUNKS = [
   // Modules that the options share with the simulator, so that a worker does not load the command line.
   [
     'shared',
-    /src[\\/](?!cli[\\/]).*[\\/](?:model-table|lattice[\\/]consistency|promise-jobs|has-services|seeds|state-kinds|loaded-modules|yaml-files|safe-file-name)\.ts$/,
+    /src[\\/](?!cli[\\/]).*[\\/](?:model-table|lattice[\\/]consistency|promise-jobs|has-services|seeds|state-kinds|loaded-modules|yaml-files|old-names|safe-file-name)\.ts$/,
   ],
   ['cli-options', /src[\\/]cli[\\/](?:program|inputs[\\/]read-each|io[\\/]signals)\.ts$/],
   // `check` needs these, but not the simulator.

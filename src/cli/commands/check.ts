@@ -32,7 +32,6 @@ import { print, printStderr } from '../io/output.ts';
 import { catchSignals, hasBeenInterrupted } from '../io/signals.ts';
 import { basename, dirname, join } from 'node:path';
 import { formatVerdict } from '../../report/index.ts';
-import { upgradeRunRecord } from '../../upgrade/index.ts';
 import { parseFields } from '../inputs/field-option.ts';
 
 export interface CheckCommandOptions {
@@ -355,10 +354,10 @@ function verdictToJson(verdict: AnyVerdict): Record<string, unknown> {
 function readClientNames(historyFile: string): readonly string[] | undefined {
   if (basename(historyFile) !== 'history.jsonl') return undefined;
   try {
-    const { clients } = upgradeRunRecord(
-      JSON.parse(readTextFile(join(dirname(historyFile), 'run.json'))),
-      () => false,
-    ) as { readonly clients: unknown };
+    // `clients` needs no upgrade, which would make every check load the simulator.
+    const { clients } = JSON.parse(readTextFile(join(dirname(historyFile), 'run.json'))) as {
+      readonly clients?: unknown;
+    };
     return Array.isArray(clients) && clients.every((name) => typeof name === 'string')
       ? clients
       : undefined;
