@@ -9,7 +9,7 @@ import type { Fact } from '../../checker/index.ts';
 
 /** The events that led to a violation, as plain data for the terminal, the report and the lesson. */
 export interface CausalPast {
-  /** The stored name of the violated property. */
+  /** The name of the violated property. */
   readonly property: string;
   /** In the order of the trace. The violation itself is not a step. */
   readonly steps: readonly PastStep[];

@@ -1,6 +1,6 @@
 /** A failure of a run with services, as plain data for the terminal, the HTML report and JSON. */
 export interface FailureStory {
-  /** The stored name of the violated property. */
+  /** The name of the violated property. */
   readonly property: string;
   /** The violation in one sentence. An error message keeps its line breaks. */
   readonly headline: string;
