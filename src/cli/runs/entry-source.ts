@@ -10,6 +10,7 @@ import {
   type Expectation,
   type Snapshot,
 } from '../../search/index.ts';
+import { upgradeScenario } from '../../upgrade/index.ts';
 import { OutputError, readTextFile, ScenarioError } from '../../util/index.ts';
 import {
   definesServices,
@@ -89,7 +90,7 @@ async function loadChangedServices(
   const keys = listSettingDifferences(
     [current, copy].map((path) =>
       getServicesFiles().relocateServices(
-        parse(readTextFile(path)) as Snapshot,
+        upgradeScenario(parse(readTextFile(path)) as Snapshot),
         dirname(path),
         '.',
       ),

@@ -54,6 +54,13 @@ export function detectFormat(
   file: string | undefined,
   reader: FieldReader,
 ): HistoryFormat {
+  if (head.subarray(0, 2).includes(0))
+    throw new HistoryError(
+      { file, line: 1, column: 1 },
+      'the file starts with a zero byte',
+      'text in UTF-8, or in UTF-16 with a byte-order mark',
+      'Check that this is the right file, and save it as UTF-8.',
+    );
   const text = head.toString('utf8');
   if (/^INFO\s+jepsen\.util\s+-/m.test(text)) return 'porcupine';
   const start = text.replace(BEFORE, '');
@@ -61,8 +68,9 @@ export function detectFormat(
   const json = text.replace(BEFORE_JSON, '');
   if (JSON_START.test(json)) return detectJsonFormat(json, reader);
   if (/^\{\s*:/.test(start)) return isKeyValueLog(start) ? 'kv' : 'edn';
-  if (/^[[({#]/.test(start)) return 'edn';
+  if (/^[[({]/.test(start)) return 'edn';
   if (startsWithCsvHeader(text, reader)) return 'porcupine-json';
+  if (start.startsWith('#')) return 'edn';
   if (LOG_LINE.test(start) || TEXT_LINE.test(start)) return 'jepsen-text';
   throw new HistoryError(
     { file, line: 1, column: 1 },

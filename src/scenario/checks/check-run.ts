@@ -292,8 +292,9 @@ function checkRequirements(world: World, history: History, truncated: boolean): 
   const { required, subject, servers, workload } = world.scenario;
   const isMeasured = Object.keys(required.figures).length > 0;
   const metrics = isMeasured ? measureRun(world, history) : [];
+  const unmet = world.required.listUnmet(metrics);
   const [first, ...rest] = [
-    ...world.required.listUnmet(metrics),
+    ...unmet,
     ...listUnmeasured(
       required,
       metrics,
@@ -305,7 +306,9 @@ function checkRequirements(world: World, history: History, truncated: boolean): 
   if (world.scenario.isEdited === true && world.scenario.declared[EXPECTATIONS_MET] === undefined)
     return skip(`the edited run differs from the original: ${factText(first).replace(/\.$/, '')}`);
 
-  return { verdict: 'violated', ...renderViolation({ kind: EXPECTATIONS_MET, ...first }, rest) };
+  // With a kind of its own, shrinking cannot turn an exceeded bound into a metric that is missing.
+  const kind = unmet.length === 0 ? 'not measured' : EXPECTATIONS_MET;
+  return { verdict: 'violated', ...renderViolation({ kind, ...first }, rest) };
 }
 
 /** Returns the reason why an invariant was skipped in this run, or null if it was checked. */

@@ -107,3 +107,18 @@ properties: { token-monotone: violated }
     expect(document.faults!.map(({ kind }) => kind)).toEqual(['disk-loss']);
   });
 });
+
+it('an exceeded bound does not shrink to a metric that was not measured', () => {
+  const subject = readSubject(
+    `
+protocol: raft
+topology: { servers: 3, clients: 2 }
+duration: 1s
+network: { latency: 20ms }
+require: { metrics: { read-latency-p99: { atMost: 10ms } } }
+`,
+    'slow.yaml',
+  );
+  const { failure } = shrink({ subject, seed: '2', explain: false });
+  expect(failure.sentence).toContain('at most');
+});

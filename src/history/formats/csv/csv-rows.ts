@@ -9,6 +9,7 @@ import { normalizeFieldName } from '../../fields/field-roles.ts';
 import { HistoryError } from '../../history-error.ts';
 import { JsonParser } from '../json/json-parser.ts';
 import { checkLength } from '../../limits.ts';
+import { findRounding, Spellings, TimePoints } from './ambiguous-numbers.ts';
 import { COLUMNS, isTimedOperation, type Fields } from '../timed-operation.ts';
 
 /** The result of scanning one CSV row. */
@@ -33,6 +34,9 @@ const RESULT_COLUMNS: readonly string[] = [...COLUMNS.value, ...COLUMNS.result];
  * These fields are set to undefined when empty, so that an error about them can name the column.
  */
 const REQUIRED: readonly string[] = [...COLUMNS.name, ...COLUMNS.begin, ...COLUMNS.end];
+const VALUE_COLUMNS: readonly string[] = [...COLUMNS.argument, ...RESULT_COLUMNS];
+const TIME_COLUMNS: readonly string[] = [...COLUMNS.begin, ...COLUMNS.end];
+const NAME_COLUMNS: readonly string[] = [...COLUMNS.key, ...COLUMNS.client];
 const KNOWN: readonly string[] = Object.values(COLUMNS).flat();
 const LINE_BREAK = /\r*\n|\r/;
 
@@ -80,6 +84,8 @@ export class CsvRows {
   #line = 1;
   #shortRows = 0;
   #firstShortRow = '';
+  readonly #spellings: Spellings[] = [];
+  readonly #timePoints = new TimePoints();
 
   constructor(
     file: string | undefined,
@@ -138,6 +144,8 @@ export class CsvRows {
    */
   end(): void {
     this.push('\n');
+    const ambiguity = this.#header?.separator === ',' ? undefined : this.#timePoints.finish();
+    if (ambiguity !== undefined) throw new HistoryError({ file: this.#file }, ...ambiguity);
     if (this.#header === undefined || this.#text === '') return;
     const scan = scanRow(this.#text, 0, this.#header.separator);
     this.#fail(
@@ -184,11 +192,30 @@ export class CsvRows {
     const fields: Record<string, unknown> = {};
     names.forEach((name, index) => {
       const cell = cells[index] ?? '';
-      if (cell !== '') fields[name] = this.#parseCell(cell);
+      if (cell !== '') fields[name] = this.#readCell(cell, index, roles[index]!);
       else if (RESULT_COLUMNS.includes(roles[index]!)) fields[name] = null;
       else if (REQUIRED.includes(roles[index]!) || roles[index] !== name) fields[name] = undefined;
     });
     this.#each(fields, { line: this.#line, column: 1 });
+  }
+
+  #readCell(cell: string, column: number, role: string): unknown {
+    const value = this.#parseCell(cell);
+    const isTime = TIME_COLUMNS.includes(role);
+    if (isTime) this.#timePoints.add(cell);
+    if (typeof value !== 'number' || !/[.e]/i.test(cell)) return value;
+    // Programs give an exponent a sign or a point, so 12e45 is a hash.
+    if (/^\d+e\d+$/i.test(cell)) return cell;
+    const ambiguity =
+      (KNOWN.includes(role) ? findRounding(cell) : undefined) ??
+      (VALUE_COLUMNS.includes(role)
+        ? (this.#spellings[column] ??= new Spellings()).add(cell, value)
+        : undefined);
+    if (ambiguity !== undefined) {
+      const [problem, expected, fix] = ambiguity;
+      this.#fail(`the column ${this.#formatColumn(column)} ${problem}`, expected, fix);
+    }
+    return NAME_COLUMNS.includes(role) && String(value) !== cell ? cell : value;
   }
 
   /**

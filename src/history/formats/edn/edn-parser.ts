@@ -337,7 +337,8 @@ export class EdnParser {
       } else if (c === '#' && this.#text[this.#offset + 1] === '_') {
         this.#advance(2);
         this.#form();
-      } else if (c === ' ' || c === '\n' || c === ',' || c === '\t' || c === '\r') this.#advance(1);
+      } else if (c === ' ' || c === '\n' || c === ',' || c === '\t' || c === '\r' || c === '\ufeff')
+        this.#advance(1);
       else return;
     }
   }

@@ -124,7 +124,7 @@ export class JsonElements {
       // The rest of the wrapper is scanned too, so that a second history after it is noticed.
       if (this.#wrapped) [this.#start, this.#depth] = [this.#offset, 1];
     } else if (SKIPPED_LINE_STARTS.includes(c)) this.#skippingLine = true;
-    else if (' \t\r,'.includes(c)) return;
+    else if (' \t\r,\ufeff'.includes(c)) return;
     else if (this.#list === 'closed')
       this.#fail(
         c,

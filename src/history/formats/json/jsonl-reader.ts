@@ -90,7 +90,8 @@ export class JsonlReader {
 
   #parse(text: string, line: number): void {
     if (text.trim() === '' || NO_EVENT.test(text)) return;
-    const parser = new JsonParser(text, this.#options.file, line);
+    // Files that were joined keep their byte-order marks.
+    const parser = new JsonParser(text.replace(/^\ufeff/, ''), this.#options.file, line);
     const value = parser.parse();
     const position = { line, column: text.search(/\S/) + 1 };
     if (typeof value !== 'object' || value === null || Array.isArray(value))
