@@ -9,5 +9,5 @@ export { MUTANTS_FORMAT, upgradeMutantsLine } from './mutants-state.ts';
 export { upgradeCasFail, upgradeName } from './old-names.ts';
 export { upgradeOrigin } from './origin.ts';
 export { RUN_FORMAT, upgradeRunRecord, upgradeSchedule } from './run-folder.ts';
-export { upgradeScenario, upgradeStoredScenario, type OwnNames } from './scenario.ts';
+export { upgradeScenario, type OwnNames } from './scenario.ts';
 export { FormatError } from './version.ts';

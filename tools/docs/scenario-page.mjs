@@ -67,11 +67,7 @@ function listKeys(schema) {
   return keys.filter(([key], index) => keys.findIndex(([other]) => other === key) === index);
 }
 
-export function renderScenarioPage(
-  root,
-  { then: services, else: scenario },
-  { SYNONYMS },
-) {
+export function renderScenarioPage(root, { then: services, else: scenario }, { SYNONYMS }) {
   const examples = collectExamples(join(root, 'scenarios'));
   const { experiment, faults, network } = scenario.properties;
   const [race, interruption] = experiment.oneOf;

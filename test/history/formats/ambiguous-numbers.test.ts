@@ -19,6 +19,7 @@ it.each([
   [staleRead('1e-999', '2e-999'), 'has both'],
   [staleRead('1.23457E+15', '1.23457E+15'), 'a spreadsheet has rounded'],
   [timed('1.79915E+12', '1.79915E+12', '1.79915E+12', '1.79915E+12'), 'a spreadsheet has rounded'],
+  [staleRead('2', '2.000').replaceAll(',', ';'), 'may separate thousands'],
   [timed('100', '200', '1.100', '1.200'), 'may separate thousands'],
 ])('refuses %j', (text, message) => {
   expect(() => verdictOf(text)).toThrow(message);

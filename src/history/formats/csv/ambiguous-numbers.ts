@@ -35,8 +35,8 @@ export class Spellings {
   }
 }
 
-/** Finds times such as 900 and 1.100, whose order depends on whether the point separates thousands. */
-export class TimePoints {
+/** Finds numbers such as 900 and 1.100, whose order depends on whether the point separates thousands. */
+export class Points {
   #grouped: string | undefined;
   #hasPlain = false;
   #isDecimal = false;
@@ -51,9 +51,9 @@ export class TimePoints {
   finish(): Ambiguity | undefined {
     if (this.#isDecimal || !this.#hasPlain || this.#grouped === undefined) return undefined;
     return [
-      `the point in the time ${this.#grouped} may separate thousands`,
-      'times without a thousands separator',
-      'Export the times without one. If it is a decimal point, give every time the same decimals.',
+      `the point in ${this.#grouped} may separate thousands`,
+      'numbers without a thousands separator',
+      'Export the file without one. If it is a decimal point, give every number the same decimals.',
     ];
   }
 }

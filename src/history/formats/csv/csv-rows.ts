@@ -9,7 +9,7 @@ import { normalizeFieldName } from '../../fields/field-roles.ts';
 import { HistoryError } from '../../history-error.ts';
 import { JsonParser } from '../json/json-parser.ts';
 import { checkLength } from '../../limits.ts';
-import { findRounding, Spellings, TimePoints } from './ambiguous-numbers.ts';
+import { findRounding, Points, Spellings } from './ambiguous-numbers.ts';
 import { COLUMNS, isTimedOperation, type Fields } from '../timed-operation.ts';
 
 /** The result of scanning one CSV row. */
@@ -85,7 +85,8 @@ export class CsvRows {
   #shortRows = 0;
   #firstShortRow = '';
   readonly #spellings: Spellings[] = [];
-  readonly #timePoints = new TimePoints();
+  readonly #timePoints = new Points();
+  readonly #valuePoints = new Points();
 
   constructor(
     file: string | undefined,
@@ -144,7 +145,7 @@ export class CsvRows {
    */
   end(): void {
     this.push('\n');
-    const ambiguity = this.#header?.separator === ',' ? undefined : this.#timePoints.finish();
+    const ambiguity = this.#timePoints.finish() ?? this.#valuePoints.finish();
     if (ambiguity !== undefined) throw new HistoryError({ file: this.#file }, ...ambiguity);
     if (this.#header === undefined || this.#text === '') return;
     const scan = scanRow(this.#text, 0, this.#header.separator);
@@ -201,9 +202,12 @@ export class CsvRows {
 
   #readCell(cell: string, column: number, role: string): unknown {
     const value = this.#parseCell(cell);
-    const isTime = TIME_COLUMNS.includes(role);
-    if (isTime) this.#timePoints.add(cell);
-    if (typeof value !== 'number' || !/[.e]/i.test(cell)) return value;
+    if (typeof value !== 'number') return value;
+    if (this.#header!.separator !== ',') {
+      if (TIME_COLUMNS.includes(role)) this.#timePoints.add(cell);
+      else if (VALUE_COLUMNS.includes(role)) this.#valuePoints.add(cell);
+    }
+    if (!/[.e]/i.test(cell)) return value;
     // Programs give an exponent a sign or a point, so 12e45 is a hash.
     if (/^\d+e\d+$/i.test(cell)) return cell;
     const ambiguity =

@@ -1,5 +1,6 @@
 import { readFileSync, realpathSync, statSync } from 'node:fs';
 import { basename, join, sep } from 'node:path';
+import { TextDecoder } from 'node:util';
 
 import { decodeLeniently, listAncestors } from '../../../../util/index.ts';
 
@@ -37,7 +38,12 @@ export const DISK: SourceFiles = {
       throw error;
     }
   },
-  read: (path) => decodeLeniently(readFileSync(path)),
+  read(path) {
+    const bytes = readFileSync(path);
+    // Unlike Node.js, TypeScript accepts UTF-16.
+    const isForTypeScript = isTypeScript(path) || /tsconfig[^\\/]*\.json$/.test(path);
+    return isForTypeScript ? decodeLeniently(bytes) : new TextDecoder().decode(bytes);
+  },
   realPath: (path) => realpathSync(path),
 };
 
