@@ -1,5 +1,4 @@
 import { readFileSync } from 'node:fs';
-import { parse } from 'yaml';
 import { describe, expect, it } from 'vitest';
 
 import {
@@ -10,7 +9,7 @@ import {
   type Column,
 } from '../../src/bench/stores/store-matrix.ts';
 import { hasReplicas, STORE_ROWS } from '../../src/bench/stores/store-rows.ts';
-import type { ScenarioDocument } from '../../src/search/documents/document.ts';
+import { readSubject } from '../../src/search/documents/document.ts';
 import { listSeeds } from '../support/seeds.ts';
 
 const SEEDS = listSeeds({ gate: 1, soak: 12 }).map(String);
@@ -55,7 +54,7 @@ describe('the store consistency matrix', () => {
         `docs/protocols/replication.md has no row "${id}": npm run docs replication`,
       ).toBeDefined();
       for (const [index, name] of SITUATIONS.entries()) {
-        const base = parse(read(`scenarios/replication/${name}.yaml`)) as ScenarioDocument;
+        const base = readSubject(read(`scenarios/replication/${name}.yaml`), name).document;
         const broken = checkStore(base, row, SEEDS);
         const surprises = COLUMNS.filter(
           (column) => typeof broken[column] === 'string' && documented![column][index] === '✓',

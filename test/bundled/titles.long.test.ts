@@ -48,7 +48,7 @@ describe.each(BUNDLED)('%s', (name) => {
   });
 
   it('expects something specific, unless its faults are random', () => {
-    const isRandom = rest.nemesis !== undefined || typeof rest.faults === 'string';
+    const isRandom = rest.faults !== undefined && !Array.isArray(rest.faults);
     const { metrics = {}, ...others } = rest.require ?? {};
     const expectations = [
       ...Object.values<object>(metrics).flatMap(Object.keys),

@@ -30,7 +30,7 @@ const listVerdicts = (properties) =>
     properties
       // These are the assertions of a test's body, which has none here.
       .filter(({ name }) => name !== 'expectations')
-      .map(({ name, verdict }) => [name, verdict]),
+      .map(({ name, verdict, notJudged }) => [name, notJudged ? 'not judged' : verdict]),
   );
 
 async function runCommand(...args: string[]): Promise<Answer & { json }> {
@@ -48,7 +48,7 @@ export async function fuzz(...args: string[]): Promise<Answer> {
   const { outcome, json } = await runCommand('fuzz', ...args, ...options);
   const rows = Object.entries(json.tally?.verdicts ?? {}).map(([key, counts]) => ({
     name: key.slice(key.indexOf('/') + 1),
-    verdict: Object.keys(counts!)[0],
+    verdict: counts.notJudged ? 'not judged' : Object.keys(counts!)[0],
   }));
   return { outcome, verdicts: listVerdicts(rows) };
 }

@@ -1,5 +1,4 @@
 import { readFileSync } from 'node:fs';
-import { parse } from 'yaml';
 import { describe, expect, it } from 'vitest';
 
 import type { BugDefinition } from '../../src/protocols/kit/protocol.ts';
@@ -8,7 +7,7 @@ import { PROTOCOLS } from '../../src/scenario/model/registry.ts';
 import { runScenario } from '../../src/scenario/runner/run.ts';
 import { findBySeed } from '../support/find-seed.ts';
 import { listSeeds } from '../support/seeds.ts';
-import { withSetup, type Document } from './bug-setup.ts';
+import { parseScenario, withSetup, type Document } from './bug-setup.ts';
 
 /** The number of seeds within which a bug of each rarity must be caught. */
 const SEEDS = { easy: 100, medium: 400, hard: 1_000 };
@@ -24,7 +23,7 @@ export function describeMutants(
   pinned: Readonly<Record<string, number>> = {},
 ): void {
   const file = new URL(`../../scenarios/${family}/${name}.yaml`, import.meta.url);
-  const base = parse(readFileSync(file, 'utf8')) as Document;
+  const base = parseScenario(readFileSync(file, 'utf8'));
 
   describe(`the planted bugs of ${family}`, () => {
     it.each(bugs.map((bug) => [bug.id, bug] as const))(

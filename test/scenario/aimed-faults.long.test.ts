@@ -31,7 +31,7 @@ const ticker = defineProtocol({
 
 const compileTicker = (faults) =>
   compileScenario(
-    `{ name: t, title: t, protocol: ticker, topology: { servers: 2 }, duration: 3s, liveness: none, faults: ${faults} }`,
+    `{ name: t, title: t, protocol: ticker, topology: { servers: 2 }, duration: 3s, liveness: none, script: [], faults: ${faults} }`,
     't.yaml',
     { ticker },
   );

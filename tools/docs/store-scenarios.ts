@@ -1,8 +1,11 @@
 import { mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { parse } from 'yaml';
 
-import { compileDocument, type ScenarioDocument } from '../../src/search/documents/document.ts';
+import {
+  compileDocument,
+  readSubject,
+  type ScenarioDocument,
+} from '../../src/search/documents/document.ts';
 import { omit } from '../../src/util/objects.ts';
 import { writeScenario } from '../../src/search/documents/write-scenario.ts';
 import { listViolationsByPriority } from '../../src/search/campaign/signature.ts';
@@ -31,7 +34,7 @@ export function writeStoreScenarios(root: string, only: RegExp): void {
     const written = new Set<string>();
     for (const situation of SITUATIONS) {
       const file = join(root, 'scenarios', 'replication', `${situation}.yaml`);
-      const base = parse(readFileSync(file, 'utf8')) as ScenarioDocument;
+      const base = readSubject(readFileSync(file, 'utf8'), file).document;
       for (const [column, seed] of listWeakestViolations(checkStore(base, row, SEEDS))) {
         const name = `${row.id}-${column.replaceAll(' ', '-')}`;
         if (written.has(column)) continue;

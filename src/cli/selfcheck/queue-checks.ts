@@ -64,6 +64,7 @@ function sojournsUs(capacity: string, seed: string): readonly number[] {
     'topology: { servers: 1 }',
     'duration: 30s',
     'liveness: none',
+    'script: []',
     `capacity: ${capacity}`,
   ].join('\n');
   const { world } = runScenario(compileScenario(file, 'asking.yaml', { asking }), { seed });

@@ -69,7 +69,7 @@ function formatScenario(result: CampaignResult, scenario: ScenarioResult): strin
       .filter((bucket) => bucket.property === property.name)
       .map(
         (bucket) =>
-          `${formatSignature(bucket)}: ${bucket.count} runs\n${[bucket.sentence, formatPlace(bucket.place ?? {})].join('\n').trim()}\nshortest: seed ${bucket.seed}, trace ${bucket.hash}\nReproduce   ${formatBucketCommand(result, bucket, sharedPath)}`,
+          `${formatSignature(bucket)}: ${bucket.count} runs\n${[bucket.sentence, formatPlace(bucket.place)].join('\n').trim()}\nshortest: seed ${bucket.seed}, trace ${bucket.hash}\nReproduce   ${formatBucketCommand(result, bucket, sharedPath)}`,
       )
       .join('\n\n'),
   }));

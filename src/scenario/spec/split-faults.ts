@@ -53,7 +53,7 @@ function assignIds(faults: readonly ScheduledFault[]): FaultEntry[] {
   return faults.map(({ id, ...fault }, index) => ({
     id: id ?? takeFaultId(taken, index),
     ...fault,
-  })) as FaultEntry[];
+  }));
 }
 
 /** Returns the first free id from `f<index + 1>` on, and adds it to `taken`. */

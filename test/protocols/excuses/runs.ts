@@ -1,12 +1,11 @@
 import { readdirSync, readFileSync } from 'node:fs';
-import { parse } from 'yaml';
 
 import type { PlantedBug } from '../../../src/protocols/kit/protocol.ts';
 import { compileScenario } from '../../../src/scenario/compile/compile.ts';
 import { PROTOCOLS } from '../../../src/scenario/model/registry.ts';
 import type { RunResult } from '../../../src/scenario/run/run-result.ts';
 import { runScenario } from '../../../src/scenario/runner/run.ts';
-import { withSetup, type Document } from '../bug-setup.ts';
+import { parseScenario, withSetup, type Document } from '../bug-setup.ts';
 import type { Row } from './table.ts';
 
 /** From this seed on, the cause comes three seconds later, so that it cannot disturb a bug's own faults. */
@@ -18,7 +17,7 @@ const SCENARIOS = new URL('../../../scenarios/', import.meta.url);
 const readText = (path: string): string => readFileSync(new URL(path, SCENARIOS), 'utf8');
 
 export const readBase = ({ base, load }: Row): Document => ({
-  ...parse(readText(`${base}.yaml`)),
+  ...parseScenario(readText(`${base}.yaml`)),
   ...load,
 });
 
@@ -59,7 +58,7 @@ function findBundled({ base }: Row, id: string): Document | undefined {
     .toSorted()
     .map((file) => readText(`${family}/${file}`))
     .find((one) => one.includes(`\nbug: ${id}\n`));
-  return text && parse(text);
+  return text && parseScenario(text);
 }
 
 function run(row: Row, document: Document, seed: number, delayMs: number): RunResult {

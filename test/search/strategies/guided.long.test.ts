@@ -9,7 +9,7 @@ import { GuidedSearch } from '../../../src/search/strategies/guided.ts';
 import { runScenario } from '../../../src/scenario/runner/run.ts';
 
 const small = readSubject(
-  'name: ringed\ntitle: ringed\nprotocol: raft\ntopology: { servers: 3, clients: 1 }\nduration: 1s\nnemesis: default\n',
+  'name: ringed\ntitle: ringed\nprotocol: raft\ntopology: { servers: 3, clients: 1 }\nduration: 1s\nscript: []\nfaults: default\n',
   'ringed.yaml',
 );
 const large = withDocument(small, {

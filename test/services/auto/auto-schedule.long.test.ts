@@ -60,9 +60,9 @@ describe('the faults that auto draws', () => {
     const faults = (await drawSeeds(WITH_REDIS)).flat();
     expect([...listKinds(faults)].sort()).toEqual([
       'close-connection',
+      'dns-failure',
       'drop-connection',
       'drop-idle-connections',
-      'dns-failure',
       'half-open-connection',
       'isolate',
       'jitter',

@@ -91,14 +91,6 @@ describe('a stated liveness bound', () => {
 });
 
 describe('a run in which nothing happens does not pass', () => {
-  test.each([
-    ['', 'inconclusive'],
-    ['script: []', 'passed'],
-  ])('clients without a workload: %s', (script, outcome) => {
-    const kill = 'faults: [{ at: 50ms, kind: kill, target: n1 }]';
-    expect(evaluate(runToy([kill, script])).outcome).toBe(outcome);
-  });
-
   test('services that exit at once', async () => {
     const result = await runServices({
       services: { n: createService('reads-input.mjs') },

@@ -5,7 +5,6 @@ import { dirname, join } from 'node:path';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 
 import { CachedPackageRuns } from '../../../src/services/campaign/cached-package-runs.ts';
-import { defineProtocol } from '../../../src/protocols/kit/define-protocol.ts';
 import { compileScenario } from '../../../src/scenario/compile/compile.ts';
 import { simulation } from '../../../src/services/define/define-simulation.ts';
 import type { RunResult } from '../../../src/scenario/run/run-result.ts';
@@ -121,7 +120,7 @@ async function scenarioWith(entry: string): Promise<Scenario> {
   await waitForServices();
   const { name } = own.protocol;
   return compileScenario(JSON.stringify(own.scenario), `${name}.yaml`, {
-    [name]: defineProtocol(own.protocol),
+    [name]: own.protocol,
   });
 }
 

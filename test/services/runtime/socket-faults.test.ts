@@ -1,6 +1,5 @@
 import { expect, test } from 'vitest';
 
-import { defineProtocol } from '../../../src/protocols/kit/define-protocol.ts';
 import { compileScenario } from '../../../src/scenario/compile/compile.ts';
 import { simulation } from '../../../src/services/define/define-simulation.ts';
 import { runScenario } from '../../../src/scenario/runner/run.ts';
@@ -37,7 +36,7 @@ async function runWithFault(fault: object) {
     faults: [{ id: 'it', at: '200ms', for: '300ms', ...fault }],
   };
   const scenario = compileScenario(JSON.stringify(document), 'sockets.yaml', {
-    sockets: defineProtocol(own.protocol),
+    sockets: own.protocol,
   });
   const { faults, failures } = await onNextMacrotask(() => runScenario(scenario, { seed: '1' }));
   expect(failures).toEqual([]);

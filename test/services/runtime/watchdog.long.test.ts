@@ -9,7 +9,6 @@ import { DEFAULT_PLAN } from '../../../src/search/campaign/seed-runner.ts';
 import { TaskPerformer, type SeedsPart } from '../../../src/search/pool/tasks.ts';
 import { emptyTally, mergeTally } from '../../../src/search/campaign/tally.ts';
 import { readSubject } from '../../../src/search/documents/document.ts';
-import { defineProtocol } from '../../../src/protocols/kit/define-protocol.ts';
 import { compileScenario } from '../../../src/scenario/compile/compile.ts';
 import { simulation } from '../../../src/services/define/define-simulation.ts';
 import { runScenario } from '../../../src/scenario/runner/run.ts';
@@ -51,7 +50,7 @@ async function subjectOf(name: string, code: string) {
   writeFileSync(entry, code);
   const own = simulation({ name, services: { web: { entry } }, duration: '1s' });
   await waitForServices();
-  const protocols = { [name]: defineProtocol(own.protocol) };
+  const protocols = { [name]: own.protocol };
   return readSubject(stringify(own.scenario), name, protocols);
 }
 

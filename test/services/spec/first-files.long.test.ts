@@ -111,13 +111,6 @@ describe('defaults', () => {
     expect(listServers('nodes: 4')).toHaveLength(4);
     expect(listServers('nodes: 3\nconfig: { weakEnsemble: true }')).toHaveLength(3);
   });
-
-  it('leave the clients of a fully written file idle, with a warning', () => {
-    const text =
-      'name: a\ntitle: a\nprotocol: raft\ntopology: { servers: 3, clients: 1 }\nduration: 1s';
-    expect(compile(text).workload).toBeNull();
-    expect(listWarnings(text)).toEqual([expect.stringContaining('workload: default')]);
-  });
 });
 
 describe('a synonym', () => {

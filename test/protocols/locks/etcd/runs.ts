@@ -1,17 +1,17 @@
 import { readFileSync } from 'node:fs';
-import { parse } from 'yaml';
 
 import { compileScenario } from '../../../../src/scenario/compile/compile.ts';
 import { PROTOCOLS } from '../../../../src/scenario/model/registry.ts';
 import type { RunResult } from '../../../../src/scenario/run/run-result.ts';
 import { runScenario } from '../../../../src/scenario/runner/run.ts';
+import { parseScenario } from '../../bug-setup.ts';
 
 export type Document = Readonly<Record<string, unknown>>;
 
 /** Parses a bundled scenario so that a test can modify it. */
 export function loadScenario(name: string): Document {
   const file = new URL(`../../../../scenarios/etcd/${name}.yaml`, import.meta.url);
-  return parse(readFileSync(file, 'utf8')) as Document;
+  return parseScenario(readFileSync(file, 'utf8'));
 }
 
 export function runDocument(document: Document, seed: string): RunResult {
