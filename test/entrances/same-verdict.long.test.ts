@@ -82,9 +82,15 @@ describe.each(['NODES', 'PROTOCOLS', 'ADAPTERS', 'SERVICES'])('%s', (kind) => {
       if (isDecidedAfterBody && entrance === 'simTest()') delete answer.verdicts;
       reference ??= answer.verdicts;
       const isUnsaved = entrance.includes('corpus') && outcome !== 'failed';
+      // These need a liveness phase, except in a test, which checks them when its body ends.
+      const afterBody = ['no-hung-requests', 'service-recovers']
+        .filter((one) => entrance.includes('simTest') && reference?.[one] === 'not judged')
+        .map((one) => [one, 'holds']);
       expect.soft(answer, entrance).toEqual({
         outcome: isUnsaved ? 'no failure' : outcome,
-        ...(answer.verdicts && { verdicts: { ...reference, ...open } }),
+        ...(answer.verdicts && {
+          verdicts: { ...reference, ...Object.fromEntries(afterBody), ...open },
+        }),
       });
     }
   });

@@ -7,7 +7,7 @@ import type { NodeBuilder } from '../../../src/scenario/model/node-source.ts';
 import { runScenario } from '../../../src/scenario/runner/run.ts';
 import { createSimTest } from '../../../src/services/testing/sim-test.ts';
 import { runServices } from '../define/run-services.ts';
-import { property, runToy } from '../../scenario/run-toy.ts';
+import { property } from '../../scenario/run-toy.ts';
 import { createService, sendAll, withRoutes, type Client } from '../define/service-runs.ts';
 import { toy } from '../../scenario/toy-protocol.ts';
 

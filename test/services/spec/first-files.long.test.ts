@@ -12,12 +12,7 @@ import { runScenario } from '../../../src/scenario/runner/run.ts';
 import type { Scenario } from '../../../src/scenario/model/scenario.ts';
 import { createScenarioJsonSchema } from '../../../src/services/spec/json-schema.ts';
 import { compileDocument, readSubject } from '../../../src/search/documents/document.ts';
-import {
-  findProblems,
-  listWarnings,
-  scenarioText,
-  unmark,
-} from '../../scenario/spec/marked-file.ts';
+import { findProblems, scenarioText, unmark } from '../../scenario/spec/marked-file.ts';
 
 const FOLDER = join(import.meta.dirname, 'first-files');
 const read = (file: string): string => readFileSync(join(FOLDER, file), 'utf8');
