@@ -15,7 +15,6 @@ import {
 } from '../../../src/services/define/define-simulation.ts';
 import { runScenario } from '../../../src/scenario/runner/run.ts';
 import type { NodeEnv } from '../../../src/sim/engine/env.ts';
-import { defineProtocol } from '../../../src/protocols/kit/define-protocol.ts';
 import { matchMessage } from '../../message.ts';
 
 /** An invariant over the nodes that have restarted. Returns true or a violation message. */
@@ -49,7 +48,7 @@ function runWithRestarts(rule: Rule) {
   };
   const { scenario, protocol } = simulation(definition);
   const compiled = compileScenario(JSON.stringify(scenario), 'restarts.yaml', {
-    restarts: defineProtocol(protocol),
+    restarts: protocol,
   });
   const probe = new RunProbe();
   const result = runScenario(compiled, { seed: '1', trace: 'full', prepare: probe.attach });
