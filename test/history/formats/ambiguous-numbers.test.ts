@@ -31,6 +31,7 @@ it.each([
   [staleRead('1.50', '2.50'), 'violated'],
   [table(['1|write|k|1|1|2', '2|read|k|1.0|3|4']), 'holds'],
   [table(['1|write|1.1|a|1|2', '1|write|1.10|b|3|4', '2|read|1.1|a|5|6']), 'holds'],
+  [timed('5E-01', '2E+00', '1.2E+03', '1.3E+03'), 'violated'],
   [timed('0', '0.125', '1.100', '1.200'), 'violated'],
   [timed('1.100', '1.200', '2.100', '2.200'), 'violated'],
   [`#TYPE System.Management.Automation.PSCustomObject\n${staleRead('a', 'b')}`, 'violated'],

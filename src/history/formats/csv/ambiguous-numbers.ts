@@ -5,7 +5,7 @@
 export type Ambiguity = readonly [problem: string, expected: string, fix: string];
 
 /** Excel saves a number of more than 11 digits like this, unless its cell has another format. */
-const ROUNDED = /^-?\d(?:\.\d{1,5})?E\+\d\d$/;
+const ROUNDED = /^-?\d(?:\.\d{1,5})?E\+(?:1[1-9]|[2-9]\d)$/;
 const GROUPED = /^[1-9]\d{0,2}\.\d{3}$/;
 const WHOLE = /^-?\d+(?:\.0+)?$/;
 
