@@ -17,6 +17,8 @@ export interface Grant {
   readonly client: NodeId;
   /** The fencing token, or null if the lock issues none. */
   readonly token: number | null;
+  /** Whether the service has kept the client's previous grant, so that its token is still valid. */
+  readonly resumes?: boolean;
   /** Whether other shared grants may be held at the same time. Defaults to false. */
   readonly shared?: boolean;
   /**
@@ -143,7 +145,8 @@ export class LockChecker {
       for (const other of state.believers)
         if (excludes(other, grant)) this.#reportTwoBelievers(other, tracked);
     if (token !== null) {
-      if (isValid && token <= state.lastToken) this.#reportToken(grant, token, state);
+      const isResumed = grant.resumes === true && token === state.lastToken;
+      if (isValid && token <= state.lastToken && !isResumed) this.#reportToken(grant, token, state);
       state.lastToken = Math.max(state.lastToken, token);
       state.grantsByToken.set(token, tracked);
     }

@@ -37,6 +37,8 @@ export class EtcdMonitor {
   readonly #isGuarded: boolean;
   readonly #fencesRetries: boolean;
   #applied = 0;
+  /** The create revision of the key that each lock was last granted to. */
+  readonly #lastGranted = new Map<string, number>();
   /** The time at which each key was last deleted or its lease expired. */
   readonly #goneUs = new Map<string, number>();
   /** The client that owns each lease. */
@@ -179,7 +181,10 @@ export class EtcdMonitor {
         ),
       );
     }
-    this.checker.granted(grant, isValid);
+    // Unless it retries a failed release, the Mutex takes up its own key again.
+    const resumes = !this.#fencesRetries && this.#lastGranted.get(grant.key) === revision;
+    if (isValid) this.#lastGranted.set(grant.key, revision);
+    this.checker.granted({ ...grant, resumes }, isValid);
   }
 
   /** Returns the keys that a change may delete or mark as lapsed. */

@@ -45,12 +45,14 @@ const loseRelease = (duration: string, client: string): Document => ({
 });
 const SHORT_WAIT = { acquireTimeout: '500ms' };
 
-it.each([
-  ['no-abandoned-key', loadScenario('etcd-abandoned-key'), SHORT_WAIT],
-  ['token-monotone', loseRelease('8s', 'c1'), { fence: 'revision' }],
-])("clientv3's Mutex violates %s after a failed request", (property, document, config) => {
-  expect(listViolated(document, config)).toContain(property);
-  expect(listViolated(document, { ...config, fencedRetries: true })).toEqual([]);
+it("clientv3's Mutex abandons its key after a failed request", () => {
+  const document = loadScenario('etcd-abandoned-key');
+  expect(listViolated(document, SHORT_WAIT)).toContain('no-abandoned-key');
+  expect(listViolated(document, { ...SHORT_WAIT, fencedRetries: true })).toEqual([]);
+});
+
+it('a client that takes up its own key again may keep its token', () => {
+  expect(listViolated(loseRelease('8s', 'c1'), { fence: 'revision' })).toEqual([]);
 });
 
 it.each([
