@@ -59,7 +59,7 @@ class WriteCheck {
     if (!done.responses[0]!.isSuccess)
       throw new NotCovered('the request is refused when it is sent again');
     const isRetried = yield* this.#isRepeatable(done);
-    const { outcome, call, description } = trials.runInterrupted(done, isRetried);
+    const { outcome, call, description } = yield* trials.runInterrupted(done, isRetried);
     const references: References = [done, omitted];
     const judge = (): Difference | null => findDifference(comparison, outcome, references);
     const isFailure = (): boolean => judge()?.severity === 'failure';

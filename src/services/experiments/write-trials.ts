@@ -2,8 +2,10 @@
 
 import type { Call, Fault } from '../../sim/index.ts';
 import { SQLITE_COMMIT, type Interruption } from '../../scenario/model/experiment.ts';
+import { formatDuration } from '../../scenario/spec/units.ts';
 import { kill, resetConnection, selectNode } from '../planned-runs/fault-table.ts';
 import { findRoot } from '../planned-runs/call-roles.ts';
+import { mayWrite } from './call-relations.ts';
 import type { Finding } from './finding.ts';
 import { TOO_MANY_REQUESTS } from './limit.ts';
 import { ANY } from './noise.ts';
@@ -43,6 +45,8 @@ const DOWNTIME_US = 500_000;
 const RESTART_AFTER_US = 10_000_000;
 /** A paused request is observed for at most this long, which is less than most timeouts. */
 const PAUSE_US = 1_500_000;
+/** Longer than the retries of most client libraries, and shorter than the wait for a response. */
+const OUTAGE_US = 25_000_000;
 const KILL_POLL_US = 10_000;
 const SLOW_MOCK_US = 300_000;
 const RETRY_PAUSES_US = [3_000_000, 10_000_000, 30_000_000];
@@ -63,6 +67,8 @@ export class WriteTrials {
   readonly #interruption: Interruption;
   readonly #request: Addressed;
   readonly #reads: readonly Read[];
+  /** Whether the caller of a lost call cannot reconnect for a while. */
+  #hasOutage = false;
 
   constructor(runner: TrialRunner, interruption: Interruption) {
     const sample = runner.findSample(interruption.request);
@@ -198,11 +204,39 @@ export class WriteTrials {
     return (yield* tryTrials(this.#share(['refused'], script))) ?? [];
   }
 
-  runInterrupted(
+  /**
+   * A client library that sends a lost call again hides the fault from the handler. Returns true if
+   * it does, and the request also succeeds when the library has to give up.
+   */
+  *#succeedsDespiteOutage(done: Outcome): Steps<boolean> {
+    const { fault, at } = this.#interruption;
+    if (fault !== 'lose-request' || at.call === SQLITE_COMMIT) return false;
+    const call = this.#runner.findCall(done, at);
+    const [request] = done.requests;
+    const isAwaited = (call.received?.event ?? Infinity) <= (request?.answered?.event ?? 0);
+    if (!isAwaited || !mayWrite(call) || findRoot(call) !== request) return false;
+    const countDelivered = (calls: readonly Call[]): number =>
+      calls.filter(
+        ({ to, pattern, delivered }) => to === call.to && pattern === call.pattern && delivered,
+      ).length;
+    const script = (trial: Trial): 'failed' | 'sent again' | 'left out' => {
+      if (!trial.send(this.#request).isSuccess) return 'failed';
+      const isSent = countDelivered(trial.listCalls(done.startUs)) >= countDelivered(done.calls);
+      return isSent ? 'sent again' : 'left out';
+    };
+    const attempt = (hasOutage: boolean): Steps<string | null> =>
+      tryTrials(
+        this.#share(['lost', at, hasOutage], script, this.#createFaults(done, fault, hasOutage)),
+      );
+    return (yield* attempt(false)) === 'sent again' && (yield* attempt(true)) === 'left out';
+  }
+
+  *runInterrupted(
     done: Outcome,
     isRetried: boolean,
-  ): Pick<Finding, 'outcome' | 'description' | 'call'> {
+  ): Steps<Pick<Finding, 'outcome' | 'description' | 'call'>> {
     const runner = this.#runner;
+    this.#hasOutage = yield* this.#succeedsDespiteOutage(done);
     const { fault: kind, at } = this.#interruption;
     const describe = (what: string): string =>
       isRetried
@@ -222,7 +256,9 @@ export class WriteTrials {
     const what = {
       kill: `killed ${from} after ${to} executed`,
       'kill-before': `killed ${from} before ${to} received`,
-      'lose-request': `reset the connection before ${to} received`,
+      'lose-request': this.#hasOutage
+        ? `cut ${from} off for ${formatDuration(OUTAGE_US)} before ${to} received`
+        : `reset the connection before ${to} received`,
       'lose-response': `reset the connection after ${to} executed`,
     }[kind];
     return { outcome, call, description: describe(`${what} ${runner.quote(call)}`) };
@@ -262,7 +298,11 @@ export class WriteTrials {
     return yield* this.#runner.share(whole, this.sample.atUs, script, faults);
   }
 
-  #createFaults(done: Outcome, kind = this.#interruption.fault): Fault[] {
+  #createFaults(
+    done: Outcome,
+    kind = this.#interruption.fault,
+    hasOutage = this.#hasOutage,
+  ): Fault[] {
     const { at } = this.#interruption;
     if (at.call === SQLITE_COMMIT) return [];
     const call = this.#runner.findCall(done, at);
@@ -274,11 +314,16 @@ export class WriteTrials {
     );
     const start = { when, delayUs: 0 };
     const reset = { id: 'reset', start, end: null, action: resetConnection().action };
-    const { action } = kill(this.#runner.getName(call.from), DOWNTIME_US);
+    const caller = this.#runner.getName(call.from);
+    const { action } = kill(caller, DOWNTIME_US);
     const crash = { id: 'kill', start, end: { forUs: DOWNTIME_US }, action };
     if (kind === 'kill') return [crash];
     // Without the reset, the kernel would still deliver what the killed process has written.
-    return kind === 'kill-before' ? [reset, crash] : [reset];
+    if (kind === 'kill-before') return [reset, crash];
+    // A lookup fails at once, so the library uses up its retries. A lost packet would only delay it.
+    const lookups = { kind: 'dns-failure', target: selectNode(caller) } as const;
+    const outage = { id: 'outage', start, end: { forUs: OUTAGE_US }, action: lookups };
+    return hasOutage ? [reset, outage] : [reset];
   }
 
   /** No fault can aim at a SQLite commit, so this kills the process itself. */

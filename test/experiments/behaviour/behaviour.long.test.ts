@@ -14,6 +14,8 @@ test.for<[string, string[], string[]]>([
   ['marked-but-charged', ['requests-atomic'], EXPERIMENTS],
   ['unused-key', [], EXPERIMENTS],
   ['undone', [], EXPERIMENTS],
+  ['ignores-outage', ['requests-atomic'], EXPERIMENTS],
+  ['reports-outage', [], EXPERIMENTS],
   ['get-that-writes', ['requests-linearizable'], EXPERIMENTS],
   ['post-that-reads', ['requests-linearizable'], EXPERIMENTS],
   ['graphql', ['requests-linearizable'], EXPERIMENTS],

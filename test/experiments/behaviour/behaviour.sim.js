@@ -28,6 +28,15 @@ const count = (...requests) => ({
   checks: { 'requests-linearizable': true },
 });
 
+const resend = (ON_ERROR) => ({
+  ...count(['post', '/cart'], ['get', '/cart']),
+  services: {
+    cache: redis(),
+    api: { entry: locate('resending'), dependsOn: ['cache'], env: { ON_ERROR } },
+  },
+  checks: { 'requests-atomic': true },
+});
+
 const callGrpc = (RESPONSES) => ({
   services: {
     api: { entry: locate('grpc'), env: { RESPONSES } },
@@ -48,6 +57,8 @@ export default Object.entries({
     client: send(['post', '/orders', { idempotencyKey: 'a' }], ['get', '/orders']),
   },
   undone: order('POST', 'undo'),
+  'ignores-outage': resend('ignore'),
+  'reports-outage': resend('report'),
   'never-at-rest': {
     ...order('GET', 'nothing'),
     services: {
