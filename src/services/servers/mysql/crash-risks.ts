@@ -26,7 +26,7 @@ const RELAXED_SETTINGS = [
   ),
 }));
 
-/** What the crash of one incarnation would put at risk. A restart undoes `SET GLOBAL`. */
+/** The data that a crash of one incarnation could lose. A restart undoes `SET GLOBAL`. */
 export class CrashRisks {
   readonly #relaxed = new Set<(typeof RELAXED_SETTINGS)[number]>();
   /** A power loss is the only end that the program is not told of. */
