@@ -23,7 +23,7 @@ import { toModelVerdict, toVerdict } from './consistency/lattice/convert-verdict
 import { describeMissingInput, markUncheckedInput } from './consistency/lattice/missing-input.ts';
 import type { ModelVerdict } from './consistency/lattice/model-verdict.ts';
 import { Readings } from './readings/readings.ts';
-import { readForOwnModel } from './recognition/own-model.ts';
+import { readForModel } from './recognition/own-model.ts';
 import { warnOfUnusedInput } from './recognition/unused-input.ts';
 import { validateOptionNames, warnOfUnusedOptions } from './validate-options.ts';
 import type { Verdict } from './verdict/verdict.ts';
@@ -43,7 +43,7 @@ export function check(
 ): Verdict {
   validateOptionNames('check', options, OPTION_NAMES);
   const recorded = markChecked(expectHistory(history, 'check', options));
-  const readings = new Readings(readForOwnModel(recorded, options), options);
+  const readings = new Readings(readForModel(recorded, options), options);
   const verdict = checkReading(readings.chosen, options);
   const settled = readings.settle(verdict, (other) => checkReading(other, options));
   if ('verdict' in settled) return settled;

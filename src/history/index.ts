@@ -8,7 +8,7 @@ export {
   type FieldMapping,
   type HistoryMappings,
 } from './fields/field-roles.ts';
-export { isError, parseOutcome, parseSuccess } from './fields/status.ts';
+export { isError, parseOutcome, parseSuccess, saysNotFound } from './fields/status.ts';
 export { isTextCell, toCell } from './fields/unused-cells.ts';
 export { inferTimesFromCompletions } from './formats/completions-only.ts';
 export { orderByTimestamps, reorderColumns } from './formats/positions-by-time.ts';

@@ -24,11 +24,10 @@ export function listAssumptions(reading: NormalizedHistory, history: History): s
 /** Adds a gap if a suspicious read of nil is ignored, unless the options ask for that. */
 export function markIgnoredNilRead(
   history: History,
-  { nilRead, independent, model }: Pick<CheckOptions, 'nilRead' | 'independent' | 'model'>,
+  { nilRead, independent }: Pick<CheckOptions, 'nilRead' | 'independent'>,
 ): History {
   const { columns, dialect } = history;
-  if (nilRead !== undefined || dialect.nilRead !== 'unknown' || typeof model === 'object')
-    return history;
+  if (nilRead !== undefined || dialect.nilRead !== 'unknown') return history;
   if (!columns.functions.some((f) => [...WRITES, ...COUNTS].includes(f.toLowerCase())))
     return history;
   const ignored = findIgnoredNilRead(readValues(history, independent).history);

@@ -13,14 +13,15 @@ import {
 } from '../../history/index.ts';
 import type { CheckOptions } from '../check-options.ts';
 import { isOwnModel, Specification } from '../models/specification.ts';
+import { readMissedDeletes } from './not-found.ts';
 import { isQuery, probeModel, type OperationTraits } from './probe-model.ts';
 
 type Options = Pick<CheckOptions, 'model' | 'initial' | 'nilRead'>;
 
-/** Returns the history as a user's model reads it. Other models get it unchanged. */
-export function readForOwnModel(recorded: History, options: Options): History {
+/** Returns the history as its model reads it, which may be a user's own. */
+export function readForModel(recorded: History, options: Options): History {
   const model = typeof options.model === 'object' ? Specification.of(options.model) : undefined;
-  if (!isOwnModel(model)) return recorded;
+  if (!isOwnModel(model)) return readMissedDeletes(recorded);
   const history = recorded.withDialect({
     ...('initial' in options && { initial: options.initial }),
     nilRead: options.nilRead ?? 'value',

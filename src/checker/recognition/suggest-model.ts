@@ -1,6 +1,7 @@
 import type { History } from '../../history/index.ts';
 import { CheckError } from '../check-error.ts';
 import type { Model } from '../models/model.ts';
+import { findModel } from '../models/catalogue.ts';
 import { chooseModel } from './choose-model.ts';
 
 /**
@@ -31,6 +32,8 @@ export function withModelSuggestion<T>(history: History, requested: string, runC
     if (!(error instanceof CheckError)) throw error;
     const choice = chooseModel(history);
     if (choice === undefined || choice.model === requested) throw error;
+    const supported = findModel(choice.model)?.functions;
+    if (history.columns.functions.some((f) => supported?.includes(f) === false)) throw error;
     const { file, line, column, problem, expected } = error;
     throw new CheckError(
       { file, line, column },

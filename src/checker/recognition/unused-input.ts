@@ -79,10 +79,10 @@ function describeUnusedArguments({ columns, values }: History, model: string): s
 }
 
 /** Adds a gap if a client releases a lock under another name than it acquired it. */
-export function markUncheckedHolder(history: History, isOwn: boolean): History {
+export function markUncheckedHolder(history: History): History {
   const { columns, values, dialect } = history;
   const isAcquire = columns.functions.map((f) => ACQUIRES.includes(f.toLowerCase()));
-  if (isOwn || columns.fields === undefined || !isAcquire.includes(true)) return history;
+  if (columns.fields === undefined || !isAcquire.includes(true)) return history;
   const holders = new Map<string, string>();
   for (let index = 0; index < history.length; index++) {
     const name = values.decode(columns.input[index]!);

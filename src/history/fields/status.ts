@@ -1,3 +1,4 @@
+import { canonicalJson } from '../canonical-json.ts';
 import type { Status } from '../history.ts';
 import { returnsValue } from '../interpret/divide-value.ts';
 
@@ -46,6 +47,16 @@ export function parseSuccess(cell: unknown): Status | undefined {
   if (/^[1ty]$/i.test(letter)) return 'ok';
   return /^[0fn]$/i.test(letter) ? 'fail' : parseStatusWord(cell);
 }
+
+/** Starts the error of an operation that failed with 404 with that status, which `fail` lacks. */
+export function addNotFound(error: unknown, status: unknown, f: string): unknown {
+  if (parseHttpStatus(status) !== 'not-found' || returnsValue(f)) return error;
+  if (!isError(error)) return '404';
+  const text = typeof error === 'string' ? error : canonicalJson(error);
+  return saysNotFound(text) ? text : `404 ${text}`;
+}
+
+export const saysNotFound = (error: string): boolean => /^404\b/.test(error);
 
 export function isError(cell: unknown): boolean {
   if (typeof cell === 'string') return !NO_ERROR.test(cell.trim());

@@ -102,6 +102,37 @@ describe.each(Object.entries(ENTRANCES))('through %s', (_, run) => {
     expect(run(nested, { fields: { req: 'ignore' } })).toBe('holds');
   });
 
+  it('a delete with 404 has seen that its key is missing', () => {
+    const steps = (first: string, last: number | null): Step[] => [
+      [1, 'put', 1, { key: 'x', code: 201 }],
+      [1, 'delete', undefined, { key: first, code: 204 }],
+      [2, 'delete', undefined, { key: 'x', code: 404 }],
+      [2, 'read', last, { key: 'x', code: last === null ? 404 : 200 }],
+    ];
+    const read = { fields: { code: 'status' } } as const;
+    expect(run(steps('x', null), read)).toBe('holds');
+    expect(run(steps('y', 1), read)).toBe('violated');
+    expect(run(steps('x', null))).not.toBe('violated');
+    expect(run(steps('y', 1))).not.toBe('holds');
+  });
+
+  it('a field in which writes repeat what their client saw may be a condition', () => {
+    const steps = (first: number, second: number): Step[] => [
+      [1, 'write', 'a', { stamp: 7 }],
+      [1, 'read', 'a', { stamp: 7 }],
+      [2, 'read', 'a', { stamp: 7 }],
+      [1, 'write', 'b', { stamp: 8, since: first }],
+      [2, 'write', 'c', { stamp: 9, since: second }],
+      [2, 'read', 'c', { stamp: 9 }],
+    ];
+    const ignore = (...names: string[]): ReadOptions => ({
+      fields: Object.fromEntries(names.map((name) => [name, 'ignore'])),
+    });
+    expect(run(steps(7, 7))).toBe('inconclusive');
+    expect(run(steps(7, 7), ignore('since', 'stamp'))).toBe('holds');
+    expect(run(steps(31, 45))).toBe('holds');
+  });
+
   it('two unused fields may form the key', () => {
     const at = (shop: string, sku: string): Fields => ({ shop, sku });
     expect(

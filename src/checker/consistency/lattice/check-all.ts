@@ -27,7 +27,7 @@ import { prepareModel } from '../../models/prepare-model.ts';
 import { Specification } from '../../models/specification.ts';
 import { isRegisterModel } from '../../models/register.ts';
 import { chooseModel } from '../../recognition/choose-model.ts';
-import { readForOwnModel } from '../../recognition/own-model.ts';
+import { readForModel } from '../../recognition/own-model.ts';
 import { readValues } from '../../recognition/read-values.ts';
 import { listAssumptions } from '../../recognition/ignored-nil-reads.ts';
 import { warnOfUnusedInput } from '../../recognition/unused-input.ts';
@@ -149,7 +149,7 @@ export function checkAll(
 ): LatticeReport {
   const history = markChecked(expectHistory(input, 'checkAll', options));
   validateOptionNames('checkAll', options, OPTION_NAMES);
-  const readings = new Readings(readForOwnModel(history, options), options);
+  const readings = new Readings(readForModel(history, options), options);
   const { onVerdict, ...query } = options;
   const reports = new Map<History, LatticeReport>();
   const settle = (verdict: ModelVerdict): ModelVerdict => {

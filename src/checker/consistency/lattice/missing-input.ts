@@ -1,6 +1,7 @@
 import type { History } from '../../../history/index.ts';
 import type { CheckOptions } from '../../check-options.ts';
 import { markIgnoredNilRead } from '../../recognition/ignored-nil-reads.ts';
+import { markUncheckedCondition } from '../../recognition/unchecked-conditions.ts';
 import { markUncheckedHolder } from '../../recognition/unused-input.ts';
 import { isConsistency, LEVEL_TABLE } from './consistency.ts';
 
@@ -9,10 +10,8 @@ export function markUncheckedInput(
   history: History,
   options: Pick<CheckOptions, 'nilRead' | 'independent' | 'model'>,
 ): History {
-  return markUncheckedHolder(
-    markIgnoredNilRead(history, options),
-    typeof options.model === 'object',
-  );
+  if (typeof options.model === 'object') return history;
+  return markUncheckedCondition(markUncheckedHolder(markIgnoredNilRead(history, options)));
 }
 
 /**

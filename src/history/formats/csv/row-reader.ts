@@ -2,6 +2,7 @@ import { canonicalJson } from '../../canonical-json.ts';
 import type { FieldReader } from '../../fields/field-reader.ts';
 import { formatFieldOption, type Spell } from '../../fields/field-roles.ts';
 import {
+  addNotFound,
   isError,
   parseHttpStatus,
   parseStatusWord,
@@ -146,7 +147,7 @@ export class RowReader {
       value: isNotFound && expectsResult ? undefined : value,
       cells: { value: value ?? findValueCell(fields), isNotFound },
       status,
-      error: isError(error) ? error : undefined,
+      error: addNotFound(isError(error) ? error : undefined, fields[column ?? ''], plain),
     };
     if (status !== 'fail' && plain === 'add')
       this.#noteBlank('"value" for its add', input, position);
