@@ -1,6 +1,6 @@
 // The scenario spec, its compiler, one run and its checks.
 
-export { toCheckResult } from './checks/check-result.ts';
+export { createProperty, toCheckResult } from './checks/check-result.ts';
 export { checkNodes, evaluate } from './runner/evaluate.ts';
 export { ASSERTION_SITE, describeLines, locateAssertion } from './checks/failed-assertion.ts';
 export { UNTESTED_HISTORY } from './checks/history-checks.ts';
@@ -68,7 +68,7 @@ export {
   hasWrongBelief,
   type DataSafety,
 } from './runner/data-safety.ts';
-export { createStoreRun } from './run/run-metrics.ts';
+export { createStoreRun, withProperties } from './run/run-metrics.ts';
 export { listServerMetrics } from './metrics/server-metrics.ts';
 export { STORE_METRICS, type StoreMetricName } from './metrics/store-metric-table.ts';
 export {
@@ -188,7 +188,6 @@ export {
   hasAnyFault,
   resolveDefaultProfile,
   takeFaultId,
-  toCheckSettings,
 } from './spec/split-faults.ts';
 export {
   formatDuration,

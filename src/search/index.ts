@@ -15,19 +15,12 @@ export type {
   PlanSelection,
 } from './campaign/changed-runs.ts';
 export { compareCampaigns, type CampaignComparison } from './campaign/compare.ts';
-export {
-  listCoverageGaps,
-  listRoutes,
-  measureCoverage,
-  mergeCoverage,
-  type CoverageTally,
-} from './campaign/coverage-tally.ts';
+export { listRoutes } from './campaign/coverage-tally.ts';
 export type { Omission } from './documents/omission.ts';
 export type { PropertyOutcome, ScenarioResult } from './campaign/scenario-results.ts';
 export { countRuns } from './campaign/scenario-tally.ts';
 export { listGoals } from './campaign/goal-tally.ts';
 export { listExemptions } from './campaign/exemption-tally.ts';
-export { formatDivergence } from './campaign/divergence.ts';
 export { listHandlers, type HandlerRuns, type HandlerTally } from './campaign/handler-tally.ts';
 export { isAccepted, isKnown, selectKnown, type KnownFailure } from './campaign/known-failure.ts';
 export { listUnseenFailures, type UnseenFailure } from './campaign/unseen-failures.ts';
@@ -43,7 +36,7 @@ export type { FaultOutages } from './campaign/outage-tally.ts';
 export { getPercentile, type MetricTally } from './campaign/metric-tally.ts';
 export { listPlanCoverage, type PlanCoverage } from './campaign/plan-tally.ts';
 export { listExperimentCoverage, type ExperimentCoverage } from './campaign/experiment-tally.ts';
-export { measureExperimentPlan, nameRun } from './strategies/auto.ts';
+export { hasExperimentPlan } from './strategies/experiments.ts';
 export { getStrategy, resolveStrategy } from './strategies/catalogue.ts';
 export { STRATEGIES, type StrategyName } from './strategies/strategy.ts';
 export {
@@ -66,7 +59,6 @@ export {
 } from './campaign/seeds.ts';
 export { hasViolation, listViolations, type Failure } from './campaign/signature.ts';
 export { selectCampaignDefaults } from './campaign/default-faults.ts';
-export { hasFaultMetWork } from './campaign/scenario-tally.ts';
 export { getStartupOptions } from './campaign/startup-failure.ts';
 export {
   getIdentity,
@@ -76,8 +68,13 @@ export {
   listBuckets,
   type Bucket,
 } from './campaign/bucket.ts';
-export { type Tally, type VerdictCounts, listNewFailures } from './campaign/tally.ts';
-export { explainEmptyPlan } from './campaign/unexercised-experiments.ts';
+export {
+  addReport,
+  emptyTally,
+  type Tally,
+  type VerdictCounts,
+  listNewFailures,
+} from './campaign/tally.ts';
 export {
   countMarks,
   evaluateCampaign,
@@ -190,10 +187,6 @@ export {
 export { formatIdentity, formatPlace } from './campaign/identity.ts';
 export { withProtocolFile, findProtocolFile } from './documents/protocol-path.ts';
 export { WorkerKilledError, type WorkerLike } from './pool/isolated-worker.ts';
-export {
-  addMissedFaults,
-  describeMissedFaults,
-  type MissedFaultTally,
-} from './campaign/missed-fault-tally.ts';
+export { describeMissedFaults } from './campaign/missed-fault-tally.ts';
 export { listEntryFiles, listIncompleteEntries, type CorpusFile } from './corpus/files.ts';
 export { getTallies } from './campaign/campaign-subject.ts';

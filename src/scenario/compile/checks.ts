@@ -35,8 +35,9 @@ export function compileChecks(
   const { experiment, acceptedDifferences, skippedRoutes, faults = [], nemesis } = file;
   const checks = listEnabledChecks(file);
   const requiredChecks = listRequiredChecks(file, faults.length > 0 || nemesis !== undefined);
-  // An experiment repeats the requests of a client.
-  const experimentChecks = clients.length === 0 ? [] : listExperimentChecks(file);
+  // An experiment repeats the requests of a client to a service.
+  const experimentChecks =
+    planner === undefined || clients.length === 0 ? [] : listExperimentChecks(file);
   if (planner !== undefined) checkExperiments(file, clients, problems);
   else {
     if (file.checks !== undefined && checks.length + listExperimentChecks(file).length > 0)

@@ -82,16 +82,6 @@ export function hasAnyFault({ faults = [], nemesis }: StoredFaults): boolean {
   return faults.length > 0 || nemesis !== undefined;
 }
 
-/** Returns the keys of a simulation of services that decide which checks are on. */
-export function toCheckSettings({
-  checks,
-  faults,
-  nemesis,
-}: Pick<WrittenSpec, 'checks' | 'faults' | 'nemesis'>): Pick<ScenarioFile, 'checks' | 'nemesis'> {
-  if (nemesis !== undefined) return { checks, nemesis };
-  return resolveDefaultProfile({ checks, nemesis: separate(faults).profile }, 'services');
-}
-
 const PROFILE_KEYS: Path = ['profile', 'weights', 'gap', 'for', 'aimed', 'from', 'until'];
 
 /**

@@ -1,13 +1,14 @@
-import type {
-  PropertyResult,
-  RunResult,
-  RunSubject,
-  Scenario,
-  World,
+import {
+  runInSteps,
+  type PropertyResult,
+  type RunResult,
+  type RunSubject,
+  type Scenario,
+  type World,
 } from '../../scenario/index.ts';
 import type { RunNote } from '../../sim/index.ts';
 import type { HandlerCounts } from './handler-tally.ts';
-import { PLAIN_RUNS, type SearchRuns } from './search-runs.ts';
+import type { Executor, SearchRuns } from './search-runs.ts';
 import { type Subject, getRunSubject } from '../documents/document.ts';
 import { CampaignError } from './seeds.ts';
 
@@ -40,15 +41,15 @@ export interface Tallies {
 /** `scenario` cannot declare these members, because their types belong to a campaign. */
 export interface CampaignSubject {
   readonly tallies?: Tallies;
-  createRuns?(): SearchRuns;
+  createRuns?(execute: Executor): SearchRuns;
 }
 
 export function getTallies(subject: RunSubject): Tallies {
   return (subject as CampaignSubject).tallies ?? {};
 }
 
-export function createRuns(subject: RunSubject): SearchRuns {
-  return (subject as CampaignSubject).createRuns?.() ?? PLAIN_RUNS;
+export function createRuns(subject: RunSubject, execute: Executor = runInSteps): SearchRuns {
+  return (subject as CampaignSubject).createRuns?.(execute) ?? { run: execute };
 }
 
 /** @throws CampaignError if a scenario has no code whose handlers could be recorded. */

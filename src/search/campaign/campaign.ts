@@ -143,6 +143,14 @@ export interface CampaignResult {
   readonly failsAtStartup?: boolean;
 }
 
+/** The part of a result that decides its verdict. */
+export interface CampaignOutcome extends Pick<
+  CampaignResult,
+  'subjects' | 'plan' | 'tally' | 'selection' | 'seedsAsked' | 'ended' | 'stateError' | 'omissions'
+> {
+  readonly header: Pick<CampaignHeader, 'seeds' | 'shard'>;
+}
+
 /**
  * Target duration of a task: long enough to hide its overhead, and short enough to keep the
  * campaign responsive.

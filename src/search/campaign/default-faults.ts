@@ -2,7 +2,7 @@
 
 import { hasAnyFault } from '../../scenario/index.ts';
 import { getRunSubject, type ScenarioDocument, type Subject } from '../documents/document.ts';
-import type { CampaignResult } from './campaign.ts';
+import type { CampaignOutcome } from './campaign.ts';
 import { countScenario } from './scenario-tally.ts';
 
 /** The settings that a campaign adds to a scenario. */
@@ -28,7 +28,7 @@ function isDescribed({ require, experiment, properties = {} }: ScenarioDocument)
 export function listUndisturbed({
   tally,
   subjects,
-}: CampaignResult): { scenario: string; reason: string }[] {
+}: CampaignOutcome): { scenario: string; reason: string }[] {
   // A violation ends a run early.
   if (tally.failed > 0) return [];
   return subjects.flatMap(({ document }) => {

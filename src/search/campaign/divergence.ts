@@ -1,29 +1,25 @@
-import {
-  formatDuration,
-  runInSteps,
-  type RunOptions,
-  type RunResult,
-  type Scenario,
-} from '../../scenario/index.ts';
+import { formatDuration, runInSteps, type RunResult, type Scenario } from '../../scenario/index.ts';
 import { firstDivergence, KIND_NAMES, type Divergence, type TraceRow } from '../../sim/index.ts';
+import type { Executor } from './search-runs.ts';
 
 /**
  * Repeats a run and returns null if the hashes match. Otherwise it runs twice more with a trace,
  * and describes the first event at which those runs differ. If they do not differ, the first run
  * must have left state behind.
- * @param repeat Performs the first repetition.
+ * @param repeat Performs the first repetition, and may take shortcuts.
  */
 export function* findDivergence(
   scenario: Scenario,
   first: RunResult,
   invariants: boolean,
-  repeat = (options: RunOptions): Generator<unknown, RunResult> => runInSteps(scenario, options),
+  execute: Executor = runInSteps,
+  repeat: Executor = execute,
 ): Generator<unknown, string | null> {
   const options = { seed: first.seed, invariants, judgeBug: false };
-  const second = yield* repeat({ ...options, trace: 'off' });
+  const second = yield* repeat(scenario, { ...options, trace: 'off' });
   if (second.hash === first.hash) return null;
   const trace = (): Generator<unknown, RunResult> =>
-    runInSteps(scenario, { ...options, trace: 'events' });
+    execute(scenario, { ...options, trace: 'events' });
   const [left, right] = [yield* trace(), yield* trace()];
   const divergence = firstDivergence(left.trace, right.trace);
   const names = [...scenario.servers, ...scenario.clients];
@@ -35,10 +31,7 @@ export function* findDivergence(
 }
 
 /** Describes the first event at which two runs differ, and what each run did there. */
-export function formatDivergence(
-  { event, left, right }: Divergence,
-  names: readonly string[],
-): string {
+function formatDivergence({ event, left, right }: Divergence, names: readonly string[]): string {
   return `first divergent event ${event}: ${formatTraceRow(left, names)}; the other run: ${formatTraceRow(right, names)}`;
 }
 

@@ -12,14 +12,14 @@ import { isSuite } from '../documents/suite.ts';
 import type { Omission } from '../documents/omission.ts';
 import { WORKER_KILLED } from '../pool/isolated-worker.ts';
 import type { StalledRun } from '../pool/tasks.ts';
-import type { CampaignResult } from './campaign.ts';
+import type { CampaignOutcome } from './campaign.ts';
 import { listExperimentCoverage } from './experiment-tally.ts';
 import { listPlanCoverage } from './plan-tally.ts';
 import { countScenario } from './scenario-tally.ts';
 import { listSmallRunCoverage } from './small-run-tally.ts';
 
 /** Lists the omissions that the campaign recorded, and those that follow from its tally. */
-export function listOmissions(result: CampaignResult): Omission[] {
+export function listOmissions(result: CampaignOutcome): Omission[] {
   const { omissions = [], subjects, tally } = result;
   if (tally.runs === 0) return [...omissions];
   return [
@@ -38,7 +38,7 @@ export function listOmissions(result: CampaignResult): Omission[] {
   ];
 }
 
-const END_CAUSES: Readonly<Record<Exclude<CampaignResult['ended'], 'complete'>, string>> = {
+const END_CAUSES: Readonly<Record<Exclude<CampaignOutcome['ended'], 'complete'>, string>> = {
   time: 'the time limit was reached',
   interrupted: 'the campaign was interrupted',
   'state-file': 'the state file could not be written',
@@ -52,7 +52,7 @@ const END_CAUSES: Readonly<Record<Exclude<CampaignResult['ended'], 'complete'>, 
  */
 export function listOmittedSeeds(
   name: string,
-  ended: CampaignResult['ended'],
+  ended: CampaignOutcome['ended'],
   left: number,
 ): Omission[] {
   const isBounded = left !== Infinity;
@@ -87,7 +87,7 @@ export function omitStalledRun(
 }
 
 function omitScenario(
-  { header, selection }: CampaignResult,
+  { header, selection }: CampaignOutcome,
   { document: { name } }: Subject,
 ): Omission {
   const reason = `${name} did not run: none of its planned runs was selected`;
@@ -101,7 +101,7 @@ function omitScenario(
 }
 
 /** Lists the checks that are on, but belong to a kind of run that the campaign did not have. */
-function listOmittedChecks({ tally }: CampaignResult, { document }: Subject): Omission[] {
+function listOmittedChecks({ tally }: CampaignOutcome, { document }: Subject): Omission[] {
   const { name: scenario } = document;
   if (Object.keys(tally.verdicts).length === 0) return [];
   return [...listEnabledChecks(document), ...listExperimentChecks(document)]
@@ -117,7 +117,7 @@ function listOmittedChecks({ tally }: CampaignResult, { document }: Subject): Om
 }
 
 /** Lists the declared properties that no run decided, although none failed. */
-function listBlockedChecks({ tally }: CampaignResult, { document }: Subject): Omission[] {
+function listBlockedChecks({ tally }: CampaignOutcome, { document }: Subject): Omission[] {
   if (tally.failed + tally.inconclusive > 0) return [];
   const { name: scenario, properties = {} } = document;
   return Object.keys(properties)
@@ -153,7 +153,7 @@ function listOmittedFaults(subject: Subject): Omission[] {
   ];
 }
 
-function listUnfinishedPlans({ tally, selection }: CampaignResult): Omission[] {
+function listUnfinishedPlans({ tally, selection }: CampaignOutcome): Omission[] {
   return [
     ...listPlanCoverage(tally, selection).map((plan) => ({ ...plan, name: 'systematic runs' })),
     ...listExperimentCoverage(tally, selection).map((plan) => ({ ...plan, name: 'experiments' })),
@@ -168,7 +168,7 @@ function listUnfinishedPlans({ tally, selection }: CampaignResult): Omission[] {
     }));
 }
 
-function listUnfinishedSearches({ tally, plan }: CampaignResult): Omission[] {
+function listUnfinishedSearches({ tally, plan }: CampaignOutcome): Omission[] {
   if (getStrategy(plan.strategy).smallRuns !== 'enumerates') return [];
   return listSmallRunCoverage(tally)
     .filter(({ enumeratedDepth }) => enumeratedDepth < 2)

@@ -1,4 +1,4 @@
-import type { CampaignResult } from './campaign.ts';
+import type { CampaignOutcome } from './campaign.ts';
 import { countScenario, type ScenarioCounts } from './scenario-tally.ts';
 import { listBuckets, type Bucket } from './bucket.ts';
 import { listNewFailures, type Tally, type VerdictCounts } from './tally.ts';
@@ -25,7 +25,7 @@ interface CampaignFindings {
 }
 
 export function listScenarioResults(
-  { tally, subjects }: CampaignResult,
+  { tally, subjects }: CampaignOutcome,
   findings: CampaignFindings,
 ): ScenarioResult[] {
   const keys = [

@@ -6,6 +6,9 @@ import {
   type Scenario,
 } from '../../scenario/index.ts';
 
+/** Makes one run, without shortcuts. */
+export type Executor = (scenario: Scenario, options: RunOptions) => Generator<unknown, RunResult>;
+
 /** Makes the runs of one search. It may take shortcuts, except in a run that will be reported. */
 export interface SearchRuns {
   /** `matters` returns true for a result that will be reported. */

@@ -7,6 +7,7 @@ import {
   selectsSmallRun,
   type Experiment,
   type Plan,
+  type RunOptions,
   type RunOutcome,
   type RunResult,
   type Scenario,
@@ -104,7 +105,7 @@ export function generateDocument(subject: Subject, seed: string, plan: RunPlan):
 export class SeedRunner implements SubjectPlans {
   /** @internal */
   readonly subject: Subject;
-  readonly #plan: RunPlan;
+  readonly plan: RunPlan;
   readonly #strategy: Strategy;
   readonly #runs: SearchRuns;
   #scenario: Scenario | null = null;
@@ -113,9 +114,14 @@ export class SeedRunner implements SubjectPlans {
 
   constructor(subject: Subject, plan: RunPlan) {
     this.subject = subject;
-    this.#plan = plan;
+    this.plan = plan;
     this.#strategy = getStrategy(plan.strategy);
-    this.#runs = createRuns(getRunSubject(subject));
+    this.#runs = createRuns(getRunSubject(subject), this.execute.bind(this));
+  }
+
+  /** Makes one run. A subclass may make it in another way, such as through the body of a test. */
+  protected execute(scenario: Scenario, options: RunOptions): Generator<unknown, RunResult> {
+    return runInSteps(scenario, options);
   }
 
   /** Returns the name of the run for one of the campaign's seeds, or null if there is none. */
@@ -136,19 +142,19 @@ export class SeedRunner implements SubjectPlans {
     const scenario = this.getScenario(PLAN_SEED);
     // If every seed is repeated with fresh processes, the cache needs no check of its own.
     if (!this.#hasBaseline)
-      this.#runs.runBaseline?.(scenario, this.#plan.verifyPercent < 100, findsFiles);
+      this.#runs.runBaseline?.(scenario, this.plan.verifyPercent < 100, findsFiles);
     this.#hasBaseline = true;
     return scenario.subject.planner!.getPlan(scenario, PLAN_SEED);
   }
 
   /** The known failures of this scenario. @internal */
   get known(): readonly KnownFailure[] {
-    return selectKnown(this.#plan.known ?? [], this.subject.document);
+    return selectKnown(this.plan.known ?? [], this.subject.document);
   }
 
   /** The systematic search of a protocol or an adapter. @internal */
   get search(): SystematicSearch {
-    return (this.#search ??= new SystematicSearch(this.subject, this.#plan.swarm));
+    return (this.#search ??= new SystematicSearch(this.subject, this.plan.swarm));
   }
 
   /**
@@ -158,7 +164,7 @@ export class SeedRunner implements SubjectPlans {
    */
   *runTrial(trial: Trial): Generator<unknown, RunReport | null> {
     const { name: seed, base, faults } = trial;
-    const { invariants, figures = false } = this.#plan;
+    const { invariants, figures = false } = this.plan;
     const marks = new Set<string>();
     const options = trial.createRunOptions();
     const prepare = (world: World): void => {
@@ -218,14 +224,14 @@ export class SeedRunner implements SubjectPlans {
     const { errorHandlers } = getTallies(scenario.subject);
     const recordsHandlers =
       !isExperiment(scenario, seed) &&
-      (this.#plan.errorHandlers ?? errorHandlers?.isOnByDefault(scenario)) === true;
+      (this.plan.errorHandlers ?? errorHandlers?.isOnByDefault(scenario)) === true;
     const prepare = (world: World): void => {
       if (recordsHandlers) coverage.countHandlers = errorHandlers?.record(world);
       collectMarks(world, marks);
     };
     const isSampled = this.#isSampled(scenario, seed);
     const isVerified = (run: RunResult): boolean => isSampled || hasViolation(run);
-    const { invariants, figures = false } = this.#plan;
+    const { invariants, figures = false } = this.plan;
     const verdictsOnly = !figures && scenario.subject.isBuiltIn;
     const options = { seed, invariants, verdictsOnly, prepare };
     const result = yield* this.#runs.run(scenario, options, isVerified);
@@ -249,7 +255,8 @@ export class SeedRunner implements SubjectPlans {
             scenario,
             result,
             invariants,
-            (again) => this.#runs.repeat?.(scenario, again) ?? runInSteps(scenario, again),
+            this.execute.bind(this),
+            this.#runs.repeat?.bind(this.#runs),
           )
         : null,
       verified,
@@ -263,7 +270,7 @@ export class SeedRunner implements SubjectPlans {
   }
 
   #isSampled({ subject }: Scenario, seed: string): boolean {
-    const { verifyPercent, builtInVerifyPercent: percent } = this.#plan;
+    const { verifyPercent, builtInVerifyPercent: percent } = this.plan;
     if (percent === undefined || !subject.isBuiltIn) return shouldVerify(seed, verifyPercent);
     // Numbered seeds are sampled evenly from 1, because a hash can miss all of a short range.
     if (/^[1-9]\d{0,11}$/.test(seed)) return ((Number(seed) - 1) * percent) % 100 < percent;
@@ -274,7 +281,7 @@ export class SeedRunner implements SubjectPlans {
    * Returns the scenario for a seed. Unless it is generated, all seeds share one.
    */
   getScenario(seed: string): Scenario {
-    if (!hasScenarioPerSeed(this.#plan, this.subject.document, seed))
+    if (!hasScenarioPerSeed(this.plan, this.subject.document, seed))
       return (this.#scenario ??= compileDocument(this.subject));
     return compileDocument(withDocument(this.subject, this.getDocument(seed)));
   }
@@ -284,7 +291,7 @@ export class SeedRunner implements SubjectPlans {
     const { subject } = this;
     if (selectsSmallRun(seed, subject.document.seed) && hasSmallRuns(subject))
       return this.search.findTrial(seed).toDocument();
-    return applySwarm(subject, seed, this.#plan.swarm);
+    return applySwarm(subject, seed, this.plan.swarm);
   }
 }
 

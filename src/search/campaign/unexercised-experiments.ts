@@ -7,7 +7,7 @@ import {
   listRequiredExperimentChecks,
   REQUESTS_ATOMIC,
 } from '../../scenario/index.ts';
-import type { CampaignResult } from './campaign.ts';
+import type { CampaignOutcome } from './campaign.ts';
 import {
   countOrdinaryRuns,
   listExperimentCoverage,
@@ -15,8 +15,8 @@ import {
 } from './experiment-tally.ts';
 import { countScenario } from './scenario-tally.ts';
 
-type Campaign = Pick<CampaignResult, 'tally' | 'subjects'> &
-  Partial<Pick<CampaignResult, 'selection' | 'header' | 'plan'>>;
+type Campaign = Pick<CampaignOutcome, 'tally' | 'subjects'> &
+  Partial<Pick<CampaignOutcome, 'selection' | 'header' | 'plan'>>;
 
 interface UnexercisedCheck {
   readonly scenario: string;
@@ -97,7 +97,7 @@ function explain(
 }
 
 /** Returns what the check needs for an experiment, and how to turn it off. */
-export function explainEmptyPlan(check: string): string {
+function explainEmptyPlan(check: string): string {
   const need =
     check === REQUESTS_ATOMIC
       ? 'an HTTP/1 request that succeeds, and calls a server or a mock or commits to SQLite'

@@ -10,7 +10,7 @@ import {
 import { type Subject, findRunSubject } from '../documents/document.ts';
 import type { Omission } from '../documents/omission.ts';
 import { isSuite } from '../documents/suite.ts';
-import type { CampaignResult } from './campaign.ts';
+import type { CampaignOutcome } from './campaign.ts';
 import { listCoverageGaps } from './coverage-tally.ts';
 import { listUndisturbed } from './default-faults.ts';
 import { listDeclaredExemptions } from './exemption-tally.ts';
@@ -57,7 +57,7 @@ export interface CampaignEvaluation {
  * not run, the campaign is inconclusive and does not pass.
  */
 export function evaluateCampaign(
-  result: CampaignResult,
+  result: CampaignOutcome,
   requireCoverage: boolean,
 ): CampaignEvaluation {
   const { tally, stateError } = result;
@@ -159,7 +159,7 @@ function listMissingViolations({
   selection,
   ended,
   omissions = [],
-}: CampaignResult): { scenario: string; property: string }[] {
+}: CampaignOutcome): { scenario: string; property: string }[] {
   // A run that ran out of memory might have shown the violation.
   if (tally.runs === 0 || tally.outOfMemory !== undefined) return [];
   // So might a seed after the first failure, or one that is missing.
@@ -197,7 +197,7 @@ function listMissingViolations({
  * Counts outcomes as `run` does. If no run had an expected violation, all runs of that scenario
  * count as failed. If no run exercised a property, they count as inconclusive.
  */
-function countOutcomes(result: CampaignResult): CampaignEvaluation['counts'] {
+function countOutcomes(result: CampaignOutcome): CampaignEvaluation['counts'] {
   const { tally } = result;
   const failedScenarios = new Set(listMissingViolations(result).map(({ scenario }) => scenario));
   if (failedScenarios.size > 0) {
@@ -247,12 +247,12 @@ function separateUntested(
 }
 
 /** Lists the suites that missed a goal. */
-function listUnexercisedSuites({ tally, subjects }: CampaignResult): string[] {
+function listUnexercisedSuites({ tally, subjects }: CampaignOutcome): string[] {
   const missed = listGoals(tally).filter((count) => isMissedBySuite(count, subjects));
   return [...new Set(missed.map(({ scenario }) => scenario))];
 }
 
-function isMissedBySuite(count: GoalCount, subjects: CampaignResult['subjects']): boolean {
+function isMissedBySuite(count: GoalCount, subjects: CampaignOutcome['subjects']): boolean {
   return (
     isGoalMissed(count) &&
     subjects.some(({ document }) => document.name === count.scenario && isSuite(document))
@@ -278,7 +278,7 @@ function listUnexercised({
   tally,
   selection,
   subjects,
-}: CampaignResult): [name: string, runs: number][] {
+}: CampaignOutcome): [name: string, runs: number][] {
   // A failure ends the checks early, and the changes may select no run to which a check applies.
   const maySkipChecks =
     tally.failed > 0 ||
@@ -301,7 +301,7 @@ function listUnexercised({
   return [...runs];
 }
 
-function describeUnexercised(result: CampaignResult): string[] {
+function describeUnexercised(result: CampaignOutcome): string[] {
   const { tally, subjects } = result;
   if (tally.runs === 0) return ['no run finished'];
   const gaps = listCoverageGaps(tally);
@@ -344,7 +344,7 @@ function describeUnexercised(result: CampaignResult): string[] {
 
 /** Lists the goals that runs could have reached but did not: those that decide the verdict, or the others. */
 function listUnreachedGoals(
-  { tally, subjects }: Pick<CampaignResult, 'tally' | 'subjects'>,
+  { tally, subjects }: Pick<CampaignOutcome, 'tally' | 'subjects'>,
   isDecisive: boolean,
 ): string[] {
   return listGoals(tally)
@@ -367,7 +367,7 @@ function listUnreachedGoals(
 export function listMissedGoals({
   tally,
   subjects,
-}: Pick<CampaignResult, 'tally' | 'subjects'>): string[] {
+}: Pick<CampaignOutcome, 'tally' | 'subjects'>): string[] {
   const goals = listUnreachedGoals({ tally, subjects }, false);
   if (tally.marks[UNANSWERED] === countOrdinaryRuns(tally) && tally.unsupported === undefined)
     goals.push(
@@ -396,13 +396,13 @@ export function listMissedGoals({
 }
 
 /** No shard has all the single faults, so only the merged result has this goal. */
-function listSearchGoals({ tally, header }: CampaignResult): string[] {
+function listSearchGoals({ tally, header }: CampaignOutcome): string[] {
   if (header.shard !== null) return [];
   return listIncompleteSearches(tally).map((name) => `not every single fault of ${name} was tried`);
 }
 
 /** `skippedRoutes` declares that its routes are untested, so they are goals only on request. */
-function listRouteGoals({ tally, subjects }: CampaignResult): string[] {
+function listRouteGoals({ tally, subjects }: CampaignOutcome): string[] {
   return subjects.flatMap(({ document: { name, skippedRoutes } }) =>
     skippedRoutes === undefined
       ? []
@@ -419,7 +419,7 @@ function listRouteGoals({ tally, subjects }: CampaignResult): string[] {
 export function countMarks({
   tally,
   subjects,
-}: Pick<CampaignResult, 'tally' | 'subjects'>): [mark: string, runs: number][] {
+}: Pick<CampaignOutcome, 'tally' | 'subjects'>): [mark: string, runs: number][] {
   const listed = subjects.map((subject) => listMarks(subject));
   const emitted = listed.includes(ANY_NAME)
     ? Object.keys(tally.marks).sort((a, b) => (a < b ? -1 : 1))

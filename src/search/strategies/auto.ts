@@ -24,7 +24,8 @@ export const AUTO: Strategy = {
     const lengths = measureExperimentPlan(
       hasExperimentPlan(scenario) ? plans.listExperiments() : [],
     );
-    return listRequiredExperimentChecks(plans.subject.document).length > 0
+    return plans.startsWithSeed !== true &&
+      listRequiredExperimentChecks(plans.subject.document).length > 0
       ? nameRunExperimentsFirst(lengths, countPlannedRuns, number)
       : nameRun({ ...lengths, plannedRuns: countPlannedRuns() }, number);
   },

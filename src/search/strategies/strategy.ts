@@ -38,6 +38,8 @@ export interface StrategyRequest {
 export interface SubjectPlans {
   readonly subject: Subject;
   readonly search: SystematicSearch;
+  /** True if no experiment may precede seed 1. */
+  readonly startsWithSeed?: boolean;
   getScenario(seed: string): Scenario;
   getPlan(findsFiles?: boolean): Plan;
   listExperiments(): readonly Experiment[];

@@ -1,4 +1,4 @@
-import type { SearchRuns } from '../../search/campaign/search-runs.ts';
+import type { Executor, SearchRuns } from '../../search/campaign/search-runs.ts';
 import { PackageCache } from '../lifecycle/package-cache.ts';
 import type { RunResult } from '../../scenario/run/run-result.ts';
 import type { Scenario } from '../../scenario/model/scenario.ts';
@@ -22,6 +22,11 @@ export class CachedPackageRuns implements SearchRuns {
   /** The hash of a baseline that has yet to be repeated with the cache. */
   #uncheckedHash: string | null = null;
   #runCount = 0;
+  readonly #execute: Executor;
+
+  constructor(execute: Executor = runInSteps) {
+    this.#execute = execute;
+  }
 
   isRepeated(result: RunResult): boolean {
     return this.#repeated.has(result);
@@ -71,7 +76,7 @@ export class CachedPackageRuns implements SearchRuns {
     this.#runCount += 1;
     if (this.#uncheckedHash !== null) {
       // The first result does not wait for the check of the cache.
-      if (this.#runCount === 1) return yield* runInSteps(scenario, options);
+      if (this.#runCount === 1) return yield* this.#execute(scenario, options);
       this.#repeatBaseline(scenario);
     }
     const packages = this.#packages;
@@ -81,7 +86,7 @@ export class CachedPackageRuns implements SearchRuns {
         packages.prepare(world);
         options.prepare?.(world);
       };
-      found = yield* runInSteps(scenario, {
+      found = yield* this.#execute(scenario, {
         ...options,
         ...(isExperiment(scenario, options.seed) ? { prepareAll: packages.prepare } : { prepare }),
       });
@@ -89,17 +94,17 @@ export class CachedPackageRuns implements SearchRuns {
       // The state that a package kept from an earlier run can fail the set-up.
       if (!(error instanceof SetupError) || !packages.isUsed) throw error;
       packages.recordComparison(false);
-      return yield* runInSteps(scenario, options);
+      return yield* this.#execute(scenario, options);
     }
     // Each simulation of an experiment is already compared with a recording that used no cache.
     const needsComparison = packages.needsComparison && found.experiment === undefined;
     if (!packages.isUsed || !(needsComparison || matters(found))) return found;
 
     // The caller's observers have seen the run. Without them, this one is what a replay gives.
-    const fresh = yield* runInSteps(scenario, omit(options, 'prepare'));
+    const fresh = yield* this.#execute(scenario, omit(options, 'prepare'));
     packages.recordComparison(fresh.hash === found.hash);
     if (fresh.hash !== found.hash)
-      return options.prepare === undefined ? fresh : yield* runInSteps(scenario, options);
+      return options.prepare === undefined ? fresh : yield* this.#execute(scenario, options);
     this.#repeated.add(fresh);
     return fresh;
   }

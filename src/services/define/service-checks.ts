@@ -69,7 +69,7 @@ export const NODE_MEMBERS: Members = {
   createRoles: (hosts) => new RoleTracker(hosts),
   serviceChecks: SERVICE_CHECKS,
   tallies: NODE_TALLIES,
-  createRuns: () => new CachedPackageRuns(),
+  createRuns: (execute) => new CachedPackageRuns(execute),
 };
 
 /** A run starts Node.js processes, which costs far more than its events. */

@@ -15,12 +15,11 @@ import {
   type ShrinkResult,
   type Subject,
 } from '../../search/index.ts';
-import { describeUnchecked } from '../../report/index.ts';
 import {
   DEFAULT_TIMEOUT_MS,
   isCi,
   overridesSeeds,
-  printNote,
+  printNotes,
   SEED_TIME_FRACTION,
   SHRINK_TIME_FRACTION,
   selectSeeds,
@@ -89,8 +88,7 @@ export async function checkCampaign(
 ): Promise<string | null> {
   const { timeoutMs = DEFAULT_TIMEOUT_MS } = options;
   const result = await runTestCampaign(subject, options, env);
-  for (const { message } of result.tally.notes ?? []) printNote(name, message);
-  for (const message of describeUnchecked(result.tally)) printNote(name, message);
+  printNotes(name, result.tally);
   return (
     (await onNextMacrotask(() => describeFailure(name, result, subject, options, format))) ??
     checkSeedCount(name, result.tally.runs, selectSeeds(options, env).count, timeoutMs, env)

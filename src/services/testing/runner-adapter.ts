@@ -1,7 +1,8 @@
 // Overview: The test runner integration. `sim-test.ts` implements `simTest()`, which runs a test
-// body once per seed with the `sim` object from `sim-world.ts`, and `campaign-test.ts` implements
-// `campaign()`. A failing seed is converted to a scenario (`test-run.ts`), shrunk, and formatted by
-// `test-failure.ts`. This file binds both functions to a specific runner.
+// body once per seed (`body-runner.ts`) with the `sim` object from `sim-world.ts`, and
+// `campaign-test.ts` implements `campaign()`. A failing seed is converted to a scenario
+// (`test-run.ts`), shrunk, and formatted by `test-failure.ts`. This file binds both functions to a
+// specific runner.
 
 // Node.js binds the named exports at the first import, which must precede the guard's wrappers.
 import 'node:process';

@@ -1,5 +1,12 @@
 import { isError, maskData, maskSecrets, visible } from '../../util/index.ts';
-import { endlessSeeds, listedSeeds, parseSeeds, type SeedList } from '../../search/index.ts';
+import {
+  endlessSeeds,
+  listedSeeds,
+  parseSeeds,
+  type SeedList,
+  type Tally,
+} from '../../search/index.ts';
+import { describeUnchecked } from '../../report/index.ts';
 import { listUserFrames } from './user-frames.ts';
 
 /** Registers a test with a test runner. Vitest's `test` has this signature. */
@@ -120,9 +127,11 @@ export function checkSeedCount(
   return null;
 }
 
-/** Shows a caveat of a run in the test runner's output. */
-export function printNote(testName: string, message: string): void {
-  console.warn(`${testName}: note: ${visible(maskSecrets(message))}`);
+/** Shows the caveats of a test's runs in the test runner's output. */
+export function printNotes(testName: string, tally: Tally): void {
+  const notes = (tally.notes ?? []).map(({ message }) => message);
+  for (const message of [...notes, ...describeUnchecked(tally)])
+    console.warn(`${testName}: note: ${visible(maskSecrets(message))}`);
 }
 
 /** Captures the stack of the caller of `callee`, which is where the test is declared. */

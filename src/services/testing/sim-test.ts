@@ -1,36 +1,37 @@
 import { performance } from 'node:perf_hooks';
 
-import { visible, type KeySet } from '../../util/index.ts';
+import { omit, visible, type KeySet } from '../../util/index.ts';
 import { SetupError, type Rules, type SimulationSpec } from '../../scenario/index.ts';
+import { EndlessEventError, onNextMacrotask } from '../../sim/index.ts';
 import {
-  EndlessEventError,
-  firstDivergence,
-  onNextMacrotask,
-  type RunNote,
-} from '../../sim/index.ts';
-import { formatDivergence } from '../../search/index.ts';
+  addReport,
+  emptyTally,
+  evaluateCampaign,
+  withDocument,
+  type Subject,
+  type Tally,
+} from '../../search/index.ts';
 import {
   declareAdapterTest,
   hasAdapter,
   runAdapterTest,
   type AdapterTestOptions,
 } from './adapter-test.ts';
+import { BodyRunner, type TestReport } from './body-runner.ts';
 import type { CampaignFormatter } from './check-campaign.ts';
 import { TestNames, type AnyTest, type DeclaredTest } from './declared-test.ts';
 import { explainSeed, type ExplainedSeed } from './explain-seed.ts';
 import { TestCollection } from './test-collection.ts';
 import { NotExercisedError, type SimWorld } from './sim-world.ts';
 import { TestCoverage } from './test-coverage.ts';
-import { TestExperiments, type TestExperiment } from './test-experiments.ts';
-import { describeEarlyReturn, nameTestRun, runAttempt, type Attempt } from './test-run.ts';
-import { checkTest } from './test-scenario.ts';
+import { compileTest, createEmptyWorld } from './test-scenario.ts';
 import { findUserFile } from './user-frames.ts';
 import {
   DEFAULT_TIMEOUT_MS,
   captureCallSite,
   createTestError,
   isCi,
-  printNote,
+  printNotes,
   withMaskedErrors,
   SEED_TIME_FRACTION,
   SHRINK_TIME_FRACTION,
@@ -47,7 +48,6 @@ import {
   resolveLevels,
   type HistoryOptions,
 } from '../define/history-options.ts';
-import { PackageCache } from '../lifecycle/package-cache.ts';
 import { parseSpec, withStringSeed, type EntryPoint } from '../define/program-spec.ts';
 import { SERVICE_OPTION_KEYS } from '../define/check-services.ts';
 import { waitForServices } from '../lifecycle/service-runtime.ts';
@@ -130,7 +130,8 @@ function declareTest(
     spec,
     body,
   };
-  checkTest(test);
+  // The checks that depend on the body are repeated at `sim.run()`.
+  compileTest(test, createEmptyWorld(test));
   return test;
 }
 
@@ -184,155 +185,111 @@ export function createSimTest(
     }
     // The runner knows the test by its title, without a number.
     const format: SeedFormatter = (failed) => formatFailure({ ...failed, name });
-    const timeoutMs = options.timeoutMs ?? DEFAULT_TIMEOUT_MS;
     const test = async (): Promise<void> => {
-      await waitForServices();
-      const untilMs = performance.now() + timeoutMs * SEED_TIME_FRACTION;
-      const seedOptions =
-        options.seed === undefined ? options : { seeds: [String(options.seed)], freshSeeds: 0 };
-      const seeds = selectSeeds(seedOptions, env);
-      const reached = new Map<string, boolean>();
-      const packages = new PackageCache();
-      const printedNotes = new Set<string>();
-      const coverage = new TestCoverage(declaration);
-      const experiments = new TestExperiments(declaration, file, isCi(env));
-      const plan = seeds.isNumbered === true ? await experiments.listPlan() : [];
-      if (seeds.isNumbered === true) coverage.requireExperiments(experiments.requiredChecks, plan);
-      const state = { always: isCi(env), reached, packages, printedNotes, coverage };
-      let ran = 0;
-      for (; ran < seeds.count; ran += 1) {
-        if (ran > 0 && performance.now() > untilMs) break;
-        const seed =
-          seeds.isNumbered === true
-            ? await nameTestRun(declaration, seeds.at(ran), plan)
-            : seeds.at(ran);
-        const problem = experiments.includes(seed)
-          ? await checkExperiment(name, await experiments.run(seed), format, state)
-          : await runSeed(declaration, seed, file, format, state);
-        if (problem !== null) throw createTestError(problem.text, declared, problem.thrown);
-      }
-      for (const message of coverage.describeMissedFaults()) printNote(name, message);
-      const untested = coverage.describeProblem();
-      if (untested !== null) throw createTestError(visible(untested), declared);
-      const missed = [...reached].filter(([, was]) => !was).map(([goal]) => goal);
-      if (missed.length > 0)
-        throw createTestError(
-          `? NOT EXERCISED  ${name}: no seed satisfied these sim.sometimes() conditions: ${missed.join(', ')}. Use a longer run, more seeds or different faults.`,
-          declared,
-        );
-      const shortfall = checkSeedCount(name, ran, seeds.count, timeoutMs, env);
-      if (shortfall !== null) throw createTestError(shortfall, declared);
+      const problem = await checkSeeds(declaration, file, format, env);
+      if (problem !== null) throw createTestError(problem.text, declared, problem.thrown);
     };
-    register(name, withMaskedErrors(test), timeoutMs);
+    register(name, withMaskedErrors(test), options.timeoutMs ?? DEFAULT_TIMEOUT_MS);
   };
 }
 
 interface Problem {
   readonly text: string;
-  /** The error that user code threw, or null if the problem is with the test itself. */
-  readonly thrown: Error | null;
+  /** The error that user code threw. Missing if the problem is with the test itself. */
+  readonly thrown?: Error;
 }
 
-/** The state that the runs of one test share. */
-interface TestState {
-  readonly always: boolean;
-  readonly reached: Map<string, boolean>;
-  readonly packages: PackageCache;
-  readonly printedNotes: Set<string>;
-  readonly coverage: TestCoverage;
-}
-
-function printNewNotes(name: string, notes: readonly RunNote[], printed: Set<string>): void {
-  for (const { message } of notes) {
-    if (!printed.has(message)) printNote(name, message);
-    printed.add(message);
-  }
-}
-
-async function checkExperiment(
-  name: string,
-  { subject, world, report }: TestExperiment,
-  format: SeedFormatter,
-  { coverage, printedNotes }: TestState,
-): Promise<Problem | null> {
-  const { seed, result: run, divergence, failures } = report;
-  if (divergence !== null) return { text: `! NON-DETERMINISTIC  ${divergence}`, thrown: null };
-  if (failures.length === 0) {
-    printNewNotes(name, run.notes, printedNotes);
-    coverage.addExperiment(run);
-    return null;
-  }
-  const error = new Error(`seed ${seed}: ${failures[0]!.sentence}`);
-  const explained = { subject, run, shrunk: null };
-  return {
-    text: await onNextMacrotask(() => format({ name, world, error, explained })),
-    thrown: null,
-  };
-}
-
-async function runSeed(
+/**
+ * Runs the seeds up to the first problem. It does not use `runCampaign`, whose time limit abandons
+ * the current run: a body cannot be abandoned, and would continue during the next test.
+ */
+async function checkSeeds(
   test: DeclaredTest,
-  seed: string,
   file: string,
   format: SeedFormatter,
-  verify: TestState,
+  env: Environment,
+): Promise<Problem | null> {
+  await waitForServices();
+  const { name, options } = test;
+  const { seed, timeoutMs = DEFAULT_TIMEOUT_MS } = options;
+  const untilMs = performance.now() + timeoutMs * SEED_TIME_FRACTION;
+  const seeds = selectSeeds(
+    seed === undefined ? options : { seeds: [String(seed)], freshSeeds: 0 },
+    env,
+  );
+  const runner = await BodyRunner.open(test, file, seeds, isCi(env));
+  const tally = emptyTally();
+  const coverage = new TestCoverage();
+  let problem: Problem | null;
+  do {
+    const run = await runner.runTest(seeds.at(tally.runs));
+    if (run.report !== null) {
+      addReport(tally, test.scenarioName, run.report);
+      coverage.add(run.world, run.report.result);
+    }
+    problem = await checkRun(test, run, runner.subject, format);
+  } while (problem === null && tally.runs < seeds.count && performance.now() <= untilMs);
+  printNotes(name, tally);
+  if (problem !== null) return problem;
+  const text =
+    describeUntested(name, runner, tally, coverage) ??
+    checkSeedCount(name, tally.runs, seeds.count, timeoutMs, env);
+  return text === null ? null : { text: visible(text) };
+}
+
+async function checkRun(
+  test: DeclaredTest,
+  { world, error, report }: TestReport,
+  subject: Subject,
+  format: SeedFormatter,
 ): Promise<Problem | null> {
   const { name, options } = test;
-  const { packages } = verify;
-  let first = await runAttempt(test, seed, packages.prepare);
-  // The state that a package kept from an earlier run can fail the set-up.
-  if (first.error instanceof SetupError && packages.isUsed) {
-    packages.recordComparison(false);
-    first = await runAttempt(test, seed);
-  }
-  // A rerun would hang for just as long and end in the same way.
-  if (first.error instanceof EndlessEventError || first.error instanceof SetupError)
-    return { text: first.error.message, thrown: null };
-  if (first.error instanceof NotExercisedError)
-    return { text: `? NOT EXERCISED  ${name}: ${first.error.message}`, thrown: null };
-  const { limit } = first.world;
-  if (limit !== null)
-    return { text: `? INCONCLUSIVE  ${name}, seed ${seed}: ${limit.message}`, thrown: null };
-  let divergence: string | null = null;
-  if (first.error !== null || verify.always || packages.needsComparison) {
-    let rerun = await runAttempt(test, seed);
-    divergence = describeDivergence(first, rerun);
-    if (packages.isUsed) {
-      packages.recordComparison(divergence === null);
-      first = rerun;
-      if (divergence !== null) rerun = await runAttempt(test, seed);
-      divergence = describeDivergence(first, rerun);
-    }
-  }
-  printNewNotes(name, verify.coverage.listNotes(first), verify.printedNotes);
-  const { world, error } = first;
-  const { result } = world;
-  for (const [goal, was] of world.goals)
-    verify.reached.set(goal, was || (verify.reached.get(goal) ?? false));
-  if (error === null && result === null) return { text: describeEarlyReturn(name), thrown: null };
-  if (divergence !== null)
-    return {
-      text: `! NON-DETERMINISTIC  ${name}: two runs of seed ${seed} differ: ${divergence}`,
-      thrown: null,
-    };
-  if (error === null) {
-    verify.coverage.add(first);
-    return null;
-  }
+  if (error instanceof EndlessEventError || error instanceof SetupError)
+    return { text: error.message };
+  if (error instanceof NotExercisedError)
+    return { text: `? NOT EXERCISED  ${name}: ${error.message}` };
+  if (world.limit !== null)
+    return { text: `? INCONCLUSIVE  ${name}, seed ${world.runName}: ${world.limit.message}` };
+  if (typeof report?.divergence === 'string')
+    return { text: `! NON-DETERMINISTIC  ${report.divergence}` };
+  if (error === null) return null;
   const { timeoutMs = DEFAULT_TIMEOUT_MS, shrink = true } = options;
   const maxMs = shrink ? timeoutMs * SHRINK_TIME_FRACTION : 0;
   // Shrinking reruns the async body synchronously, which only works in a fresh macrotask.
-  const text = await onNextMacrotask(() =>
-    format({ name, world, error, explained: explainSeed(test, world, file, maxMs) }),
-  );
-  return { text, thrown: error };
+  return onNextMacrotask((): Problem => {
+    if (report?.result.experiment !== undefined) {
+      const explained = { subject, run: report.result, shrunk: null };
+      return { text: format({ name, world, error, explained }) };
+    }
+    const explained = explainSeed(test, world, subject.file, maxMs);
+    return { text: format({ name, world, error, explained }), thrown: error };
+  });
 }
 
-function describeDivergence(one: Attempt, other: Attempt): string | null {
-  const [a, b] = [one.world.result, other.world.result];
-  if (a === null || b === null || a.hash === b.hash) return null;
-  const divergence = firstDivergence(a.trace, b.trace);
-  return divergence === null
-    ? 'their trace hashes are different'
-    : formatDivergence(divergence, a.nodes);
+/** Returns the error message of a test without a failing run, or null if it passed. */
+function describeUntested(
+  name: string,
+  { subject, plan }: BodyRunner,
+  tally: Tally,
+  coverage: TestCoverage,
+): string | null {
+  const unused = coverage.describeUnused();
+  if (unused.length > 0) return `? NOT EXERCISED  ${name}: ${unused.join('\n')}`;
+  // Random faults, and only those, must meet the work of a client, whatever else the test asserts.
+  const document = omit(subject.document, 'faults', 'require');
+  const { verdict, reasons, coverageReasons } = evaluateCampaign(
+    {
+      subjects: [withDocument(subject, document)],
+      plan,
+      tally,
+      // A test is a whole search, whichever seeds it has.
+      header: { seeds: `1..${tally.runs}`, shard: null },
+      seedsAsked: tally.runs,
+      ended: 'complete',
+      stateError: null,
+    },
+    false,
+  );
+  if (verdict === 'passed') return null;
+  return `? ${coverageReasons.length > 0 ? 'NOT EXERCISED' : 'INCONCLUSIVE'}  ${reasons.join('\n')}`;
 }

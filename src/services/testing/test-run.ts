@@ -4,7 +4,9 @@ import { because, fact, isConsistency, renderViolation } from '../../checker/ind
 import type { EndedRun, InvariantViolation } from '../../protocols/index.ts';
 import {
   confirmMissedBound,
+  createProperty,
   describeLines,
+  INFERRED_MODEL,
   isCheckName,
   listNodeNames,
   locateAssertion,
@@ -12,17 +14,19 @@ import {
   PLAN_SEED,
   runScenarioAsync,
   SetupError,
+  UNCHECKED_HISTORY,
   UnsupportedFeatureError,
+  withProperties,
   type FollowUps,
+  type Plan,
   type PropertyResult,
   type RunOptions,
   type RunResult,
   type Scenario,
-  type Experiment,
   type SimulatedRun,
 } from '../../scenario/index.ts';
-import { isAutoProfile, onNextMacrotask, runPromiseJobs } from '../../sim/index.ts';
-import { measureExperimentPlan, nameRun, type Subject } from '../../search/index.ts';
+import { isAutoProfile, onNextMacrotask, runPromiseJobs, type RunNote } from '../../sim/index.ts';
+import type { Subject } from '../../search/index.ts';
 import type { DeclaredTest } from './declared-test.ts';
 import { BrokenRule, SimWorld } from './sim-world.ts';
 import { EXPECTATIONS, createTestServices, type TestRun } from './test-services.ts';
@@ -31,6 +35,7 @@ import { listUserFrames } from './user-frames.ts';
 import { toError, omitUndefined } from '../../util/index.ts';
 import { BASELINE_SEED, observeBaseline, setBaseline, type Baseline } from '../auto/baseline.ts';
 import { getPlan } from '../planned-runs/plan.ts';
+import { listWarnings } from '../define/program-spec.ts';
 import { toSimulatedRun } from '../define/simulate.ts';
 import { followUpServices } from '../define/service-checks.ts';
 
@@ -39,10 +44,8 @@ export interface Attempt {
   readonly world: SimWorld;
   /** The error that the test failed with, or null if it passed. */
   readonly error: Error | null;
-  /** The result of the run, or null if the body did not complete one. */
+  /** The run with its final verdicts, or null if the body did not complete one. */
   readonly result: RunResult | null;
-  /** The verdicts of the checks that run after the body has returned. */
-  readonly checks?: readonly PropertyResult[];
 }
 
 /** Returns the options of the run, once the body has planned it. */
@@ -73,29 +76,44 @@ export async function runAttempt(
     });
   const ran = await runWith({ seed, ...(prepare !== undefined && { prepare }) });
   const { world, error, result } = ran;
-  if (error !== null || result === null) return ran;
-  // These checks depend on what the body did after the run.
-  const inconsistency = world.hasCheckedHistory ? null : findConsistencyViolation(result);
-  const checks =
-    inconsistency === null ? await checkFinishedRun(test, result, runWith) : [inconsistency];
-  const late = checks.find(({ verdict }) => verdict === 'violated');
-  if (late === undefined) return { ...ran, checks };
-  return { ...ran, error: new BrokenRule(late.name, late.sentence, world.result!) };
+  if (result === null) return ran;
+  // A body that checks the history itself replaces the inferred model.
+  const hasOwnModel = world.hasCheckedHistory && test.options.model === undefined;
+  const early = result.properties.filter(({ name }) => !(hasOwnModel && isConsistency(name)));
+  const late = early.some(isViolated)
+    ? []
+    : error === null
+      ? await checkFinishedRun(test, result, runWith)
+      : [createProperty(EXPECTATIONS, { verdict: 'violated', sentence: error.message })];
+  const properties = [
+    ...early.filter(({ name }) => late.every((one) => one.name !== name)),
+    ...late,
+  ];
+  const violation = properties.find(isViolated);
+  return {
+    world,
+    error:
+      error ??
+      (violation === undefined
+        ? null
+        : new BrokenRule(violation.name, violation.sentence, world.result!)),
+    result: withProperties({ ...result, notes: listNotes(result, world) }, properties),
+  };
 }
 
-/**
- * Returns the seed, planned run or experiment that a run number stands for, as in a campaign.
- */
-export async function nameTestRun(
-  test: DeclaredTest,
-  seed: string,
-  experiments: readonly Experiment[],
-): Promise<string> {
-  const isPlanned =
-    test.spec.experiment === undefined && findBaselineSeed(test, seed) === BASELINE_SEED;
-  const known = isPlanned ? await getTestBaseline(test, BASELINE_SEED) : null;
-  const plannedRuns = known === null ? 0 : getPlan(known.scenario, PLAN_SEED).runCount;
-  return nameRun({ plannedRuns, ...measureExperimentPlan(experiments) }, seed);
+function isViolated({ verdict }: PropertyResult): boolean {
+  return verdict === 'violated';
+}
+
+function listNotes({ notes, scenario }: RunResult, world: SimWorld): RunNote[] {
+  const omitted = world.hasCheckedHistory ? [INFERRED_MODEL, UNCHECKED_HISTORY] : [];
+  return [...notes.filter(({ kind }) => !omitted.includes(kind)), ...listWarnings(scenario)];
+}
+
+/** Returns the systematic plan, or null if the body fails before `sim.run()`. */
+export async function getTestPlan(test: DeclaredTest): Promise<Plan | null> {
+  const known = await getTestBaseline(test, BASELINE_SEED);
+  return known && getPlan(known.scenario, PLAN_SEED);
 }
 
 /** Returns the seed of the baseline that the faults of this seed are chosen from, if any. */
@@ -133,7 +151,7 @@ async function getTestBaseline(test: DeclaredTest, seed: string): Promise<TestBa
 }
 
 async function runBody(test: DeclaredTest, seed: string, options: ChooseOptions): Promise<Attempt> {
-  let result: RunResult | null = null;
+  let result = null as RunResult | null;
   // A planned run must repeat its baseline, even if the body depends on `sim.seed`.
   const id = parseRunId(seed);
   const world = new SimWorld(
@@ -147,7 +165,7 @@ async function runBody(test: DeclaredTest, seed: string, options: ChooseOptions)
   world.runName = seed;
   try {
     await test.body(world);
-    return { world, error: null, result };
+    return { world, error: result === null ? createEarlyReturnError(test.name) : null, result };
   } catch (error) {
     return { world, error: toError(error), result };
   }
@@ -177,12 +195,6 @@ async function checkFinishedRun(
   const properties = await complete(followUpServices(run, options, test));
   return properties.filter(
     (property) => isCheckName(property.name) || !run.properties.includes(property),
-  );
-}
-
-function findConsistencyViolation({ properties }: RunResult): PropertyResult | null {
-  return (
-    properties.find(({ name, verdict }) => isConsistency(name) && verdict === 'violated') ?? null
   );
 }
 
@@ -223,8 +235,10 @@ function deliverRun(test: DeclaredTest, world: SimWorld, result: RunResult): Sim
   }
 }
 
-export function describeEarlyReturn(name: string): string {
-  return `${name}: the test body returned without \`await sim.run(...)\`, so nothing was simulated`;
+function createEarlyReturnError(name: string): SetupError {
+  return new SetupError(
+    `${name}: the test body returned without \`await sim.run(...)\`, so nothing was simulated`,
+  );
 }
 
 /** Such a body cannot be run as a scenario. */
@@ -272,16 +286,11 @@ class ResumableTestBody implements TestRun {
       );
   }
 
-  get goals(): ReadonlyMap<string, boolean> {
-    return this.world.goals;
-  }
-
   end(run: EndedRun): readonly InvariantViolation[] {
     // In this case `sim.run()` would throw, so the rest of the body does not run.
     if (run.unsupported.length > 0) return [];
     runPromiseJobs();
-    if (this.#hasReturned && this.#error === null)
-      throw new SetupError(describeEarlyReturn(this.#name));
+    if (this.#hasReturned && this.#error === null) throw createEarlyReturnError(this.#name);
     this.#resume({ ...run, nodes: this.#nodes, always: this.world.listRules(), broken: null });
     runPromiseJobs();
     this.#checkEnd?.(this.#hasReturned);

@@ -26,18 +26,20 @@ import {
 const BODY = { name: 'sim.at() or sim.when()', keys: {}, advice: {} };
 
 /**
- * Validates a test when it is declared. If only its body knows the duration, the checks that depend
- * on it are repeated at `sim.run()`.
- * @throws ScenarioError
+ * Returns the `sim` of a body that has added nothing. If only the body knows the duration, it is the
+ * longest possible, so that the options are valid if any duration makes them so.
  */
-export function checkTest(test: DeclaredTest): void {
+export function createEmptyWorld(test: DeclaredTest): SimWorld {
   const { duration } = test.spec;
   const world = new SimWorld('1', () => Promise.reject(new Error('not run')), test.options);
   world.durationUs = duration === undefined ? MAX_DURATION_US : parseDurationUs(duration);
-  compileTest(test, world);
+  return world;
 }
 
-/** Compiles the run of a body that has reached `sim.run()`. */
+/**
+ * Compiles the run of a body that has reached `sim.run()`.
+ * @throws ScenarioError
+ */
 export function compileTest(test: DeclaredTest, world: SimWorld): Scenario {
   const { document, faults, optionalIds, problems } = planRun(test, world);
   const subject = createTestServices(test, world.listRules(), () => ({ world, end: () => [] }));

@@ -12,8 +12,6 @@ export const EXPECTATIONS = 'expectations';
 /** Connects one run of a test's nodes to the test body. */
 export interface TestRun {
   readonly world: SimWorld;
-  /** Set if a campaign, instead of the test, checks the `sim.sometimes()` conditions. */
-  readonly goals?: ReadonlyMap<string, boolean>;
   /**
    * Returns the body's failed assertions after a run. It is empty if they
    * passed, or if the body reports them itself.
@@ -92,7 +90,7 @@ export function createTestServices(
         watched,
         plan?.setupNodes,
       );
-      watch.goals = run.goals;
+      watch.goals = world.goals;
       runs.set(watch, run);
       return watch;
     },

@@ -176,6 +176,11 @@ describe('simTest with experiments', () => {
     await expect(runTest(lobby('1'), env)).rejects.toThrow('failed in 1.e1');
   });
 
+  it('begins with seed 1, although a check is named', async () => {
+    const options = { ...lobby('1'), always: { never: () => false } };
+    await expect(runTest(options)).rejects.toThrow(/failed in 1$/);
+  });
+
   it('does not pass if its only experiment cannot be carried out', async () => {
     await expect(runTest({ ...lobby('0'), experiment: IMPOSSIBLE })).rejects.toThrow(
       'NOT EXERCISED',

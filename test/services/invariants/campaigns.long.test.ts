@@ -139,7 +139,7 @@ test.for([
   ['passes', { chargedOnce, rare: { sometimes: createRareCondition() } }, null],
   ['fails', { stock: () => 'oversold' }, 'oversold'],
   ['reports a broken check', { broken: ({ data }) => data.id }, 'INCONCLUSIVE'],
-  ['reports an unmet `sometimes`', { never: { sometimes: () => false } }, '"never"'],
+  ['reports an unmet `sometimes`', { never: { sometimes: () => false } }, 'shop/never'],
 ] satisfies [string, Invariants, string | null][])('simTest %s', async ([, invariants, text]) => {
   expect(await runTest(invariants)).toEqual(text && expect.stringContaining(text));
 });

@@ -161,6 +161,29 @@ describe('simTest', () => {
     expect(failed!.message).toContain('SPLITBRAIN_SEED=1');
   });
 
+  it('fails for a violation that the body catches', async () => {
+    const error = await outcome(async (sim) => {
+      sim.always('silent', () => heard(sim) === 0);
+      await sim.run('1s').catch(() => null);
+    });
+    expect(error!.message).toMatch(/^✗ counting › silent/);
+  });
+
+  it('lets a body await other work before and after the run', async () => {
+    const pause = () => new Promise((resolve) => setTimeout(resolve, 1));
+    const error = await outcome(async (sim) => {
+      await pause();
+      await sim.run('50ms');
+      await pause();
+    });
+    expect(error).toBeNull();
+  });
+
+  it('plans no experiments for nodes, even with the faults of services', async () => {
+    const options = { faults: 'services', clients: ['s'] } as const;
+    expect(await outcome((sim) => sim.run('3s').then(() => undefined), options)).toBeNull();
+  });
+
   it('names a rule that throws', async () => {
     const error = await outcome(async (sim) => {
       sim.always('asks too much', () => sim.nodes<Counter>('nobody')[0]!.heard > 0);
