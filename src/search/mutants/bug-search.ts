@@ -1,5 +1,11 @@
 import type { BugSetup } from '../../protocols/index.ts';
-import { runScenario } from '../../scenario/index.ts';
+import {
+  runInSteps,
+  runScenario,
+  type RunOptions,
+  type RunResult,
+  type Scenario,
+} from '../../scenario/index.ts';
 import {
   compileDocument,
   withDocument,
@@ -14,11 +20,11 @@ import {
   mergeGoals,
   type GoalTally,
 } from '../campaign/goal-tally.ts';
+import { DEFAULT_PLAN, generateDocument, SeedRunner } from '../campaign/seed-runner.ts';
 import { listViolations, type Failure } from '../campaign/signature.ts';
 import { searchExhaustively } from './exhaustive-search.ts';
 import { findBugViolation } from './own-violation.ts';
 import { directedDocument } from '../strategies/directed.ts';
-import { applySwarm } from '../strategies/swarm.ts';
 import { withPortableRequire } from '../strategies/portable-require.ts';
 
 export const SEARCH_STRATEGIES = ['random', 'directed', 'exhaustive'] as const;
@@ -69,7 +75,7 @@ export interface BugSearchResult {
   /** The number of seeds with a violation. `alarmSeeds` has the first seed for each signature. */
   readonly alarms: number;
   readonly alarmSeeds: Readonly<Record<string, string>>;
-  /** Messages of the runs that threw. Those runs count against the budget. */
+  /** Messages of the runs that threw or could not be repeated. They count against the budget. */
   readonly errors: readonly string[];
   /** True if the search did not finish. `errors` has the reason. */
   readonly isAborted?: true;
@@ -79,6 +85,16 @@ export function makeAbortedSearch(task: BugSearchTask, reason: string): BugSearc
   const nothingFound = { found: false, by: null, signature: null, seed: null };
   const counts = { seeds: 0, events: 0, milliseconds: 0, alarms: 0, alarmSeeds: {} };
   return { task, ...nothingFound, ...counts, errors: [reason], isAborted: true };
+}
+
+/** Leaves out the run that shows whether a planted bug acts, because only a violation counts here. */
+class BugRunner extends SeedRunner {
+  protected override execute(
+    scenario: Scenario,
+    options: RunOptions,
+  ): Generator<unknown, RunResult> {
+    return runInSteps(scenario, { ...options, judgeBug: false });
+  }
 }
 
 /**
@@ -97,6 +113,7 @@ export function* searchForBug(
     .filter(({ document }) => document.protocol === task.protocol)
     .map((subject) => withDocument(subject, plantBug(subject.document, task.bug)));
   const setups = selectSetups(task, protocolSubjects);
+  const plan = { ...DEFAULT_PLAN, swarm: task.swarm, invariants: task.invariants };
   const startMs = cpuTimeMs();
   const alarmSeeds: Record<string, string> = {};
   const errors: string[] = [];
@@ -115,14 +132,15 @@ export function* searchForBug(
       const generated = withDocument(
         subject,
         setup === undefined
-          ? applySwarm(subject, seed, task.swarm)
+          ? generateDocument(subject, seed, plan)
           : directedDocument(subject, setup, seed),
       );
-      const result = runScenario(compileDocument(generated), {
-        seed,
-        invariants: task.invariants,
-        judgeBug: false,
-      });
+      const { result, divergence } = new BugRunner(generated, {
+        ...plan,
+        swarm: false,
+        errorHandlers: false,
+      }).run(seed);
+      if (divergence !== null) errors.push(divergence);
       events += result.events;
       mergeGoals(goals, measureGoals(task.protocol, result));
       if (controls.length < MAX_CONTROL_RUNS) controls.push([generated, seed]);

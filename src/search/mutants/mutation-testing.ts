@@ -87,7 +87,7 @@ export interface MutationTestResult {
   readonly interrupted: boolean;
   /** Number of searches that exhausted the heap of a new worker. */
   readonly abortedSearches: number;
-  /** Number of runs of the correct code that threw, and so could raise no alarm. */
+  /** Number of runs of the correct code that threw, or that differed when they were repeated. */
   readonly uncheckedRuns: number;
   readonly replacedWorkers: number;
   readonly elapsedMs: number;
