@@ -2,7 +2,6 @@
 
 import type { Call, Fault } from '../../sim/index.ts';
 import { SQLITE_COMMIT, type Interruption } from '../../scenario/model/experiment.ts';
-import { formatDuration } from '../../scenario/spec/units.ts';
 import { kill, resetConnection, selectNode } from '../planned-runs/fault-table.ts';
 import { findRoot } from '../planned-runs/call-roles.ts';
 import { mayWrite } from './call-relations.ts';
@@ -67,7 +66,7 @@ export class WriteTrials {
   readonly #interruption: Interruption;
   readonly #request: Addressed;
   readonly #reads: readonly Read[];
-  /** Whether the caller of a lost call cannot reconnect for a while. */
+  /** Whether the caller of a lost call cannot reconnect for a while, and is then killed. */
   #hasOutage = false;
 
   constructor(runner: TrialRunner, interruption: Interruption) {
@@ -257,7 +256,7 @@ export class WriteTrials {
       kill: `killed ${from} after ${to} executed`,
       'kill-before': `killed ${from} before ${to} received`,
       'lose-request': this.#hasOutage
-        ? `cut ${from} off for ${formatDuration(OUTAGE_US)} before ${to} received`
+        ? `kept ${from} from reconnecting, and then killed it, before ${to} received`
         : `reset the connection before ${to} received`,
       'lose-response': `reset the connection after ${to} executed`,
     }[kind];
@@ -323,7 +322,9 @@ export class WriteTrials {
     // A lookup fails at once, so the library uses up its retries. A lost packet would only delay it.
     const lookups = { kind: 'dns-failure', target: selectNode(caller) } as const;
     const outage = { id: 'outage', start, end: { forUs: OUTAGE_US }, action: lookups };
-    return hasOutage ? [reset, outage] : [reset];
+    // The library may still hold the call, although the handler has given up on it.
+    const late = { ...crash, start: { when, delayUs: OUTAGE_US - DOWNTIME_US } };
+    return hasOutage ? [reset, outage, late] : [reset];
   }
 
   /** No fault can aim at a SQLite commit, so this kills the process itself. */
