@@ -18,6 +18,7 @@ interface TargetContext extends Pick<FaultWorld, 'simulation' | 'network' | 'dis
   readonly supervisor: Supervision | null;
   /** The client that emitted the latest mark. */
   readonly markingClient: NodeId | undefined;
+  readonly operations: ReadonlyMap<string, { readonly ok: number }>;
   lockTimeline(): LockTimeline | null;
 }
 
@@ -46,6 +47,7 @@ export function createFaultWorld(world: TargetContext): FaultWorld {
     healUs: scenario.durationUs,
     roleOf: (node) => roles.roleOf(node),
     rankOf: (node) => roles.rankOf(node),
+    countSuccesses: () => world.operations.values().reduce((sum, { ok }) => sum + ok, 0),
     hasNoRoles: () => roles.areUnknown,
     createReadyCheck: (node) => supervisor?.createReadyCheck(node),
   };

@@ -77,6 +77,8 @@ export class SpareClients {
     if (hasTrait(action, 'needs-disk')) this.#write(2, server);
     else if (stream.chance(WORK_PPM)) this.#write(1, server);
     if (stream.chance(500_000)) this.#work(server);
+    // A read may see a write that is still waiting for the disk.
+    if (hasTrait(action, 'delays-fsync')) this.#read(server, undefined, MAX_COMPANY_DELAY_US);
   }
 
   /** A server that is back is read before anything overwrites what it has lost or revived. */
@@ -153,9 +155,9 @@ export class SpareClients {
     return f === 'read' || this.#scenario.subject.readOnlyOperations?.includes(f) === true;
   }
 
-  #read(server: NodeId, then?: () => void): void {
+  #read(server: NodeId, then?: () => void, delayUs = 1): void {
     const read = this.#source.draw((f) => this.#isRead(f), this.#lastWrittenKey);
-    this.#invoke(read, server, 1, then);
+    this.#invoke(read, server, delayUs, then);
   }
 
   /** Makes one client write `count` times, or until the outcome of a write is unknown. */

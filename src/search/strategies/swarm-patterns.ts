@@ -198,32 +198,6 @@ const OLD_REPLIES: Pattern = {
 };
 
 /**
- * Cuts each leader off until the next one is elected: some at once, with a write that only they
- * have, and some after they have spread an older one (Raft, Figure 8).
- */
-const LEADER_RELAY: Pattern = {
-  name: 'relay',
-  sizes: [3],
-  fits: mayDepose,
-  draw(cast, stream) {
-    const { mark, timeoutMs } = cast;
-    const drawLeadMs = (): number =>
-      stream.chance(500_000) ? 0 : drawMs(stream, timeoutMs / 30, timeoutMs / 2);
-    return {
-      thinkMs: timeoutMs * stream.pick([1, 2, 4]),
-      faults: listElections(cast, stream).map((start) => ({
-        ...start,
-        ...(mark === undefined
-          ? { for: ms(timeoutMs) }
-          : { after: ms(drawLeadMs()), until: { when: { mark } } }),
-        kind: 'isolate',
-        target: 'leader',
-      })),
-    };
-  },
-};
-
-/**
  * Restarts all servers at each election, while one of them is down for every other one, or two
  * cannot hear each other. That server can then ask for the votes of the same term again.
  */
@@ -248,33 +222,6 @@ const ELECTION_BLACKOUTS: Pattern = {
         ...(isBridged ? [{ at: '0s', kind: 'bridge' } as const] : absences),
         ...elections.map((start) => ({ ...start, ...crashAll(cast, stream) })),
       ],
-    };
-  },
-};
-
-/** Restarts all servers several times, also while their writes wait for an fsync. */
-const BLACKOUTS: Pattern = {
-  name: 'blackout',
-  sizes: [3],
-  fits: mayCrashAll,
-  draw(cast, stream) {
-    const { timeoutMs } = cast;
-    const faults = listTimesMs(cast, () => drawMs(stream, 2 * timeoutMs, 4 * timeoutMs)).flatMap(
-      (at): Draft[] => {
-        const start = { at: ms(at - timeoutMs), until: ms(at + 1), target: 'servers' };
-        const preludes: Draft[][] = [[]];
-        if (cast.allows('stalled-disk')) preludes.push([{ ...start, kind: 'stalled-disk' }]);
-        // A blocking fsync leaves no moment between two events at which a write is not durable.
-        if (cast.allows('power-loss-all') && cast.allows('power-loss-at-write'))
-          for (const nth of [2, stream.between(3, 6)])
-            preludes.push([{ ...start, kind: 'power-loss-at-write', nth }]);
-        return [...stream.pick(preludes), { at: ms(at), ...crashAll(cast, stream) }];
-      },
-    );
-    return {
-      thinkMs: timeoutMs * stream.pick([1 / 3, 1]),
-      disk: { unsynced: stream.pick(['none', 'prefix', 'prefix']), torn: '100%' },
-      faults,
     };
   },
 };
@@ -362,9 +309,7 @@ export const PATTERNS: readonly Pattern[] = [
   EARLY_ELECTIONS,
   RETURNING_LEADER,
   OLD_REPLIES,
-  LEADER_RELAY,
   ELECTION_BLACKOUTS,
-  BLACKOUTS,
   UNSYNCED_RECOVERY,
   SPLIT_WITH_COPIES,
   OVERLAPPING_REMOVALS,

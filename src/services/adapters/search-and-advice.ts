@@ -17,7 +17,7 @@ export const ADAPTER_SEARCH: NonNullable<RunSubject['searchSettings']> = {
   quorumCorePpm: 500_000,
   adversarySeeds: 3,
   // Too few runs for random faults to form a pattern.
-  patternPpm: 500_000,
+  patternPpm: 400_000,
   extraFaults: ['reset-connections'],
 };
 

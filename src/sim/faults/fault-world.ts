@@ -33,6 +33,8 @@ export interface FaultWorld {
   roleOf(node: NodeId): string;
   /** Breaks ties between servers that claim the same role: the highest rank is selected. */
   rankOf(node: NodeId): number;
+  /** Returns the number of client operations that have succeeded. */
+  countSuccesses?(): number;
   /** True if the servers are plain services, of which none claims a role. */
   hasNoRoles?(): boolean;
   /** Returns a function that polls the `ready` check of the node's process, if it has one. */

@@ -22,7 +22,7 @@ const { scenario, protocol } = simulation({
 const subject = { document: scenario, file: 'test', protocols: { test: protocol } };
 const documents = Array.from({ length: 100 }, (_, seed) => applySwarm(subject, `${seed}`, false));
 
-test.each(['failover', 'again', 'old-replies', 'relay', 'vote', 'blackout', 'split'])(
+test.each(['failover', 'again', 'old-replies', 'vote', 'split'])(
   'a correct Raft passes the pattern %s with operations added',
   async (pattern) => {
     const seed = documents.findIndex(({ faults }) => faults?.[0]?.id === `${pattern}-1`);

@@ -20,8 +20,11 @@ import { StepWatcher, type Step } from './steps.ts';
  * at one of its next new steps exposes that state. A rest follows, in which the clients see the result.
  */
 interface Episode {
-  /** Whether its next move keeps one piece of work open, so that the other moves overlap it. */
-  blocks: boolean;
+  /**
+   * A first move of another sort. It keeps one piece of work open so that the other moves overlap
+   * it, strikes while a write is not yet durable, or loses the reply for work that is done.
+   */
+  opening: 'block' | 'write' | 'reply' | null;
   disturbancesLeft: number;
   exposuresLeft: number;
   /** All exposures of an episode are alike, because some bugs need a repetition. */
@@ -35,6 +38,7 @@ interface Episode {
   untilUs: number;
   /** The episode lasts at least until then. */
   blockedUntilUs: number;
+  successesAtEnd?: number;
 }
 
 interface Disturbance {
@@ -74,6 +78,9 @@ const BREVITIES = [32, 16, 8, 8, 4, 4, 3, 2];
 const BLOCK_PPM = 170_000;
 /** Background work is dangerous while other work is open. */
 const HURRIED_BLOCK_PPM = 450_000;
+const WRITE_ATTACK_PPM = 250_000;
+const REPLY_ATTACK_PPM = 200_000;
+const TCP_CONTROL: readonly string[] = ['tcp-syn', 'tcp-syn-ack', 'tcp-fin', 'tcp-rst'];
 const BLOCK_TIMEOUTS = [3, 4, 6];
 /** The chance of a move after a rare step of a central node, as soon as a move is due. */
 const BASE_SHARE = 0.04;
@@ -137,8 +144,10 @@ export class Adversary implements TriggerListener {
   }
 
   #consider(step: Step, nowUs: number): void {
-    if (nowUs > Math.max(this.#episode.untilUs, this.#episode.blockedUntilUs))
-      this.#episode = this.#drawEpisode(nowUs + this.#stream.between(0, this.#timeoutUs >> 1));
+    if (nowUs > Math.max(this.#episode.untilUs, this.#episode.blockedUntilUs)) {
+      if (!this.#hasRecovered()) return;
+      this.#episode = this.#drawEpisode(nowUs + this.#stream.between(0, this.#timeoutUs >> 2));
+    }
     const known = getOrCreate(this.#kinds, step.kind, () => ({ lastUs: -Infinity }));
     // Each kind of step gets about the same number of moves, however often it occurs.
     const rarity = Math.min(1, (nowUs - known.lastUs) / this.#timeoutUs);
@@ -150,11 +159,22 @@ export class Adversary implements TriggerListener {
     const aim = this.#aim(step);
     const isFirst = episode.victim < 0;
     episode.victim = aim.victim;
-    if (episode.blocks) this.#block(step, aim, nowUs);
+    const { opening } = episode;
+    episode.opening = null;
+    if (opening === 'block') this.#block(step, aim, nowUs);
+    else if (opening === 'write') this.#attackWrite(step, aim, nowUs);
+    else if (opening === 'reply') this.#loseReply(step, aim, nowUs);
     else if (nowUs < episode.blockedUntilUs) this.#crashWithOpenWork(step, aim, nowUs);
     else if (episode.disturbancesLeft > 0 || (isFirst && aim.change?.isRare === true))
       this.#disturb(step, aim, nowUs, this.#pickDisturbance(step, aim));
     else this.#expose(step, aim, nowUs);
+  }
+
+  /** Another fault could repair a system that is stuck, so an operation must succeed first. */
+  #hasRecovered(): boolean {
+    const successes = this.#world.countSuccesses?.();
+    if (successes === undefined || this.#faults === 0) return true;
+    return successes > (this.#episode.successesAtEnd ??= successes);
   }
 
   /** Starts a node's housekeeping amid its other work, and crashes it during or after that. */
@@ -165,7 +185,7 @@ export class Adversary implements TriggerListener {
     if (nowUs < Math.max(episode.fromUs, timeoutUs)) return false;
     if (!hasOpenWork && !(episode.victim < 0 && step.changesFiles)) return false;
     const action = this.#moves.findHousekeeping(step.node);
-    const share = hasOpenWork ? 0.2 : episode.blocks ? 0 : 0.05 + 0.3 * rarity;
+    const share = hasOpenWork ? 0.2 : episode.opening === 'block' ? 0 : 0.05 + 0.3 * rarity;
     if (action === null || !stream.chance(Math.floor(1_000_000 * share))) return false;
     this.#start(action, null);
     const change = { nth: stream.pick(HOUSEKEEPING_CHANGES), isRare: true };
@@ -182,7 +202,7 @@ export class Adversary implements TriggerListener {
   #drawEpisode(fromUs: number): Episode {
     const stream = this.#stream;
     return {
-      blocks: stream.chance(this.#options.hurriesTimers ? HURRIED_BLOCK_PPM : BLOCK_PPM),
+      opening: this.#drawOpening(),
       disturbancesLeft: stream.pick(DISTURBANCE_COUNTS),
       exposuresLeft: stream.pick(EXPOSURE_COUNTS),
       exposure: stream.pick(EXPOSURES),
@@ -194,12 +214,27 @@ export class Adversary implements TriggerListener {
     };
   }
 
+  #drawOpening(): Episode['opening'] {
+    const stream = this.#stream;
+    if (stream.chance(this.#options.hurriesTimers ? HURRIED_BLOCK_PPM : BLOCK_PPM)) return 'block';
+    if (this.#watcher.fileChanges.hasSyncs && stream.chance(WRITE_ATTACK_PPM)) return 'write';
+    return this.#moves.allows('reset') && stream.chance(REPLY_ATTACK_PPM) ? 'reply' : null;
+  }
+
   /** Returns the chance of a move after this step. */
   #weigh(step: Step, rarity: number, nowUs: number): number {
     const episode = this.#episode;
     const { node, hasMark } = step;
     if (nowUs < episode.fromUs || episode.exposuresLeft === 0) return 0;
-    if (episode.blocks && !step.sent.some(({ to }) => this.#world.servers.includes(to))) return 0;
+    const { servers } = this.#world;
+    const blocks = episode.opening === 'block';
+    if (blocks && !step.sent.some(({ to }) => servers.includes(to))) return 0;
+    if (episode.opening === 'write' && !step.changesFiles) return 0;
+    if (episode.opening === 'reply') {
+      const hasData = step.sent.some(({ type }) => !TCP_CONTROL.includes(type));
+      const isReply = hasData && servers.includes(node) && !step.opensWork;
+      return isReply ? 0.1 + 0.4 * rarity : 0;
+    }
     if (this.#world.clientRole === undefined && !this.#isUnderTest(node)) return 0;
     if (episode.disturbance?.effect.count === 0 && nowUs >= episode.disturbance.endUs) {
       episode.disturbance = null;
@@ -211,7 +246,7 @@ export class Adversary implements TriggerListener {
     const isCentral = this.#isCentral(node);
     const share = BASE_SHARE * rarity * urgency * weight * (isCentral ? 1 : 0.1);
     // What a node sends after a write, it has promised to finish.
-    if (episode.blocks) return (share / weight) * (step.changesFiles ? 12 : 1);
+    if (blocks) return (share / weight) * (step.changesFiles ? 12 : 1);
     if (nowUs < episode.blockedUntilUs) {
       if (node !== episode.victim) return 0;
       // Housekeeping may forget the open work. Else the end of the block is the last chance.
@@ -252,7 +287,7 @@ export class Adversary implements TriggerListener {
 
   #aim({ node, peers, sent }: Step): Aim {
     const stream = this.#stream;
-    const { disturbance, blocks, blockedUntilUs } = this.#episode;
+    const { disturbance, opening, blockedUntilUs } = this.#episode;
     const toServers = sent.filter(({ to }) => this.#world.servers.includes(to));
     const message =
       sent.length === 0 ? undefined : stream.pick(toServers.length > 0 ? toServers : sent);
@@ -260,7 +295,7 @@ export class Adversary implements TriggerListener {
     const maySwap =
       peer !== undefined &&
       disturbance === null &&
-      !blocks &&
+      opening === null &&
       blockedUntilUs === 0 &&
       this.#isUnderTest(peer);
     const swaps = maySwap && stream.chance(this.#isUnderTest(node) ? 100_000 : 800_000);
@@ -274,7 +309,6 @@ export class Adversary implements TriggerListener {
     const [episode, stream] = [this.#episode, this.#stream];
     const action = this.#moves.draw('block', aim);
     const forUs = this.#limit(stream.pick(BLOCK_TIMEOUTS) * this.#timeoutUs);
-    episode.blocks = false;
     if (action === null) return;
     this.#start(action, forUs);
     episode.blockedUntilUs = nowUs + forUs;
@@ -284,6 +318,42 @@ export class Adversary implements TriggerListener {
     if (this.#options.hurriesTimers && stream.chance(600_000)) episode.exposuresLeft = 0;
     else if (stream.chance(400_000))
       this.#crashWithOpenWork(step, { ...aim, change: undefined }, nowUs);
+  }
+
+  /** The retry may do harm on its own. */
+  #loseReply(step: Step, aim: Aim, nowUs: number): void {
+    this.#disturb(step, aim, nowUs, 'reset');
+    if (this.#stream.chance(400_000)) return;
+    this.#episode.exposuresLeft = 0;
+    this.#episode.untilUs = nowUs + this.#timeoutUs;
+  }
+
+  /** Lets the others build on a write that is not durable, and then takes the page cache. */
+  #attackWrite(step: Step, aimAtOne: Aim, nowUs: number): void {
+    const [episode, stream, timeoutUs] = [this.#episode, this.#stream, this.#timeoutUs];
+    const isServer = this.#world.servers.includes(aimAtOne.victim);
+    const aim = {
+      ...aimAtOne,
+      hitsAll: isServer && this.#moves.mayHitAll && stream.chance(700_000),
+    };
+    if (aim.hitsAll && stream.chance(aim.change?.isRare === true ? 700_000 : 250_000)) {
+      this.#disturb(step, aim, nowUs, 'tear');
+      return;
+    }
+    const hold = this.#moves.draw('hold-sync', aim);
+    if (hold === null) return;
+    const forUs = this.#limit(stream.between(timeoutUs >> 2, timeoutUs + (timeoutUs >> 2)));
+    const downUs = this.#limit(stream.between(1, Math.max(1, timeoutUs >> 4)));
+    const unplug = stream.chance(600_000) ? this.#moves.draw('unplug', aim) : null;
+    const { effect } = this.#start(hold, forUs);
+    if (unplug !== null) this.#start(unplug, downUs, forUs - 1);
+    // Otherwise the victim crashes as it acts on the write, which other work has overtaken.
+    episode.disturbance = { effect, endUs: nowUs + forUs, isCrash: false, seen: new Set() };
+    episode.disturbancesLeft = 0;
+    episode.exposure = 'crash';
+    episode.exposuresLeft = unplug === null ? 1 : 0;
+    episode.fromUs = nowUs + forUs;
+    episode.untilUs = nowUs + forUs + timeoutUs;
   }
 
   /** The victim recovers with its work still open, and must not lose it. */

@@ -30,6 +30,11 @@ export class FileChanges {
   /** About the number of changes that one request causes, or null until an fsync has recurred. */
   #requestLength: number | null = null;
 
+  /** Whether a node has synced its files more than once. */
+  get hasSyncs(): boolean {
+    return this.#requestLength !== null;
+  }
+
   /** Records a change, and returns whether it is rare. */
   add(node: NodeId, hash: number, isSync: boolean): boolean {
     const changes = (this.#nodes[node] ??= { count: 0, lastKind: 0, positions: new Map() });

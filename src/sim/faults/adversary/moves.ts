@@ -19,6 +19,7 @@ import type { DueChange } from './file-changes.ts';
 export const HOUSEKEEPING_TIMER = 'housekeeping';
 
 const CLOCK_FAULTS = selectFaults(['changes-clock', 'hits-servers']);
+const TOTAL_POWER_LOSS = selectFaults([...PLAIN_POWER_LOSS, 'hits-many']);
 
 const TACTICS = {
   /** Messages arrive late, all at once. */
@@ -31,6 +32,8 @@ const TACTICS = {
   mute: selectFaults(['cuts-one-way']),
   /** One type of message is lost on one link, while the other work goes on. */
   block: selectFaults(['drops-messages']),
+  /** What is in flight is lost, and both ends notice at once, so a retry follows. */
+  reset: selectFaults(['resets-connections']),
   isolate: selectFaults(['isolates', '!hits-leader']),
   crash: selectFaults([
     'restarts',
@@ -42,6 +45,8 @@ const TACTICS = {
   /** Like `crash`, but it always takes the page cache. */
   unplug: selectFaults([...PLAIN_POWER_LOSS, 'hits-one']),
   tear: selectFaults(['interrupts-write']),
+  /** Writes are visible in the page cache, and none becomes durable. */
+  'hold-sync': selectFaults(['blocks-fsync']),
   any: selectFaults([]),
 } as const;
 
@@ -68,6 +73,8 @@ export interface Aim {
   readonly sentType: string | undefined;
   /** The file change at which `tear` strikes. */
   readonly change: DueChange | undefined;
+  /** Replicas run the same code, so all of them may fail at the same step. */
+  readonly hitsAll?: boolean;
 }
 
 export class Moves {
@@ -100,6 +107,11 @@ export class Moves {
     const favoured = fitting.filter((one) => preferred.includes(one));
     const kind = stream.pick(favoured.length > 0 && stream.chance(ppm) ? favoured : fitting);
     const action = NEMESIS_GENERATORS.get(kind)!.draw(stream);
+    // A reset of a whole node would still deliver what it has sent.
+    if (tactic === 'reset' && aim.peer !== undefined) {
+      const [from, to] = [this.#select([aim.peer]), this.#select([aim.victim])];
+      return { kind: 'reset-connection', from, to, which: 'all' };
+    }
     if ('from' in action && 'to' in action) {
       const far = affectsClients(kind) && !isClient ? clients : servers;
       return this.#aimAtLinks(action, tactic, aim, far);
@@ -111,7 +123,16 @@ export class Moves {
     if (!isOne || victim === undefined || clients.includes(victim) !== affectsClients(kind))
       return action;
     const nth = 'nth' in action && aim.change !== undefined && { nth: aim.change.nth };
-    return { ...action, target: this.#select([victim]), ...nth };
+    return { ...action, target: this.#select(aim.hitsAll === true ? servers : [victim]), ...nth };
+  }
+
+  allows(tactic: Tactic): boolean {
+    return TACTICS[tactic].some((kind) => this.#bag.includes(kind));
+  }
+
+  /** Whether the run allows all servers to crash at once. */
+  get mayHitAll(): boolean {
+    return TOTAL_POWER_LOSS.some((kind) => this.#bag.includes(kind));
   }
 
   #aimAtLinks(action: FaultAction, tactic: Tactic, aim: Aim, pool: readonly NodeId[]): FaultAction {
