@@ -103,7 +103,7 @@ it('the guide to services finds a race and a dropped request, and its invariant 
     )![1]!;
   const simulation = findExample('services.md', 'import . simulation');
   writeFileSync(join(folder, 'splitbrain.sim.js'), simulation);
-  const steps = follow('services.md', 6);
+  const steps = follow('services.md', 16);
   expect(steps.map(({ code }) => code)).toEqual([0, 0, 1, 0, 0, 1]);
   expect(steps.at(-1)!.text).toContain('booking: graceful-shutdown');
 

@@ -106,10 +106,12 @@ export class FinalOperations {
     return this.#isDraining;
   }
 
-  /** Whether a server has a queue, which may hold attempts that their clients have given up. */
+  /** Whether a healed server has a queue, which may hold attempts that their clients have given up. */
   get isServerBusy(): boolean {
-    const { servers, disks, stations } = this.#world;
-    return servers.some((node) => disks.isSyncing(node) || (stations.get(node)?.waiting ?? 0) > 0);
+    const { servers, disks, stations, core, scenario } = this.#world;
+    return servers
+      .filter((node) => core?.core.includes(scenario.servers[node]!) !== false)
+      .some((node) => disks.isSyncing(node) || (stations.get(node)?.waiting ?? 0) > 0);
   }
 
   /**

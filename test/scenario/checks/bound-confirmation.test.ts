@@ -159,3 +159,33 @@ it.each([
   expect(world.missedBound).not.toBeNull();
   expect(properties.filter(({ verdict }) => verdict === 'violated')).toEqual([]);
 });
+
+it('the final reads do not wait for the stalled disk of a server that is not healed', () => {
+  const scenario = {
+    protocol: 'zookeeper',
+    topology: { servers: ['n2', 'n3', 'n4', 'n5'], clients: 4 },
+    config: {
+      lock: 'semaphore',
+      permits: 1,
+      electionTimeout: ['200ms', '400ms'],
+      heartbeat: '60ms',
+      syncLimit: 1,
+      snapshotEvery: 10,
+      weakEnsemble: true,
+    },
+    network: { latency: ['1ms', '40ms'], loss: '5%', duplicate: '10%', reorder: '5%' },
+    disk: { sync: '500us', unsynced: 'subset', torn: '50%' },
+    duration: '6s',
+    liveness: { extend: true, heal: ['n2', 'n3', 'n5'], within: '47s', left: {} },
+    script: [
+      { at: '7.975ms', client: 'c3', do: 'increment', key: 'z' },
+      { at: '12.424ms', client: 'c2', do: 'increment', key: 'a' },
+      { at: '14.812ms', client: 'c1', do: 'increment', key: 'x' },
+    ],
+    faults: [{ kind: 'stalled-disk', target: 'n4', at: '5.464683s' }],
+  };
+  const subject = readSubject(JSON.stringify(scenario), 'test.yaml');
+  const result = runScenario(compileDocument(subject), { seed: '500070' });
+  expect(result.world.missedBound?.relief.limitsReaders).toBe(true);
+  expect(listVerdicts(result).liveness).toBe('holds');
+});
