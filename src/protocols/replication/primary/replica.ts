@@ -304,7 +304,10 @@ export class Replica extends StoreServer<StoreRecord, ReplicaMessage> implements
    * primary that resumes without one must be part of every quorum.
    */
   protected needsOwnCopy(): boolean {
-    return this.config.failover === 'none' || this.config.oldPrimaryServesUs > 0;
+    const { failover, oldPrimaryServesUs, acknowledge } = this.config;
+    // If one copy is enough, it is the primary's.
+    if (acknowledge === 1 || this.isAsynchronous) return true;
+    return failover === 'none' || oldPrimaryServesUs > 0;
   }
 
   /** Returns the number of writes that enough replicas have to acknowledge them to clients. */
