@@ -207,13 +207,20 @@ export class FaultEngine {
   }
 
   /**
-   * Heals only the given nodes and the links between them, and starts the `added` faults. All
-   * remaining faults are permanent: no fault starts or ends after this call.
+   * Heals only the given nodes, the links between them and the faults of clients' links, and starts
+   * the `added` faults. All other faults are permanent: none starts or ends after this call.
    */
   healAmong(nodes: ReadonlySet<NodeId>, added: readonly Fault[]): void {
     this.healed = true;
-    for (const running of this.#faults)
-      if (running.state === 'active') running.begun?.endAmong(nodes);
+    const { clients } = this.#world;
+    for (const running of this.#faults) {
+      if (running.state !== 'active') continue;
+      // No quorum replaces a leader that only its clients cannot reach.
+      const { links = [] } = running.begun ?? {};
+      const hitsOnlyClients = links.every((link) => link.some((node) => clients.includes(node)));
+      if (links.length > 0 && hitsOnlyClients) this.#end(running);
+      else running.begun?.endAmong(nodes);
+    }
     for (const fault of added) {
       const running = createPendingFault(fault);
       this.#faults.push(running);

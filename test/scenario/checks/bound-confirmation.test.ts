@@ -189,3 +189,21 @@ it('the final reads do not wait for the stalled disk of a server that is not hea
   expect(result.world.missedBound?.relief.limitsReaders).toBe(true);
   expect(listVerdicts(result).liveness).toBe('holds');
 });
+
+it('healing a quorum ends a cut between the clients and a leader outside it', () => {
+  const scenario = {
+    protocol: 'raft',
+    topology: { servers: 3, clients: 2 },
+    duration: '3s',
+    liveness: { within: '9s', heal: ['n2', 'n3'] },
+    workload: { mix: { read: 1, write: 1 } },
+    faults: [
+      { kind: 'fire-timer', target: 'n1', timer: 'election', at: '1ms' },
+      { kind: 'one-way', from: 'clients', to: 'n1', at: '2s' },
+    ],
+  };
+  const subject = readSubject(JSON.stringify(scenario), 'test.yaml');
+  const result = runScenario(compileDocument(subject), { seed: '1' });
+  expect(result.world.roles.roleOf(0)).toBe('leader');
+  expect(listVerdicts(result).liveness).toBe('holds');
+});
