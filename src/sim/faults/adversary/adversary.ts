@@ -340,11 +340,13 @@ export class Adversary implements TriggerListener {
       this.#disturb(step, aim, nowUs, 'tear');
       return;
     }
-    const hold = this.#moves.draw('hold-sync', aim);
+    const fails = this.#moves.allows('fail-sync') && stream.chance(250_000);
+    const hold = this.#moves.draw(fails ? 'fail-sync' : 'hold-sync', aim);
     if (hold === null) return;
-    const forUs = this.#limit(stream.between(timeoutUs >> 2, timeoutUs + (timeoutUs >> 2)));
+    const maxUs = fails ? timeoutUs >> 2 : timeoutUs + (timeoutUs >> 2);
+    const forUs = this.#limit(stream.between(maxUs >> 2, maxUs));
     const downUs = this.#limit(stream.between(1, Math.max(1, timeoutUs >> 4)));
-    const unplug = stream.chance(600_000) ? this.#moves.draw('unplug', aim) : null;
+    const unplug = fails || stream.chance(600_000) ? this.#moves.draw('unplug', aim) : null;
     const { effect } = this.#start(hold, forUs);
     if (unplug !== null) this.#start(unplug, downUs, forUs - 1);
     // Otherwise the victim crashes as it acts on the write, which other work has overtaken.

@@ -47,6 +47,8 @@ const TACTICS = {
   tear: selectFaults(['interrupts-write']),
   /** Writes are visible in the page cache, and none becomes durable. */
   'hold-sync': selectFaults(['blocks-fsync']),
+  /** Only some calls fail, so that a retry seems to succeed. */
+  'fail-sync': selectFaults(['fails-fsync']),
   any: selectFaults([]),
 } as const;
 
@@ -106,7 +108,8 @@ export class Moves {
     const [preferred = [], ppm = 0] = FAVOURED[tactic] ?? [];
     const favoured = fitting.filter((one) => preferred.includes(one));
     const kind = stream.pick(favoured.length > 0 && stream.chance(ppm) ? favoured : fitting);
-    const action = NEMESIS_GENERATORS.get(kind)!.draw(stream);
+    const drawn = NEMESIS_GENERATORS.get(kind)!.draw(stream);
+    const action = tactic === 'fail-sync' ? { ...drawn, failPpm: 500_000 } : drawn;
     // A reset of a whole node would still deliver what it has sent.
     if (tactic === 'reset' && aim.peer !== undefined) {
       const [from, to] = [this.#select([aim.peer]), this.#select([aim.victim])];
