@@ -207,7 +207,7 @@ const MODEL_ROWS = MODEL_TABLE.map(({ name, rule }) => [name, rule]);
 function casFailOption(): Option {
   return new Option(
     '--cas-fail <meaning>',
-    'what a failed compare-and-set implies; compare-if-reported assumes a mismatch only if the error mentions "compare"',
+    'what a failed compare-and-set implies; compare-if-reported assumes a mismatch only after HTTP 412, or if the error mentions "compare"',
   ).choices(['no-effect', 'compare-failed', 'compare-if-reported']);
 }
 

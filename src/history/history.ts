@@ -174,7 +174,7 @@ export interface Dialect {
   readonly nilRead: 'value' | 'unknown';
   /**
    * Whether a failed cas never ran, or ran and found another value. `compare-if-reported` assumes the
-   * latter only if the error mentions "compare".
+   * latter only after HTTP 412, or if the error mentions "compare".
    */
   readonly casFail: 'no-effect' | 'compare-failed' | 'compare-if-reported';
 }

@@ -10,7 +10,9 @@ const WRITES: readonly string[] = ['write', 'put', 'w', 'set'];
  */
 export function isFailedComparison(error: string | null, dialect: Dialect): boolean {
   if (dialect.casFail === 'compare-failed') return true;
-  return dialect.casFail === 'compare-if-reported' && error !== null && /compare/i.test(error);
+  return (
+    dialect.casFail === 'compare-if-reported' && error !== null && /compare|^412\b/i.test(error)
+  );
 }
 
 /** The canonical register operations, to which names such as `get` and `put` are mapped. */

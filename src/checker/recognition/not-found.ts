@@ -29,7 +29,7 @@ export function readMissedDeletes(history: History): History {
     ];
   const warnings = [
     ...fields.warnings,
-    `A delete with 404, such as #${missed[0]!}, was checked as a ${read} that found nothing.`,
+    `Each delete with 404 is checked and shown as a ${read} that found nothing.`,
   ];
   return new History(
     { ...columns, functions, f, status, output, error, fields: { ...fields, warnings } },

@@ -6,7 +6,7 @@ import { holdsResult, requiresArgument, takesArgument } from '../interpret/divid
 import { findCasFields, readCasPair } from '../keyed-value.ts';
 import type { FieldReader } from './field-reader.ts';
 import { normalizeFieldNames, spellAsIn } from './field-roles.ts';
-import { addNotFound, isError, parseOutcome, STATUS_CHOICES } from './status.ts';
+import { addStatus, isError, parseOutcome, STATUS_CHOICES } from './status.ts';
 
 /** The fields that the readers of events take as they are. */
 const STANDARD: ReadonlySet<string> = new Set([
@@ -87,7 +87,7 @@ export function readEventFields(
     type,
     f: named,
     value,
-    error: isRequest ? error : addNotFound(error, status, f),
+    error: isRequest ? error : addStatus(error, status, f),
   };
 }
 

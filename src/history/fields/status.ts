@@ -48,12 +48,13 @@ export function parseSuccess(cell: unknown): Status | undefined {
   return /^[0fn]$/i.test(letter) ? 'fail' : parseStatusWord(cell);
 }
 
-/** Starts the error of an operation that failed with 404 with that status, which `fail` lacks. */
-export function addNotFound(error: unknown, status: unknown, f: string): unknown {
-  if (parseHttpStatus(status) !== 'not-found' || returnsValue(f)) return error;
-  if (!isError(error)) return '404';
+/** Starts the error with the status if that is 404 or 412, which say more than `fail` does. */
+export function addStatus(error: unknown, status: unknown, f: string): unknown {
+  if (parseOutcome(status, f) !== 'fail') return error;
+  const code = /^(?:404|412)/.exec(String(status).trim())?.[0];
+  if (code === undefined || !isError(error)) return code ?? error;
   const text = typeof error === 'string' ? error : canonicalJson(error);
-  return saysNotFound(text) ? text : `404 ${text}`;
+  return text.startsWith(code) ? text : `${code} ${text}`;
 }
 
 export const saysNotFound = (error: string): boolean => /^404\b/.test(error);

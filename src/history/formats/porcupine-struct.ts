@@ -2,7 +2,7 @@ import { isRecord } from '../../util/index.ts';
 import { canonicalJson } from '../canonical-json.ts';
 import type { FieldReader } from '../fields/field-reader.ts';
 import { normalizeFieldNames, spellAsIn } from '../fields/field-roles.ts';
-import { addNotFound, isError, parseOutcome } from '../fields/status.ts';
+import { addStatus, isError, parseOutcome } from '../fields/status.ts';
 import type { SourcePlace } from '../history-error.ts';
 import { returnsValue } from '../interpret/divide-value.ts';
 import type { PorcupineRequest } from './porcupine-operation.ts';
@@ -75,7 +75,7 @@ export function parseStruct(fields: Fields, context: StructContext): PorcupineRe
     input: isGoStruct(request) && plain === 'get' ? undefined : argument,
     output: output[resultName],
     status,
-    error: addNotFound(error, stated, plain),
+    error: addStatus(error, stated, plain),
   };
 }
 

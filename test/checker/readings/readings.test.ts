@@ -116,6 +116,18 @@ describe.each(Object.entries(ENTRANCES))('through %s', (_, run) => {
     expect(run(steps('y', 1))).not.toBe('holds');
   });
 
+  it('a cas with 412 has seen another value', () => {
+    const steps = (expected: number, code: number): Step[] => [
+      [1, 'write', 1, { code: 200 }],
+      [2, 'cas', [expected, 2], { code }],
+      [2, 'read', 1, { code: 200 }],
+    ];
+    const read = { fields: { code: 'status' } } as const;
+    expect(run(steps(1, 412), read)).toBe('violated');
+    expect(run(steps(3, 412), read)).toBe('holds');
+    expect(run(steps(1, 429), read)).toBe('holds');
+  });
+
   it('a field in which writes repeat what their client saw may be a condition', () => {
     const steps = (first: number, second: number): Step[] => [
       [1, 'write', 'a', { stamp: 7 }],

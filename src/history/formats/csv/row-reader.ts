@@ -2,7 +2,7 @@ import { canonicalJson } from '../../canonical-json.ts';
 import type { FieldReader } from '../../fields/field-reader.ts';
 import { formatFieldOption, type Spell } from '../../fields/field-roles.ts';
 import {
-  addNotFound,
+  addStatus,
   isError,
   parseHttpStatus,
   parseStatusWord,
@@ -147,7 +147,7 @@ export class RowReader {
       value: isNotFound && expectsResult ? undefined : value,
       cells: { value: value ?? findValueCell(fields), isNotFound },
       status,
-      error: addNotFound(isError(error) ? error : undefined, fields[column ?? ''], plain),
+      error: addStatus(isError(error) ? error : undefined, fields[column ?? ''], plain),
     };
     if (status !== 'fail' && plain === 'add')
       this.#noteBlank('"value" for its add', input, position);
