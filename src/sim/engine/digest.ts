@@ -39,9 +39,10 @@ export class Digester {
     }
     let hash = 0x7b;
     let before = RECENT;
-    // Only for..in can iterate over the fields without allocating a list of keys.
-    // eslint-disable-next-line determinism/no-for-in
-    for (const key in value) {
+    // With for..in, V8 can deoptimize this method again and again, which slows a campaign by half.
+    const keys = Object.keys(value);
+    for (let index = 0; index < keys.length; index += 1) {
+      const key = keys[index]!;
       const field = (value as Record<string, unknown>)[key];
       const fieldDigest =
         typeof field === 'number'

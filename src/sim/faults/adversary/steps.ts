@@ -112,8 +112,7 @@ export class StepWatcher {
     const { body = fields } = fields as { readonly body?: unknown };
     if (typeof body !== 'object' || body === null) return 0;
     let hash = 0;
-    // eslint-disable-next-line determinism/no-for-in -- the order of Object.keys, without its array
-    for (const name in body) {
+    for (const name of Object.keys(body)) {
       const value: unknown = body[name as never];
       if (value === true) hash ^= this.#hash(name);
       else if (name === 'f' && typeof value === 'string') hash ^= this.#hash(value);

@@ -251,8 +251,7 @@ function listNodes({ node, peer }: Step): readonly NodeId[] {
 /** A rejection is often far rarer than an acceptance of the same type, so flags tell steps apart. */
 function listFlags(fields: object): string {
   let flags = '';
-  // eslint-disable-next-line determinism/no-for-in -- the order of Object.keys, without its array
-  for (const name in fields)
+  for (const name of Object.keys(fields))
     if (fields[name as never] === true) flags = flags === '' ? name : `${flags} ${name}`;
   return flags;
 }
