@@ -18,8 +18,8 @@ export function readMissedDeletes(history: History): History {
   if (missed.length === 0) return history;
   const read = columns.functions.find((_, code) => READS.includes(names[code]!)) ?? 'get';
   const functions = [...new Set([...columns.functions, read])];
-  const [f, error] = [columns.f.slice(), columns.error.slice()];
-  const [status, output] = [columns.status.slice(), columns.output.slice()];
+  const [f, error] = [Uint16Array.from(columns.f), Uint16Array.from(columns.error)];
+  const [status, output] = [Uint8Array.from(columns.status), Int32Array.from(columns.output)];
   for (const index of missed)
     [f[index], status[index], output[index], error[index]] = [
       functions.indexOf(read),
