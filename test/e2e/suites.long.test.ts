@@ -20,7 +20,7 @@ async function runJson(line: string) {
 
 // Each seed shows the bug in its suite.
 it.each([
-  ['raft', 'stale-round-echoed', 86],
+  ['raft', 'stale-round-echoed', 46],
   ['raft', 'expiry-is-failure', 90],
   ['raft', 'term-behind-log', 417],
   ['2pc', 'abort-forgotten', 49],
