@@ -40,7 +40,7 @@ interface TestSetup {
   readonly test: DeclaredTest;
   /** The `sim` from which the subject was made. */
   readonly world: SimWorld;
-  /** What the options alone compile to. Null if the test runs as a scenario too. */
+  /** The scenario that the options alone compile to. Null if the test runs as a scenario too. */
   readonly declared: Scenario | null;
   readonly systematicPlan: Plan | null;
 }

@@ -2,7 +2,7 @@ import type { RunResult } from '../../scenario/index.ts';
 import { describeFault } from '../../report/index.ts';
 import type { SimWorld } from './sim-world.ts';
 
-/** What a `simTest` requires beyond a campaign: some seed must use each scheduled fault and each rule. */
+/** Tracks the extra rule of a `simTest`: some seed must use each scheduled fault and each rule. */
 export class TestCoverage {
   /** Why each has not been used, or null if it has. */
   readonly #reasons = new Map<string, string | null>();
