@@ -21,6 +21,9 @@ export async function main(args: readonly string[]): Promise<void> {
       throw error;
     }).then((code) => process.exit(code));
   });
+  // Objects that outlive one young collection make V8 allocate their successors in the old
+  // generation, where each keeps its finished run alive. That costs a campaign a fifth of its time.
+  process.getBuiltinModule('node:v8').setFlagsFromString('--no-allocation-site-pretenuring');
   const { redirectUserOutput } = await import('./io/user-output.ts');
   redirectUserOutput();
   process.exitCode = await run(args);

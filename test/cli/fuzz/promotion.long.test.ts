@@ -21,9 +21,7 @@ it('a finished run is collected with the young generation', () => {
   const args = `fuzz default-faults --seeds ${SEEDS} -j 0 --no-state --verify-determinism 0`;
   const shop = new Workshop();
   onTestFinished(() => shop.remove());
-  // V8 also moves allocation sites there by a heuristic, which unrelated changes can tip.
-  const flags = ['--no-allocation-site-pretenuring', '--import', SAVE_COLLECTIONS];
-  spawnSync(process.execPath, [...flags, BIN, ...args.split(' ')], {
+  spawnSync(process.execPath, ['--import', SAVE_COLLECTIONS, BIN, ...args.split(' ')], {
     cwd: shop.path('.'),
   });
   const collections = JSON.parse(readFileSync(shop.path('gc.json'), 'utf8'));
