@@ -103,7 +103,8 @@ export function layOutArrow(scene: Scene, send: number): Arrow | null {
   const [from, to] = [getLane(scene, node[send]!), getLane(scene, peer[send]!)];
   if (from === undefined || to === undefined) return null;
   const end = model.outcomeRow[send]!;
-  const lost = end >= 0 && kind[end] === Kind.DROP;
+  const lost =
+    end >= 0 && (kind[end] === Kind.DROP || model.data.head.dropped?.[end] !== undefined);
   const x1 = rowX(scene, send);
   let x2 = end < 0 ? rowX(scene, model.count) : rowX(scene, end);
   let y2 = to.lineY;

@@ -138,6 +138,7 @@ export class RunModel {
       cause: rows.cause[index]!,
       // A successful sync has a null error as its payload, and null payloads are not stored.
       payload: this.payload(index) ?? (rows.kind[index] === Kind.SYNCED ? null : undefined),
+      dropped: this.data.head.dropped?.[index],
     };
   }
 

@@ -17,7 +17,6 @@ import { formatMetricDiff } from './metric-diff.ts';
 import type { RowPair, RowStretch, RunDiff } from './run-diff.ts';
 import { summarizeDiff } from './diff-summary.ts';
 import { formatVerdict } from '../text/verdict-text.ts';
-import { isOurs } from '../text/node-fields.ts';
 
 export interface DiffTextOptions {
   readonly style: Style;
@@ -163,10 +162,7 @@ class SideBySide {
   readonly #contexts = new Map<RecordedRun, ReturnType<typeof createRowContext>>();
 
   #getContext(run: RecordedRun): ReturnType<typeof createRowContext> {
-    return getOrCreate(this.#contexts, run, () => ({
-      ...createRowContext(run, collectSpans(run), false),
-      namesNodes: isOurs(run.result.scenario),
-    }));
+    return getOrCreate(this.#contexts, run, () => createRowContext(run, collectSpans(run), false));
   }
 }
 

@@ -1,6 +1,7 @@
 import { runScenario, type World } from '../../scenario/index.ts';
 import { Kind } from '../../sim/index.ts';
 import { describeRow } from '../text/describe-row.ts';
+import { isOurs } from '../text/node-fields.ts';
 import { programData, type PlainData } from '../../protocols/index.ts';
 import type { RecordedRun } from '../trace/recorded-run.ts';
 import { formatNumber } from '../text/format.ts';
@@ -102,7 +103,7 @@ function observeEvents(
       [
         `"event":${bigint(event)}`,
         `"nowUs":${bigint(simulation.elapsedUs)}`,
-        `"action":${JSON.stringify(describeRow(run.result.trace.row(first), run.names).trim())}`,
+        `"action":${JSON.stringify(describeRow(run.result.trace.row(first), run.names, { namesNodes: isOurs(run.result.scenario) }).trim())}`,
         `"status":{"#map":${JSON.stringify(statuses)}}`,
         `"role":{"#map":${named(roles)}}`,
         `"state":{"#map":[${stateMap.join(',')}]}`,

@@ -18,7 +18,7 @@ export function* exportJsonl(run: RunRows): Generator<string> {
       kind: Kind.KIND_NAMES[row.kind],
       node: run.names[row.node],
       peer: run.names[row.peer],
-      reason: row.kind === Kind.DROP ? Kind.DROP_REASONS[row.a] : undefined,
+      reason: row.kind === Kind.DROP ? Kind.DROP_REASONS[row.a] : row.dropped,
       cause: causes.findCause(index),
       operation: operation < 0 ? undefined : operation,
       payload: row.payload,

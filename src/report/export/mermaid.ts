@@ -162,15 +162,16 @@ class Sequence {
     );
   }
 
-  #arrow({ kind, node, peer, payload, a }: TraceRow): string {
-    const lost = kind === Kind.DROP;
-    const [from, to] = lost ? [node, peer] : [peer, node];
+  #arrow({ kind, node, peer, payload, a, dropped }: TraceRow): string {
+    const reason = kind === Kind.DROP ? (Kind.DROP_REASONS[a] ?? '?') : dropped;
+    const lost = reason !== undefined;
+    const [from, to] = kind === Kind.DROP ? [node, peer] : [peer, node];
     const { type, ...fields } = payload as { readonly type: string };
     const relevant = Object.entries(fields)
       .filter(([, value]) => value === null || typeof value !== 'object')
       .map(([name, value]) => `${name}=${JSON.stringify(value)}`);
     const text = clip([type, ...relevant].join(' '), MAX_TEXT, { ascii: false });
-    const why = lost ? ` (dropped: ${Kind.DROP_REASONS[a] ?? '?'})` : '';
+    const why = lost ? ` (dropped: ${reason})` : '';
     return `  p${from}${lost ? '--x' : '->>'}p${to}: ${escapeText(text + why)}\n`;
   }
 

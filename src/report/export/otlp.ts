@@ -3,6 +3,7 @@ import { createHash } from 'node:crypto';
 import { Kind, type TraceRow } from '../../sim/index.ts';
 import { describeStartedFault } from '../text/describe-fault.ts';
 import { describeRow } from '../text/describe-row.ts';
+import { isOurs } from '../text/node-fields.ts';
 import { Causes } from '../trace/causes.ts';
 import { collectSpans, type FaultSpan } from '../trace/fault-spans.ts';
 import { findOperationRows, type OperationRows } from '../trace/operation-rows.ts';
@@ -130,7 +131,7 @@ class SpanWriter {
   #handler(index: number): unknown {
     const { result, names } = this.#run;
     const row = result.trace.row(index);
-    const description = describeRow(row, names).trim();
+    const description = describeRow(row, names, { namesNodes: isOurs(result.scenario) }).trim();
     const time = toUnixNanos(row.timeUs);
     return {
       traceId: this.#traceId(this.#causes.findOperation(index)),

@@ -68,7 +68,7 @@ export function collectRun(result: RunResult, probe: RunProbe, options: CollectO
     ...scenario.servers.map((name) => ({ name, kind: 'server' as const })),
     ...scenario.clients.map((name) => ({ name, kind: 'client' as const })),
   ];
-  const { rows, payloads } = collectRows({ result }, options.places?.rows ?? []);
+  const { rows, payloads, dropped } = collectRows({ result }, options.places?.rows ?? []);
   const history = withClientNames(result.history, listRecordingNodes(scenario));
   const measured = isStore(scenario.subject);
   const operations = collectOperations(
@@ -95,6 +95,7 @@ export function collectRun(result: RunResult, probe: RunProbe, options: CollectO
     source: scenario.source,
     protocol: scenario.subject.name,
     namesNodes: isOurs(scenario),
+    ...(Object.keys(dropped).length > 0 && { dropped }),
     bug: scenario.bug,
     seed: result.seed,
     hash: result.hash,

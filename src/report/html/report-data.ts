@@ -334,6 +334,8 @@ export interface RunHead {
   readonly protocol: string;
   /** Whether the numbers of nodes in its messages are known, and can be shown as names. */
   readonly namesNodes?: boolean;
+  /** The `dropped` of each row that has one, by the index of the row. */
+  readonly dropped?: Readonly<Record<number, string>>;
   readonly bug: string | null;
   /** The `--set` options of the run, such as `config.reads=leaderLocal`. */
   readonly overrides?: readonly string[];

@@ -8,6 +8,7 @@ import { createValueList, type ValueList } from './value-list.ts';
 export interface CollectedRows {
   readonly rows: RowColumns;
   readonly payloads: ValueList;
+  readonly dropped: Readonly<Record<number, string>>;
 }
 
 /**
@@ -33,6 +34,7 @@ export function collectRows(
     draws: new Int32Array(count),
   };
   const payloads = new PayloadTable();
+  const dropped: Record<number, string> = {};
   const causes = new Causes(run);
   for (let index = 0; index < count; index += 1) {
     const row = trace.row(index);
@@ -47,10 +49,11 @@ export function collectRows(
     rows.payload[index] = payloads.indexOf(
       row.kind === FILE_CHANGE ? String(row.payload) : row.payload,
     );
+    if (row.dropped !== undefined) dropped[index] = row.dropped;
     rows.place[index] = places[index] ?? -1;
     rows.cause[index] = causes.findCause(index);
   }
-  return { rows, payloads: createValueList(payloads.values) };
+  return { rows, payloads: createValueList(payloads.values), dropped };
 }
 
 /** Stores each payload object once and assigns it an index. */

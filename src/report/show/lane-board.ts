@@ -1,6 +1,7 @@
 import { Kind, type TraceRow } from '../../sim/index.ts';
 import { paint, type Style } from '../text/format.ts';
 import type { FaultSpan, RunSpans } from '../trace/fault-spans.ts';
+import { getShownKind } from '../text/describe-row.ts';
 import type { RecordedRun } from '../trace/recorded-run.ts';
 import { alignLeft, measureWidest } from '../../util/index.ts';
 
@@ -106,7 +107,7 @@ export class LaneBoard {
   /** Draws the columns for the row that was last passed to {@link advance}. */
   columns(index: number, row: TraceRow): string {
     const lost = row.kind === Kind.DROP || row.kind === Kind.DUPLICATE;
-    return this.#line(index, row.event, lost ? row.peer : row.node, SIGNS[row.kind]);
+    return this.#line(index, row.event, lost ? row.peer : row.node, SIGNS[getShownKind(row)]);
   }
 
   /** Draws the columns for a line that shows a node's state after `event`. */

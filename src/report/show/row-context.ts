@@ -1,6 +1,7 @@
 import { formatDuration } from '../../scenario/index.ts';
 import type { TraceRow } from '../../sim/index.ts';
 import type { RowContext } from '../text/describe-row.ts';
+import { isOurs } from '../text/node-fields.ts';
 import { findDroppingFaults, type RunSpans } from '../trace/fault-spans.ts';
 import type { ClockChange, RunRows } from '../trace/recorded-run.ts';
 
@@ -9,7 +10,7 @@ import type { ClockChange, RunRows } from '../trace/recorded-run.ts';
  * of a clock.
  */
 export function createRowContext(
-  run: Pick<RunRows, 'clocks'>,
+  run: Pick<RunRows, 'clocks' | 'result'>,
   spans: RunSpans,
   whole: boolean,
 ): RowContext {
@@ -17,6 +18,7 @@ export function createRowContext(
   let known = 0;
   return {
     whole,
+    namesNodes: isOurs(run.result.scenario),
     droppedBy: (row) =>
       findDroppingFaults(spans, row)
         .map(({ fault }) => fault.id)

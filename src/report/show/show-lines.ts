@@ -3,7 +3,7 @@
 // row, and `chain-lines.ts` chooses the explanation for a failed test.
 
 import { Kind, type TraceRow } from '../../sim/index.ts';
-import { describeRow, type RowContext } from '../text/describe-row.ts';
+import { describeRow, getShownKind, type RowContext } from '../text/describe-row.ts';
 import {
   wrapStrictly,
   formatCount,
@@ -22,7 +22,6 @@ import type { RecordedRun } from '../trace/recorded-run.ts';
 import { measureWidth } from '../../util/index.ts';
 import { LaneBoard, formatLegend } from './lane-board.ts';
 import { describeClock, createRowContext } from './row-context.ts';
-import { isOurs } from '../text/node-fields.ts';
 
 /** The kind of the lines that show a server's new state. These lines are not trace rows. */
 export const STATE_KIND = 'state';
@@ -98,10 +97,7 @@ class Listing {
     this.#options = options;
     const spans = collectSpans(run);
     this.#board = new LaneBoard(run, spans, options.style);
-    this.#context = {
-      ...createRowContext(run, spans, options.whole),
-      namesNodes: isOurs(run.result.scenario),
-    };
+    this.#context = createRowContext(run, spans, options.whole);
     this.#causes = new Causes(run);
     this.#folded = filter.timeline ? findFoldedRows(run.result.trace) : new Set();
     this.#nextChange = run.result.scenario.servers.map(() => 0);
@@ -151,14 +147,19 @@ class Listing {
 
   *#row(index: number, row: TraceRow): Generator<string> {
     if (!this.#isWanted(index, row)) {
-      const kindName = Kind.KIND_NAMES[row.kind] ?? '?';
+      const kindName = Kind.KIND_NAMES[getShownKind(row)] ?? '?';
       this.#hidden.set(kindName, (this.#hidden.get(kindName) ?? 0) + 1);
       return;
     }
     if (this.#filter.timeline) yield* this.#gap();
     this.#shown += 1;
     const description = describeRow(row, this.#run.names, this.#context);
-    yield* this.#line(row, this.#board.columns(index, row), description, getColor(row.kind));
+    yield* this.#line(
+      row,
+      this.#board.columns(index, row),
+      description,
+      getColor(getShownKind(row)),
+    );
   }
 
   #isWanted(index: number, row: TraceRow): boolean {
@@ -166,7 +167,7 @@ class Listing {
     const { names } = this.#run;
     const involved = [names[row.node], names[row.peer]];
     if (nodes !== null && !involved.some((name) => nodes.has(name ?? ''))) return false;
-    if (kinds !== null && !kinds.has(Kind.KIND_NAMES[row.kind] ?? '')) return false;
+    if (kinds !== null && !kinds.has(Kind.KIND_NAMES[getShownKind(row)] ?? '')) return false;
     if (operation !== null && this.#causes.findOperation(index) !== operation) return false;
     if (this.#folded.has(index)) return false;
     return !timeline || isTimelineRow(row) || row.kind === Kind.CLOCK;

@@ -10,7 +10,6 @@ import { isTransportDetail } from '../text/transport-detail.ts';
 import { createRowContext } from './row-context.ts';
 import type { ShowOptions } from './show-lines.ts';
 import { formatFailureName } from '../text/verdict-text.ts';
-import { isOurs } from '../text/node-fields.ts';
 
 /**
  * The longest repeating sequence to look for. A worker's loop from one job to the next is shorter.
@@ -38,10 +37,7 @@ export function* formatCausalChain(
   options: ShowOptions,
 ): Generator<string> {
   const { style, width, whole } = options;
-  const context = {
-    ...createRowContext(run, collectSpans(run), whole),
-    namesNodes: isOurs(run.result.scenario),
-  };
+  const context = createRowContext(run, collectSpans(run), whole);
   const { trace } = run.result;
   const line = (event: number, timeUs: number, description: string, after = ''): string[] => {
     const time = (timeUs / 1_000_000).toFixed(6).padStart(9);

@@ -26,6 +26,11 @@ const ACTION_MARKS: ReadonlySet<string> = new Set(
   ),
 );
 
+/** A delivery that never reached the user's code is shown as a drop. */
+export function getShownKind({ kind, dropped }: TraceRow): number {
+  return dropped === undefined ? kind : Kind.DROP;
+}
+
 /** Describes a trace row. Rows that occur inside an event are indented by two spaces. */
 export function describeRow(
   stored: TraceRow,
@@ -40,6 +45,8 @@ export function describeRow(
     case Kind.START:
       return row.a > 1 ? `${node} restarts (incarnation ${row.a})` : `${node} starts`;
     case Kind.DELIVER: {
+      if (row.dropped !== undefined)
+        return `dropped (${row.dropped}): ${formatTransfer(row, peer, node, whole)}`;
       const [from, to] = formatEndpoints(row.payload, peer, node) ?? [];
       const message = formatMessage(row.payload, whole);
       return to === undefined
@@ -117,30 +124,34 @@ export function describeRow(
   }
 }
 
-/** A node's name prints without quotes. */
+/** A field that holds the names of nodes. It prints without quotes. */
 class NodeNames {
-  readonly text: string;
+  readonly #value: unknown;
 
   constructor(value: unknown) {
-    this.text = JSON.stringify(value).replaceAll('"', '');
+    this.#value = value;
+  }
+
+  toJSON(): unknown {
+    return this.#value;
   }
 }
 
 function withNodeNames(row: TraceRow, names: readonly string[]): TraceRow {
-  const { kind, payload } = row;
-  const rename = (fields: object): object =>
-    Object.fromEntries(
-      Object.entries(fields).map(([name, value]: [string, unknown]) => [
+  const rename = (value: unknown): unknown => {
+    if (Array.isArray(value)) return value.map(rename);
+    if (!isMapping(value) || 'toJSON' in value) return value;
+    return Object.fromEntries(
+      Object.entries(value).map(([name, field]) => [
         name,
-        NODE_FIELDS.has(name) && (typeof value === 'number' || Array.isArray(value))
-          ? new NodeNames(toNodeNames(value, names))
-          : value,
+        NODE_FIELDS.has(name) && (typeof field === 'number' || Array.isArray(field))
+          ? new NodeNames(toNodeNames(field, names))
+          : rename(field),
       ]),
     );
-  const isMessage = [Kind.SEND, Kind.DELIVER, Kind.DROP, Kind.DUPLICATE].includes(kind);
-  const hasNodes =
-    isMessage && isMapping(payload) && Object.keys(payload).some((name) => NODE_FIELDS.has(name));
-  return hasNodes ? { ...row, payload: rename(payload) } : row;
+  };
+  const isMessage = [Kind.SEND, Kind.DELIVER, Kind.DROP, Kind.DUPLICATE].includes(row.kind);
+  return isMessage ? { ...row, payload: rename(row.payload) } : row;
 }
 
 /** Formats the request of an operation: `write x 1`. */
@@ -192,7 +203,7 @@ const MAX_FIELD_CHARACTERS = 40;
 function formatFields(fields: Readonly<Record<string, unknown>>, whole: boolean): string {
   const defined = Object.entries(fields).filter(([, value]) => value !== undefined);
   const parts = defined.map(([name, value]) => {
-    if (value instanceof NodeNames) return `${name}=${value.text}`;
+    if (value instanceof NodeNames) return `${name}=${JSON.stringify(value).replaceAll('"', '')}`;
     if (whole) return `${name}=${JSON.stringify(value)}`;
     const text =
       Array.isArray(value) && value.some((item) => typeof item === 'object')

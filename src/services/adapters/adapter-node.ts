@@ -112,6 +112,7 @@ export class AdapterNode<Monitor = unknown> implements ClientProgram {
     this.monitor = node.monitor ?? null;
     this.timeoutMs = node.config.timeoutUs / 1_000;
     this.transport = new Transport(this);
+    if ('complete' in node) this.transport.unhandledReason = 'the client is not listening';
     this.#settings = settings;
     this.#contract = contract;
     this.#node = node;

@@ -36,6 +36,9 @@ interface Endpoint {
   reject(problem: string, fix: string): never;
 }
 
+export const DUPLICATE_REQUEST = 'duplicate request';
+export const UNEXPECTED_REPLY = 'no request waits for it';
+
 const DELIVERED: ContextKey<Set<string>> = Symbol('delivered attempts');
 /** The key of a buffer's bytes, in hexadecimal, in a message on the network. */
 const BYTES = '$bytes';
@@ -44,9 +47,12 @@ const BYTES = '$bytes';
 export class Transport {
   /** Messages that arrive before a handler is set are lost, as they are at a closed port. */
   onMessage: ((from: string, message: unknown) => unknown) | null = null;
-  onRequest: ((request: Request) => Promise<Reply>) | null = null;
+  /** Returns null while the user's code has not started. */
+  onRequest: ((request: Request) => Promise<Reply> | null) | null = null;
+  /** The reason why a message that finds no handler is lost. */
+  unhandledReason = 'server() has not returned';
   readonly #node: Endpoint;
-  readonly #waiting = new Map<string, (reply: Reply) => void>();
+  readonly #waiting = new Map<string, { request: Request; resolve: (reply: Reply) => void }>();
 
   constructor(node: Endpoint) {
     this.#node = node;
@@ -63,30 +69,53 @@ export class Transport {
   request(to: string, request: Request, name = 'Client'): Promise<Reply> {
     const attempt = this.#node.createId();
     this.#post(this.#findNode(to), { type: `${name}Request`, attempt, body: request });
-    return new Promise((resolve) => this.#waiting.set(attempt, resolve));
+    return new Promise((resolve) => this.#waiting.set(attempt, { request, resolve }));
+  }
+
+  /** Stops waiting for the reply, so that the trace shows a late one as dropped. */
+  abandon(request: Request): void {
+    for (const [attempt, waiting] of this.#waiting)
+      if (waiting.request === request) this.#waiting.delete(attempt);
   }
 
   async deliver(from: NodeId, message: Message): Promise<void> {
     const { env } = this.#node;
     const { type, attempt, body: encoded } = message as Envelope;
     const body = decode(encoded);
-    if (attempt === undefined) await this.onMessage?.(env.nameOf(from), body);
-    else if (type.endsWith('Reply')) {
-      this.#waiting.get(attempt)?.(body as Reply);
+    if (attempt === undefined) {
+      if (this.onMessage === null) this.markDropped(this.unhandledReason);
+      else await this.onMessage(env.nameOf(from), body);
+    } else if (type.endsWith('Reply')) {
+      const resolve = this.#waiting.get(attempt)?.resolve;
+      if (resolve === undefined) this.markDropped(UNEXPECTED_REPLY);
+      else resolve(body as Reply);
       this.#waiting.delete(attempt);
     } else {
       const delivered = IncarnationEnv.hostOf(env).simulation.context.getOrCreate(
         DELIVERED,
         () => new Set<string>(),
       );
-      if (delivered.has(attempt)) return;
+      if (delivered.has(attempt)) {
+        this.markDropped(DUPLICATE_REQUEST);
+        return;
+      }
       delivered.add(attempt);
-      const reply = (await this.onRequest?.(body as Request)) ?? {
-        type: 'refused',
-        error: 'server() has not returned',
-      };
+      const replied = this.onRequest?.(body as Request) ?? null;
+      const error = this.unhandledReason;
+      if (replied === null) this.markDropped(error);
+      const reply = (await replied) ?? { type: 'refused', error };
       this.#post(from, { type: type.replace(/Request$/, 'Reply'), attempt, body: reply });
     }
+  }
+
+  /**
+   * Notes in the trace that the user's code did not get the message of an event, by default the
+   * current one, and returns that event. Without a reason, it takes the note back.
+   */
+  markDropped(reason: string | undefined, event?: number): number {
+    const { trace } = IncarnationEnv.hostOf(this.#node.env).simulation;
+    trace.setDropReason(event ?? trace.events, reason);
+    return event ?? trace.events;
   }
 
   #post(to: NodeId, envelope: Envelope): void {

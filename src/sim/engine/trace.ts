@@ -1,4 +1,4 @@
-import { FIRST_INNER_KIND } from './event-kind.ts';
+import { DELIVER, FIRST_INNER_KIND } from './event-kind.ts';
 
 /**
  * How much of a run is recorded: only its hash (`off`), its events (`events`), or its events with
@@ -41,6 +41,8 @@ export interface TraceRow {
   readonly cause: number;
   /** The message, mark or other data of the row. It is only stored at trace level `full`. */
   readonly payload: unknown;
+  /** For a delivery: why the message never reached the user's code, if it did not. It is not hashed. */
+  readonly dropped?: string | undefined;
 }
 
 /** The trace hash after `event` events. */
@@ -111,6 +113,7 @@ export class Trace {
   #h1 = 0x243f6a88 | 0;
   #h2 = 0x85a308d3 | 0;
   readonly #checkpoints: number[] = [];
+  #dropReasons: Map<number, string | undefined> | null = null;
 
   constructor(level: TraceLevel, tally: DrawTally) {
     this.level = level;
@@ -248,7 +251,17 @@ export class Trace {
       draws: chunk.draws[at]!,
       cause: chunk.cause[at]!,
       payload: this.#payloads?.[index],
+      dropped: chunk.kind[at] === DELIVER ? this.#dropReasons?.get(chunk.event[at]!) : undefined,
     };
+  }
+
+  /**
+   * Sets or clears {@link TraceRow.dropped} for the delivery that began `event`. The row stays a
+   * delivery, because fault triggers and the search have already counted it as one.
+   * @internal
+   */
+  setDropReason(event: number, reason: string | undefined): void {
+    if (this.#storesRows) (this.#dropReasons ??= new Map()).set(event, reason);
   }
 
   /**

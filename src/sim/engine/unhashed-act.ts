@@ -23,7 +23,7 @@ export type UnhashedAct =
 export type FileAct =
   | {
       readonly kind: 'change';
-      /** The name without its directory, as in `brief`. */
+      /** The current name without its directory, as in `brief`. It may end in ` (deleted)`. */
       readonly file: string;
       readonly brief: string;
       readonly bytes: Uint8Array | undefined;

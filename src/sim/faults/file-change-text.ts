@@ -38,6 +38,7 @@ export function describeInterruption(completed: readonly string[], next: string)
 function describeChange(change: string): string {
   const [operation = '', ...rest] = change.replace(/[^\s/]*\//g, '').split(' ');
   const files = rest.join(' ').replace(' -> ', ' to ');
+  if (operation === 'cut') return files.replace(/^(to \d+ bytes) (.*)/, 'truncated $2 $1');
   if (operation === 'sync' && files === '') return 'called fsync';
   return `${VERBS[operation] ?? `called ${operation} on`} ${files}`;
 }

@@ -16,7 +16,7 @@ export class FileChange {
     this.#lastUs = atUs;
   }
 
-  /** The change without directories, and with the current name of a file that was renamed. */
+  /** The change without directories. */
   get brief(): string {
     return this.#brief;
   }

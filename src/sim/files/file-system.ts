@@ -373,6 +373,8 @@ export class FileSystem {
     before: Inode | undefined,
     after: Inode | undefined,
   ): void {
+    if (before !== undefined) before.lastEntry = { folder, name };
+    if (after !== undefined) after.lastEntry = { folder, name };
     if (before?.kind === 'folder') {
       before.links -= 2;
       folder.links -= 1;

@@ -10,6 +10,12 @@ interface Times {
   readonly bornUs: number;
 }
 
+/** A name in a directory. */
+export interface DirectoryEntry {
+  readonly folder: FolderInode;
+  readonly name: string;
+}
+
 /** The fields that files, directories and symbolic links share. */
 abstract class InodeBase {
   /** The link count. For a directory, it includes its own `.` and the `..` of each subdirectory. */
@@ -20,6 +26,8 @@ abstract class InodeBase {
   uid = 0;
   gid = 0;
   readonly times: Times;
+  /** The entry that was last added or removed for this inode. Only reports use it. */
+  lastEntry: DirectoryEntry | null = null;
 
   constructor(number: number, mode: number, nowUs: number) {
     this.number = number;

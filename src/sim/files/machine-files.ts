@@ -33,6 +33,8 @@ interface PlannedChange {
   /** The change that the trigger `disk` matches. The file has no directory. */
   readonly kind: DiskChange;
   readonly file: string;
+  /** Whether the file was deleted while it was open. */
+  readonly isDeleted?: boolean;
   /** The text for reports, and a shorter one. */
   readonly change: string;
   readonly brief?: string;
@@ -94,7 +96,11 @@ export class MachineFiles {
    * Records a change such as `rename a -> b`. Call this before making it, because a fault may kill
    * the process here.
    */
-  beforeChange(by: NodeEnv, { kind, file, change, brief, bytes }: PlannedChange): void {
+  beforeChange(by: NodeEnv, planned: PlannedChange): void {
+    const { kind, file, bytes } = planned;
+    const suffix = planned.isDeleted === true ? ' (deleted)' : '';
+    const change = planned.change + suffix;
+    const brief = (planned.brief ?? withoutDirectories(planned.change)) + suffix;
     this.#world.simulation.observer?.onDiskChange?.(
       this.host.id,
       kind,
@@ -108,14 +114,14 @@ export class MachineFiles {
     this.#changedNames.add(file);
     observer.onFileAct(this.host.id, {
       kind: 'change',
-      file,
-      brief: brief ?? withoutDirectories(change),
+      file: file + suffix,
+      brief,
       bytes: bytes && Uint8Array.from(bytes),
     });
   }
 
   /** Records a change in the trace. Consecutive identical changes share one row. */
-  #recordChange(change: string, brief?: string): void {
+  #recordChange(change: string, brief: string): void {
     const { simulation } = this.#world;
     const { nowUs } = this.host;
     const last = this.#lastChange;
@@ -124,7 +130,7 @@ export class MachineFiles {
       last.lastUs = nowUs;
       return;
     }
-    this.#lastChange = new FileChange(change, nowUs, brief ?? withoutDirectories(change));
+    this.#lastChange = new FileChange(change, nowUs, brief);
     const digest = simulation.digester.ofString(withoutDirectories(change));
     simulation.record(FILE_CHANGE, this.host.id, -1, 0, digest, this.#lastChange);
   }

@@ -1,4 +1,4 @@
-import type { Inode, SyncScope } from './inode.ts';
+import type { DirectoryEntry, FolderInode, Inode, SyncScope } from './inode.ts';
 import type { PathLocation } from './path-walk.ts';
 
 /** The decoded POSIX flags of an `open` call, such as `O_APPEND`. */
@@ -32,4 +32,26 @@ export class OpenFile {
     this.flags = flags;
     this.location = location;
   }
+
+  /** Follows renames and hard links. A deleted file has the name that it had last. */
+  findEntry(root: FolderInode): DirectoryEntry & { readonly isDeleted: boolean } {
+    const { inode, location } = this;
+    const isCurrent = ({ folder, name }: DirectoryEntry): boolean =>
+      folder.entries.get(name) === inode;
+    if (inode.lastEntry === null || isCurrent(location) || location.mount?.root === inode)
+      return { folder: location.folder, name: location.name, isDeleted: false };
+    const isDeleted = inode.links === 0;
+    if (!isDeleted && !isCurrent(inode.lastEntry))
+      inode.lastEntry = findLink(location.mount?.root ?? root, inode) ?? inode.lastEntry;
+    return { ...inode.lastEntry, isDeleted };
+  }
+}
+
+function findLink(folder: Inode, inode: Inode): DirectoryEntry | null {
+  if (folder.kind !== 'folder') return null;
+  for (const [name, child] of folder.loadedEntries ?? []) {
+    const found = child === inode ? { folder, name } : findLink(child, inode);
+    if (found !== null) return found;
+  }
+  return null;
 }

@@ -13,6 +13,8 @@ describe('describeInterruption', () => {
       'after it created a, wrote to a and fsynced a, before it deleted b',
     ],
     [['append log'], 'sync', 'after it appended to log, before it called fsync'],
+    [[], 'cut to 5 bytes data/a', 'before it truncated a to 5 bytes'],
+    [[], 'write data/a (deleted)', 'before it wrote to a (deleted)'],
     [[], 'chmod a', 'before it called chmod on a'],
   ])('describes case %# in the past tense', (completed, next, expected) => {
     expect(describeInterruption(completed, next)).toBe(expected);

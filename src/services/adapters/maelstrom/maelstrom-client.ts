@@ -3,7 +3,7 @@ import { CHECKED_LEVELS } from '../../../scenario/model/consistency-levels.ts';
 import { LINEARIZABLE } from '../../../scenario/model/property-names.ts';
 import type { AdapterNode } from '../adapter-node.ts';
 import type { MaelstromWorkload } from '../options.ts';
-import type { Reply, Request } from '../transport.ts';
+import { UNEXPECTED_REPLY, type Reply, type Request } from '../transport.ts';
 import type { MaelstromMonitor } from './error-codes.ts';
 import { reportMistake } from './mistakes.ts';
 import {
@@ -33,6 +33,7 @@ export function connectClient(
   node.transport.onMessage = (from, message) => {
     const { type, in_reply_to: id } = message as Body;
     if (typeof id === 'number' && id <= lastId) {
+      if (!waiting.has(id)) node.transport.markDropped(UNEXPECTED_REPLY);
       waiting.get(id)?.(from, message as Body);
       waiting.delete(id);
     } else if (type === 'error' || String(type).endsWith('_ok'))

@@ -3,6 +3,7 @@ import { describeValue, fact, isMapping } from '../../../util/index.ts';
 import { TIMED_OUT, type AdapterNode } from '../adapter-node.ts';
 import type { ReplicaContext } from '../leaders.ts';
 import type { MaelstromOptions } from '../options.ts';
+import { DUPLICATE_REQUEST } from '../transport.ts';
 import { ANSWERED, reportMistake, type Mistake } from './mistakes.ts';
 import { createGrid, nameNodes, SERVICES, type Body } from './protocol.ts';
 
@@ -16,6 +17,7 @@ const LEADER_HINT = /splitbrain: (?:leader (\d+)|follower)\s*$/;
 const SETUP_CLIENT = 'c0';
 export const SETUP_TIMEOUT_MS = 10_000;
 const STDOUT = 1;
+const NOT_SET_UP = 'the node has not answered init or topology';
 
 const DELIVERED: ContextKey<Set<string>> = Symbol('requests delivered to Maelstrom nodes');
 
@@ -33,7 +35,7 @@ export class MaelstromServer {
   readonly #write: (text: string) => void;
   readonly #waiting = new Map<unknown, (reply: Body) => void>();
   /** Messages wait for the set-up, unless they come from peers and the node has written to one. */
-  readonly #held: [from: string, body: Body][] = [];
+  readonly #held: [from: string, body: Body, event: number][] = [];
   #hears: 'none' | 'peers' | 'all' = 'none';
 
   /** @param start Starts the program, and returns a function that writes to its stdin. */
@@ -62,15 +64,20 @@ export class MaelstromServer {
     void this.#setUp();
   }
 
-  receive(from: string, body: Body): void {
+  /** @param event The event in which a held message arrived. */
+  receive(from: string, body: Body, event?: number): void {
     const { name, servers } = this.#context;
+    const { transport } = this.#node;
     const isPeer = servers.includes(from);
     if (this.#hears === 'none' || (this.#hears === 'peers' && !isPeer))
-      this.#held.push([from, body]);
-    else if (isPeer || this.#isFirstCopy(`${from} ${String(body['msg_id'])}`))
+      // The message counts as dropped until it is passed on, because the process may end first.
+      this.#held.push([from, body, transport.markDropped(NOT_SET_UP, event)]);
+    else if (isPeer || this.#isFirstCopy(`${from} ${String(body['msg_id'])}`)) {
+      if (event !== undefined) transport.markDropped(undefined, event);
       this.#write(
         `${(body[LINE] as string | undefined) ?? JSON.stringify({ src: from, dest: name, body })}\n`,
       );
+    } else transport.markDropped(DUPLICATE_REQUEST, event);
   }
 
   /** A node need not recognize a copy of a client's request. */
@@ -86,7 +93,7 @@ export class MaelstromServer {
 
   #listen(hears: 'peers' | 'all'): void {
     this.#hears = hears;
-    for (const [from, body] of this.#held.splice(0)) this.receive(from, body);
+    for (const held of this.#held.splice(0)) this.receive(...held);
   }
 
   async #setUp(): Promise<void> {

@@ -54,11 +54,13 @@ async function startCoordinator(node: BankNode, accounts: readonly string[]): Pr
         `Keep \`coordinator\` to use the suite's accounts, or \`${name}\` to use your own`,
       );
   const supplied = new SuppliedAccounts(node, accounts);
-  let attempt: Attempt = () =>
-    Promise.resolve({ type: 'refused', error: 'coordinator() has not returned' });
+  let attempt: Attempt | null = null;
+  node.transport.unhandledReason = 'coordinator() has not returned';
+  const serve = async (request: Request): Promise<Reply> =>
+    request.f === PARTICIPANT_CALL ? supplied.serve(request) : attempt!(node.env.name, request);
   // A coordinator may call the participants while it recovers, so they start first.
-  node.transport.onRequest = async (request) =>
-    request.f === PARTICIPANT_CALL ? supplied.serve(request) : attempt(node.env.name, request);
+  node.transport.onRequest = (request) =>
+    request.f !== PARTICIPANT_CALL && attempt === null ? null : serve(request);
   const members = { participants: supplied.participants };
   const coordinator = await startPeer<TransactionCoordinator>(node, 'coordinator', members, [
     'transfer',

@@ -114,24 +114,21 @@ export class SystemCalls {
 
   #beforeFileChange(
     kind: DiskChange,
-    { inode, location: { folder, name, mount } }: OpenFile,
+    open: OpenFile,
     change: string = kind,
     bytes?: Uint8Array,
   ): void {
-    const parent = getAbsolutePath(folder, mount) ?? '';
-    const path = shortenPath(
-      `${parent === '/' ? '' : parent}/${name}`,
-      this.#toDisk(this.user.cwd()),
-    );
-    const [current = name] =
-      folder.entries.get(name) === inode
-        ? []
-        : ([...folder.entries].find(([, one]) => one === inode) ?? []);
+    const { folder, name, isDeleted } = open.findEntry(this.files.system.root);
+    const parent = getAbsolutePath(folder, open.location.mount);
+    const cwd = this.#toDisk(this.user.cwd());
+    const path =
+      parent === null ? name : shortenPath(`${parent === '/' ? '' : parent}/${name}`, cwd);
     this.files.beforeChange(this.env, {
       kind,
-      file: current,
+      file: name,
+      isDeleted,
       change: `${change} ${path}`.trimEnd(),
-      brief: `${change} ${inode.kind === 'folder' ? 'directory' : current}`,
+      brief: `${change} ${open.inode.kind === 'folder' ? 'directory' : name}`,
       bytes,
     });
   }
