@@ -20,14 +20,18 @@ function applyEdit(folder, { file, copyOf, before, after }) {
   fs.writeFileSync(path, parts.join(after));
 }
 
+export function createFolder(name, options) {
+  if (!Object.hasOwn(MISTAKES, name)) throw new Error(`Unknown mistake: ${name}`);
+  return createProject(MISTAKES[name], options);
+}
+
 /**
  * Creates a temporary project with the mistake, or only with its feature if `isCorrect`, and
  * returns its path. The caller removes it. The project imports splitbrain from `checkout`, but the
  * templates always come from this repository, so that every version tests the same code.
  */
-export function createFolder(name, { isCorrect = false, checkout = REPOSITORY } = {}) {
-  if (!Object.hasOwn(MISTAKES, name)) throw new Error(`Unknown mistake: ${name}`);
-  const { template, feature = [], edits } = MISTAKES[name];
+export function createProject(mistake, { isCorrect = false, checkout = REPOSITORY } = {}) {
+  const { template, feature = [], edits } = mistake;
   const folder = fs.mkdtempSync(join(tmpdir(), 'mistake-'));
   try {
     fs.mkdirSync(join(folder, 'node_modules'));
