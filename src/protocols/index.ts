@@ -30,7 +30,7 @@ export type {
   LockTimeline,
   QueueEntry,
 } from './kit/lock-timeline.ts';
-export { programData, type PlainData } from './kit/program-data.ts';
+export { programData, toCompleteData, type PlainData } from './kit/program-data.ts';
 export {
   acceptsName,
   ANY_NAME,

@@ -41,7 +41,19 @@ export { diffMetrics } from './diff/metric-diff.ts';
 export { diffRuns, type RowPair, type RunDiff } from './diff/run-diff.ts';
 export type { Exporter, ExportOptions, RowExporter } from './export/exporter.ts';
 export { EXPORT_FORMATS } from './export/formats.ts';
-export { formatGithubAnnotations, formatGithubSummary } from './export/github.ts';
+export {
+  formatGithubAnnotations,
+  formatGithubScenarioNotices,
+  formatGithubScenarioSummary,
+  formatGithubSummary,
+} from './export/github.ts';
+export {
+  formatSharedScenario,
+  shareDocument,
+  shareScenario,
+  type SharedFailure,
+  type SharedScenario,
+} from './export/shared-scenario.ts';
 export { formatJunitXml } from './export/junit.ts';
 export { serializeRun } from './export/run-json.ts';
 export { addCause } from './html/cause-data.ts';

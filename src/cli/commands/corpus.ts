@@ -11,13 +11,15 @@ import {
   type Expected,
   type Omission,
 } from '../../search/index.ts';
-import type { RunOutcome } from '../../scenario/index.ts';
+import { getOutcome, runScenario, type RunOutcome } from '../../scenario/index.ts';
 import { Background } from '../background/background.ts';
 import { toSubjectData } from '../background/jobs.ts';
 import { listCorpusFiles, readExpectation, type CorpusFile } from '../inputs/corpus-files.ts';
 import { createEntryReport, formatEntryReport, type EntryReport } from '../runs/entry-report.ts';
 import { openEntrySource, type EntrySource } from '../runs/entry-source.ts';
-import { saveEntry, updateEntry } from '../runs/save-entry.ts';
+import { openRun } from '../runs/open-run.ts';
+import { saveEntry, updateEntry, type OpenedFailure } from '../runs/save-entry.ts';
+import { findShrunkRun, listShrunkCandidates } from '../runs/shrunk-runs.ts';
 import { CommandError, EXIT, exitFor, formatSummary } from '../io/exit-codes.ts';
 import { loadScenario, readText, readSource } from '../inputs/find-scenarios.ts';
 import { print, printLines, printStderr } from '../io/output.ts';
@@ -61,8 +63,11 @@ function addEntry(
   arg: string,
   options: CorpusAddOptions,
 ): Expectation & { readonly added: string } {
-  const failure = openFailure(arg, options);
-  const { document } = failure.subject;
+  const found = openFailure(arg, options);
+  // A known failure must list every violation of its run, and shrinking keeps only one.
+  const shrunkFile = options.expect === 'violated' ? null : findShrunkFile(found, arg, options);
+  const failure = shrunkFile === null ? found : openFailure(shrunkFile, {});
+  const { document } = found.subject;
   const expected = options.expect ?? (document.bug === undefined ? 'holds' : 'violated');
   const name = options.name ?? document.name;
   if (!/^[a-z0-9][a-z0-9-]*$/.test(name))
@@ -75,6 +80,7 @@ function addEntry(
   if (replaces && before === null && !isInput(chosenFile))
     checkOutput(chosenFile, { ...CORPUS_FILE, start: NEW_FILE.start, flag: '--name or --dir' });
   const keepsText =
+    shrunkFile === null &&
     listProtocolOverrides(arg).length === 0 &&
     arg.endsWith('.yaml') &&
     existsSync(arg) &&
@@ -97,11 +103,31 @@ function addEntry(
   });
   if (options.json !== true)
     print(`added ${scenarioFile}: ${expectation.signature}, expected ${expectation.expected}`);
+  if (options.json !== true && shrunkFile !== null)
+    print('  It has the shrunk scenario. `corpus verify` also runs the original one.');
   if (before !== null && before.signature !== expectation.signature)
     printStderr(
       `replaced the entry ${scenarioFile}, which recorded ${before.signature}, seed ${before.seed}. To keep both, restore it from git and add the new one with --name`,
     );
   return { added: scenarioFile, ...expectation };
+}
+
+/** Returns the run's shrunk scenario, if it has one that still gives the shrunk run. */
+function findShrunkFile(
+  { subject, seed }: OpenedFailure,
+  arg: string,
+  options: CorpusAddOptions,
+): string | null {
+  if (listShrunkCandidates(subject.document.name, seed).length === 0) return null;
+  const named = openRun(arg, options.seed, options);
+  // A scenario without a seed was written to be saved as it is.
+  if (named.folder === null && options.seed === undefined) return null;
+  const shrunk = findShrunkRun(named, named.hash);
+  if (shrunk === null) return null;
+  const { scenario, seed: shrunkSeed, hash } = shrunk.opened;
+  const result = runScenario(scenario, { seed: shrunkSeed });
+  // `shrink --signature` may have kept only a violation that the scenario expects.
+  return result.hash === hash && getOutcome(result.properties) === 'failed' ? shrunk.file : null;
 }
 
 /** Implements `corpus list`. */

@@ -12,13 +12,15 @@ import {
 } from '../../report/index.ts';
 import { CommandError, EXIT } from '../io/exit-codes.ts';
 import { openRun } from '../runs/open-run.ts';
-import { print, printLines, getStdoutStyle, getStdoutWidth } from '../io/output.ts';
+import { print, printLines, printStderr, getStdoutStyle, getStdoutWidth } from '../io/output.ts';
 import { omitFaults } from '../runs/schedule-without.ts';
+import { findShrunkRun, preferShrunkRun } from '../runs/shrunk-runs.ts';
 import { recordVerified } from '../runs/verified-run.ts';
 
 export interface DiffCommandOptions {
   readonly seed?: string;
   readonly otherSeed?: string;
+  readonly original?: boolean;
   readonly without?: readonly string[];
   /** Scenario keys to override in the second run. */
   readonly set?: readonly string[];
@@ -40,8 +42,16 @@ export function diff(
   otherArg: string | undefined,
   options: DiffCommandOptions,
 ): number {
-  const opened = openRun(arg, options.seed);
-  const { run: a, verified } = recordVerified(opened);
+  const named = openRun(arg, options.seed);
+  // The other forms compare with a run that was not shrunk, which would differ from its start.
+  const isOfFailure = options.without !== undefined && otherArg === undefined;
+  const { run: a, verified } = recordVerified(
+    isOfFailure ? preferShrunkRun(named, options) : named,
+  );
+  const shrunk =
+    isOfFailure || options.original === true ? null : findShrunkRun(named, a.result.hash);
+  if (shrunk !== null)
+    printStderr(`note: comparing the run as it was found. Its shrunk run is ${shrunk.file}.`);
   const other = recordOtherRun({ arg, run: a }, otherArg, options);
   const differences = diffRuns(a, other.run);
   if (options.json === true) print(JSON.stringify(diffToJson(a, other.run, differences), null, 2));

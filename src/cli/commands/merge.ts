@@ -5,7 +5,12 @@ import {
   mergeShards,
   parseShardResult,
 } from '../../search/index.ts';
-import { formatCampaign, formatJunitXml, serializeCampaign } from '../../report/index.ts';
+import {
+  formatCampaign,
+  formatJunitXml,
+  serializeCampaign,
+  shareScenario,
+} from '../../report/index.ts';
 import { exitForCampaign } from '../io/campaign-exit.ts';
 import { readText } from '../inputs/find-scenarios.ts';
 import { print, printLines, getStdoutStyle } from '../io/output.ts';
@@ -73,7 +78,10 @@ export function merge(files: readonly string[], options: MergeOptions): number {
         (wanted) => shrunk.find(({ bucket }) => bucket === wanted)?.file ?? null,
       ),
     );
+  const shared = shrunk.flatMap(({ bucket, entry: { file, text } }) =>
+    text === null ? [] : [{ failure: bucket, scenario: shareScenario(file, text) }],
+  );
   if (options.junit !== undefined)
-    writeOutput(options.junit, JUNIT_REPORT, formatJunitXml(result, requireCoverage));
+    writeOutput(options.junit, JUNIT_REPORT, formatJunitXml(result, requireCoverage, shared));
   return exitForCampaign(evaluation);
 }

@@ -5,14 +5,12 @@ import {
   formatScreen,
   listRunSections,
   type Section,
-  splitExplanation,
-  type Explanation,
   replayStory,
   serializeRun,
   toFailedRun,
 } from '../../report/index.ts';
 import { getOutcome, runScenario, type RunOptions, type RunResult } from '../../scenario/index.ts';
-import type { Fault } from '../../sim/index.ts';
+import { isInspectorOpen, type Fault } from '../../sim/index.ts';
 import { CommandError, EXIT, exitFor, formatSummary } from '../io/exit-codes.ts';
 import {
   describeUnexpectedHash,
@@ -20,7 +18,15 @@ import {
   describeHashMismatch,
 } from '../runs/hash-mismatch.ts';
 import { openRun, type OpenedRun } from '../runs/open-run.ts';
-import { findShrunkRun } from '../runs/shrunk-runs.ts';
+import { EventBreakpoint } from '../runs/event-breakpoint.ts';
+import { RunLogs } from '../runs/run-logs.ts';
+import {
+  findLinkedRun,
+  findShrunkRun,
+  listShrunkCandidates,
+  preferShrunkRun,
+  type LinkedRun,
+} from '../runs/shrunk-runs.ts';
 import { print, printLines, getStdoutStyle, getStdoutWidth, printStderr } from '../io/output.ts';
 import { omitFaults } from '../runs/schedule-without.ts';
 import { selectRun } from '../runs/select-run.ts';
@@ -32,6 +38,9 @@ import { printRun, type RunCommandOptions } from './run.ts';
 export interface ReplayOptions extends RunCommandOptions {
   /** Opens the debugger instead of printing the result. */
   readonly step?: boolean;
+  /** The event at which an inspector pauses. */
+  readonly break?: number;
+  readonly original?: boolean;
   readonly until?: number;
   readonly without?: readonly string[];
   readonly swarm?: boolean;
@@ -43,29 +52,52 @@ export interface ReplayOptions extends RunCommandOptions {
  * Implements `splitbrain replay`, which repeats a run and verifies its hash. Returns the exit code.
  */
 export function replay(arg: string, options: ReplayOptions): number {
-  const opened = openRun(arg, options.seed, options);
+  const { expect, without, until } = options;
+  if (expect !== undefined && !/^[0-9a-f]{4,16}$/.test(expect))
+    throw new CommandError(`--expect ${expect}: expected 4 to 16 digits of a trace hash`);
+  const isDebugged = isInspectorOpen();
+  const breakpoint = options.break === undefined ? null : new EventBreakpoint(options.break);
+  const named = openRun(arg, options.seed, options);
+  const opened = selectReplayedRun(named, options, isDebugged);
+  const isChanged = without !== undefined || until !== undefined;
+  const recorded = (opened === named ? expect : undefined) ?? (isChanged ? null : opened.hash);
   const runOptions: RunOptions = {
     seed: opened.seed,
-    schedule: resolveSchedule(opened, options.without ?? []),
-    trace: options.verbose === true ? 'full' : 'off',
+    schedule: resolveSchedule(opened, without ?? []),
+    trace: options.verbose === true ? 'full' : breakpoint === null ? 'off' : 'events',
     stopAtViolation: options.stopAtViolation ?? false,
-    ...(options.until === undefined ? {} : { untilEvent: options.until }),
+    ...(until === undefined ? {} : { untilEvent: until }),
   };
-  const runOnce = (): RunResult => runScenario(opened.scenario, runOptions);
-  const result = runOnce();
-  const story = replayStory(toFailedRun(result, runOptions));
-  // A story comes from a second run with the same hash.
-  const expected = getExpectedHash(
-    opened,
-    options,
-    () => (story === null ? runOnce() : result).hash,
-  );
-  const { without, until } = options;
+  const logs = new RunLogs(isDebugged && options.json !== true);
+  const skippedRuns = { count: 0 };
+  const result = runScenario(opened.scenario, {
+    ...runOptions,
+    ...(isDebugged && { onSkippedRerun: () => void (skippedRuns.count += 1) }),
+    prepare: ({ simulation }) => {
+      logs.attach(simulation);
+      breakpoint?.attach(simulation);
+    },
+  });
+  breakpoint?.finish(result);
+  const runAgain = (): string => runScenario(opened.scenario, runOptions).hash;
   const reproduce = formatReplayCommand(selectRun(opened), result.hash, {
     without,
     until,
     'stop-at-violation': options.stopAtViolation,
   });
+  const mayHaveShrunkRun =
+    !isDebugged &&
+    opened === named &&
+    options.original !== true &&
+    options.json !== true &&
+    options.verbose !== true;
+  const shrunk = mayHaveShrunkRun ? findShrunkRun(opened, result.hash) : null;
+  const isPrinted = shrunk !== null && printShrunkRun(result, shrunk, options, reproduce);
+  const story = isDebugged || isPrinted ? null : replayStory(toFailedRun(result, runOptions));
+  // Without a recorded hash, a second run must agree. A story or a link comes from such a run.
+  const isRepeated = story !== null || isPrinted;
+  const expected =
+    recorded ?? (isChanged || isDebugged ? null : isRepeated ? result.hash : runAgain());
   if (options.json === true)
     print(
       JSON.stringify(
@@ -74,24 +106,37 @@ export function replay(arg: string, options: ReplayOptions): number {
         2,
       ),
     );
-  else printExplainedRun(result, options, reproduce, story);
+  else if (!isPrinted) {
+    // The timeline of `-v` has the logs.
+    if (options.verbose !== true) logs.print(opened);
+    printRun(result, options, reproduce, story);
+  }
   if (expected !== null && !result.hash.startsWith(expected)) {
     const run = `${opened.scenario.name} seed ${opened.seed}: expected trace ${expected}, got ${result.hash}`;
-    if (options.expect === undefined && opened.hash !== null)
+    if (isDebugged)
+      printStderr(
+        `! DIFFERENT RUN  ${run}. Your code or an expression in the debugger has changed it. To see why, replay it without an inspector.`,
+      );
+    else if (expect === undefined && opened.hash !== null)
       printStderr(describeHashMismatch(opened, result));
     else
       printStderr(
-        options.expect !== undefined && runOnce().hash === result.hash
+        expect !== undefined && runAgain() === result.hash
           ? `! DIFFERENT RUN  ${run}, twice. ${describeUnexpectedHash(opened, result)}`
           : `! NON-DETERMINISTIC  ${run}. Two runs of the same seed differ. ${suggestDiffCommand(opened)}`,
       );
     return EXIT.nondeterministic;
   }
-  const outcome = getOutcome(result.properties);
+  const found = getOutcome(result.properties);
+  const outcome = found === 'passed' && skippedRuns.count > 0 ? 'inconclusive' : found;
   const skipped = result.scenario.script.filter(({ id }) => !result.world.invokedSteps.has(id));
   if (without !== undefined && skipped.length > 0)
     printStderr(
       `note: these steps of the script never ran: ${skipped.map(({ id }) => id).join(', ')}`,
+    );
+  if (isDebugged && outcome !== 'passed')
+    printStderr(
+      `note: under an inspector, replay makes no further runs, so it prints no steps${skippedRuns.count > 0 ? ', and verdicts that need such a run may differ' : ''}.`,
     );
   if (options.json !== true) {
     if (expected !== null) print(`  trace ${result.hash} verified: the runs are identical`);
@@ -100,45 +145,59 @@ export function replay(arg: string, options: ReplayOptions): number {
   return exitFor([outcome]);
 }
 
-/** Prints the shrunk run of a failure that has one, unless `-v` asks for this one. */
-function printExplainedRun(
+/**
+ * Returns the shrunk run if the options refer to its events or faults. A plain replay verifies the
+ * named run first, and then prints the shrunk one.
+ */
+function selectReplayedRun(
+  named: OpenedRun,
+  options: ReplayOptions,
+  isDebugged: boolean,
+): OpenedRun {
+  const { expect, without, until, original, verbose } = options;
+  const isChanged = without !== undefined || until !== undefined;
+  // Such a hash is that of the changed run, so the command names it exactly.
+  if (original === true || (isChanged && expect !== undefined)) return named;
+  if (!isDebugged && !isChanged && options.step !== true && verbose !== true) return named;
+  const hash = expect ?? named.hash;
+  // A planned run is derived from a run without faults, which its file makes unnecessary.
+  const linked = isDebugged && hash !== null ? findLinkedRun(named, hash) : null;
+  if (linked?.isSameRun === true) return linked.opened;
+  if (hash !== null || !isDebugged) return preferShrunkRun(named, options, hash);
+  // Finding the hash would take a run, in which the breakpoints would stop too.
+  for (const file of listShrunkCandidates(named.scenario.name, named.seed))
+    printStderr(`note: this is the run as it was found. To debug the shrunk run, replay ${file}`);
+  return named;
+}
+
+/** Prints the verdict of a failure and the steps of its shrunk run. Returns false if that differs now. */
+function printShrunkRun(
   result: RunResult,
+  { file, opened }: LinkedRun,
   options: ReplayOptions,
   reproduce: string,
-  story: Explanation | null,
-): void {
-  const { past } = splitExplanation(story);
-  const shrunk = past === undefined || options.verbose === true ? null : findShrunkRun(result.hash);
-  const steps = shrunk && replayStory(toFailedRun(shrunk.result, { seed: shrunk.result.seed }));
-  if (shrunk === null || steps === null) {
-    printRun(result, options, reproduce, story);
-    return;
-  }
+): boolean {
+  const logs = new RunLogs(false);
+  const { seed } = opened;
+  const shrunk = runScenario(opened.scenario, {
+    seed,
+    prepare: ({ simulation }) => {
+      logs.attach(simulation);
+    },
+  });
+  if (shrunk.hash !== opened.hash) return false;
+  const steps = replayStory(toFailedRun(shrunk, { seed }));
   const style = getStdoutStyle(options);
   const isVerdict = ({ role }: Section): boolean => role === 'headline' || role === 'verdicts';
   const sections = [
     ...listRunSections(result, style, false, null).filter(isVerdict),
-    createSection('headline', [`  In the shrunk run, ${shrunk.file}:`]),
-    ...listRunSections(shrunk.result, style, false, steps).filter((one) => !isVerdict(one)),
+    createSection('headline', [`  In the shrunk run, ${file}:`]),
+    ...listRunSections(shrunk, style, false, steps).filter((one) => !isVerdict(one)),
     createCommands([`  Reproduce   ${reproduce}`]),
   ];
+  logs.print(opened);
   printLines(formatScreen(sections, style, false));
-}
-
-/** Returns the expected prefix of the hash, or null if the options change the run. */
-function getExpectedHash(
-  opened: OpenedRun,
-  { expect, without, until }: ReplayOptions,
-  runAgain: () => string,
-): string | null {
-  if (expect !== undefined) {
-    if (!/^[0-9a-f]{4,16}$/.test(expect))
-      throw new CommandError(`--expect ${expect}: expected 4 to 16 digits of a trace hash`);
-    return expect;
-  }
-  if (without !== undefined || until !== undefined) return null;
-  // A scenario or an edited schedule has no recorded hash, so compare with a second run.
-  return opened.hash ?? runAgain();
+  return true;
 }
 
 function resolveSchedule(opened: OpenedRun, without: readonly string[]): readonly Fault[] | null {
@@ -154,7 +213,8 @@ function resolveSchedule(opened: OpenedRun, without: readonly string[]): readonl
  * `cli/step`.
  */
 export async function stepThrough(arg: string, options: ReplayOptions): Promise<number> {
-  const opened = openRun(arg, options.seed, options);
+  const named = openRun(arg, options.seed, options);
+  const opened = selectReplayedRun(named, options, isInspectorOpen());
   const schedule = resolveSchedule(opened, options.without ?? []);
   const changed = options.without !== undefined;
   const { run, verified } = recordVerified({

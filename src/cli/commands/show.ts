@@ -15,11 +15,13 @@ import { KIND_NAMES } from '../../sim/index.ts';
 import { CommandError, EXIT } from '../io/exit-codes.ts';
 import { openRun } from '../runs/open-run.ts';
 import { BufferedOutput, isStdoutClosed, getStdoutStyle, getStdoutWidth } from '../io/output.ts';
+import { preferShrunkRun } from '../runs/shrunk-runs.ts';
 import { recordVerified } from '../runs/verified-run.ts';
 
 export interface ShowCommandOptions {
   readonly seed?: string;
   readonly set?: readonly string[];
+  readonly original?: boolean;
   readonly from?: number;
   readonly to?: number;
   /** An event number, `violation`, an operation such as `#3`, or a fault ID. */
@@ -41,7 +43,7 @@ const AROUND = 10;
 
 /** Implements `splitbrain show`, which reruns with a full trace and prints the selected rows. */
 export function show(arg: string, options: ShowCommandOptions): number {
-  const opened = openRun(arg, options.seed, options);
+  const opened = preferShrunkRun(openRun(arg, options.seed, options), options);
   const names = [...opened.scenario.servers, ...opened.scenario.clients];
   validateChoices('--node', options.node ?? [], names);
   validateChoices('--kind', options.kind ?? [], [...Object.values(KIND_NAMES), STATE_KIND]);

@@ -10,6 +10,8 @@ import {
   selectGeneration,
   nameBucket,
   serializeShrinkResult,
+  shareScenario,
+  type SharedFailure,
   type Explanation,
 } from '../../report/index.ts';
 import type { Background } from '../background/background.ts';
@@ -35,6 +37,7 @@ export interface ShrunkBucket {
   readonly file: string;
   readonly story: Explanation | null;
   readonly json: Record<string, unknown>;
+  readonly shared: SharedFailure;
 }
 
 /** Repeats the shortest run of one of the largest buckets, to get its steps without shrinking it. */
@@ -79,7 +82,14 @@ export async function shrinkBucket(
   // `merge` restores the file from this text, because only the JSON may leave this machine.
   const text = readTextFile(file);
   const story = await explainInBackground(background, shrunk);
-  return { shrunk, file, story, json: { ...serializeShrinkResult(shrunk, file, story), text } };
+  const shared = { failure: bucket, scenario: shareScenario(file, text) };
+  return {
+    shrunk,
+    file,
+    story,
+    shared,
+    json: { ...serializeShrinkResult(shrunk, file, story), text },
+  };
 }
 
 async function tryShrink(

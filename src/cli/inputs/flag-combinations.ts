@@ -4,7 +4,7 @@ import { CommandError } from '../io/exit-codes.ts';
 
 /** For each command: a flag, and the flags that have no effect together with it. */
 const OVERRIDES: Readonly<Record<string, Readonly<Record<string, readonly string[]>>>> = {
-  replay: { '--step': ['--json', '--verbose', '--expect', '--stop-at-violation'] },
+  replay: { '--step': ['--json', '--verbose', '--expect', '--stop-at-violation', '--break'] },
   show: {
     '--why': ['--timeline', '--event', '--around', '--op', '--from', '--to', '--node', '--kind'],
   },

@@ -5,7 +5,14 @@ import type { ExportCommandOptions } from '../commands/export.ts';
 import type { LikelihoodCommandOptions } from '../commands/likelihood.ts';
 import type { ShowCommandOptions } from '../commands/show.ts';
 import { onNextMacrotask } from '../../sim/index.ts';
-import { jsonOption, seedOption, setOption, parseWholeNumber, type SetExit } from './options.ts';
+import {
+  jsonOption,
+  originalOption,
+  seedOption,
+  setOption,
+  parseWholeNumber,
+  type SetExit,
+} from './options.ts';
 
 /** Registers the commands that inspect a run. */
 export function addInspectionCommands(program: Command, setExit: SetExit): void {
@@ -22,6 +29,7 @@ function addShow(program: Command, setExit: SetExit): void {
     .argument('<run>', 'last, last-failed, a run folder, or a scenario')
     .addOption(seedOption())
     .addOption(setOption())
+    .addOption(originalOption())
     .option(
       '--timeline',
       'show only faults, role changes, crashes and client operations, and count the rest',
@@ -81,6 +89,7 @@ function addDiff(program: Command, setExit: SetExit): void {
     .option('--other-seed <seed>', 'seed of the second run')
     .option('--without <id...>', 'omit these faults from the second run')
     .addOption(setOption('override a scenario key in the second run'))
+    .addOption(originalOption())
     .option(
       '--lines <count>',
       'number of rows to show after the first difference',

@@ -123,3 +123,7 @@ export function statusOption(): Option {
 function addPair(pair: string, earlier: readonly string[] | undefined): string[] {
   return [...(earlier ?? []), pair];
 }
+
+export function originalOption(): Option {
+  return new Option('--original', 'show a failure as it was found, even if it has been shrunk');
+}

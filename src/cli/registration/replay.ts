@@ -4,6 +4,7 @@ import type { ReplayOptions } from '../commands/replay.ts';
 import { onNextMacrotask } from '../../sim/index.ts';
 import {
   jsonOption,
+  originalOption,
   seedOption,
   setOption,
   strategyOption,
@@ -20,6 +21,12 @@ export function addReplay(program: Command, setExit: SetExit): void {
     .addOption(seedOption())
     .addOption(setOption())
     .option('--step', 'open the interactive debugger, which steps forwards and backwards')
+    .addOption(originalOption())
+    .option(
+      '--break <event>',
+      'under node --inspect-brk, pause in your code at this event',
+      parseWholeNumber,
+    )
     .option('--until <event>', 'stop after this event; with --step, start there', parseWholeNumber)
     .option('--stop-at-violation', 'repeat a run that was made with this option')
     .addOption(swarmOption())
@@ -38,6 +45,7 @@ Examples:
   $ splitbrain replay default-faults --seed 17 --expect <hash>
   $ splitbrain replay default-faults --seed 17 --without f3
   $ splitbrain replay last-failed --step
+  $ node --inspect-brk node_modules/splitbrain/bin/splitbrain.js replay last-failed --break 42
   $ printf 'violation\\ninspect\\nwhat-if cut\\n' | splitbrain replay showcase --step
   $ splitbrain replay showcase --until 600`,
     )

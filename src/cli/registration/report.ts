@@ -8,6 +8,7 @@ import {
   operationOption,
   statusOption,
   parseWholeNumber,
+  originalOption,
   seedOption,
   setOption,
   strategyOption,
@@ -36,7 +37,7 @@ export function addReport(program: Command, setExit: SetExit): void {
       'embed the simulator, so that the report can rerun with other seeds and faults',
     )
     .option('--shrink', 'also find the smallest failing fault schedule (takes up to a minute)')
-    .option('--original', 'show a failure as it was found, even if it has been shrunk')
+    .addOption(originalOption())
     .option('--open', 'open the report in a browser')
     .addHelpText(
       'after',
@@ -66,7 +67,7 @@ export function addUi(program: Command, setExit: SetExit): void {
     .addOption(seedOption())
     .addOption(setOption())
     .option('--port <n>', 'port on 127.0.0.1 (default: 7480, or a free one)', parseWholeNumber)
-    .option('--original', 'show a failure as it was found, even if it has been shrunk')
+    .addOption(originalOption())
     .option('--no-open', 'do not open a browser')
     .addOption(
       new Option('--export <dir>', 'write the playground as a static site').conflicts([

@@ -20,6 +20,7 @@ import {
   listCampaignNotes,
   recordOrigin,
   selectGeneration,
+  shareScenario,
   type CampaignData,
   type RunData,
   type RunSelector,
@@ -52,6 +53,7 @@ interface ShrunkEntry extends StoredFailure {
   readonly sentence: string;
   readonly injected?: string;
   readonly file: string;
+  readonly text?: string | null;
   /** Null if only the file was stored. */
   readonly document: ScenarioDocument | null;
 }
@@ -232,7 +234,12 @@ function traceBucket(
     );
     return { note: change === null ? `the code has changed: ${traces}` : `${traces}. ${change}` };
   }
-  return { data: addCause(data, result, { maxMs: MAX_RERUN_MS }), note: '' };
+  const { head, ...rest } = addCause(data, result, { maxMs: MAX_RERUN_MS });
+  const schedule = {
+    ...head.schedule,
+    ...(typeof shrunk?.text === 'string' && { shared: shareScenario(shrunk.file, shrunk.text) }),
+  };
+  return { data: { ...rest, head: { ...head, schedule } }, note: '' };
 }
 
 function selectRecorded(fuzz: FuzzFile, { recorded }: SubjectSource, seed: string): RunSelector {

@@ -15,7 +15,9 @@ import {
   formatSharedScenarioArgument,
   MAX_PLAYGROUND_EVENTS,
   RunProbe,
+  shareDocument,
   sharedPath,
+  type SharedScenario,
   SourceLocationRecorder,
   type LiveData,
   type ReportData,
@@ -29,12 +31,13 @@ import {
   type World,
   findStoryteller,
 } from '../../scenario/index.ts';
+import { readSubject } from '../../search/index.ts';
 import { firstDivergence } from '../../sim/index.ts';
 import { Background } from '../background/background.ts';
 import { describeHashMismatch } from '../runs/hash-mismatch.ts';
 import { openRun, type OpenedRun } from '../runs/open-run.ts';
 import { selectRun } from '../runs/select-run.ts';
-import { preferShrunkRun } from '../runs/shrunk-runs.ts';
+import { findLinkedRun, preferShrunkRun } from '../runs/shrunk-runs.ts';
 import { listOverrides, runsInBrowser, toPlaygroundDocument } from './playground-run.ts';
 import { shrinkSchedule } from './shrunk-schedule.ts';
 
@@ -165,7 +168,11 @@ export async function buildRunReport(arg: string, options: ReportOptions): Promi
     difference === null ? first : traceRun(opened, { nondeterminism: difference.text });
   // Finding the cause relies on reruns, which prove nothing if the run is non-deterministic.
   const { head } = difference === null ? addCause(reported.data, reported.result) : reported.data;
-  const data = { ...reported.data, head: { ...head, schedule: { ...head.schedule, shrunk } } };
+  const shared = shareShrunkScenario(opened, first.result.hash);
+  const data = {
+    ...reported.data,
+    head: { ...head, schedule: { ...head.schedule, shrunk, ...(shared && { shared }) } },
+  };
   const { scenario, seed, folder } = named;
   const isLive = options.live === true && runsInBrowser(opened);
   return {
@@ -188,6 +195,17 @@ export async function buildRunReport(arg: string, options: ReportOptions): Promi
       ...(options.live === true && !isLive ? [NOT_LIVE] : []),
     ],
   };
+}
+
+/** Returns the scenario of a run that is the result of shrinking, which names its `origin`. */
+function shareShrunkScenario(opened: OpenedRun, hash: string): SharedScenario | null {
+  const { scenario, scenarioText, seed, keptOnlyIn } =
+    findLinkedRun(opened, hash)?.opened ?? opened;
+  const { document } = readSubject(scenarioText, scenario.file ?? scenario.name);
+  // The folder of a test has no scenario file, and any other folder was edited.
+  const isEdited = keptOnlyIn !== null && opened.hash === null;
+  if (document.origin === undefined || isEdited || seed !== scenario.defaultSeed) return null;
+  return shareDocument(document);
 }
 
 /** A run without a recorded hash is verified by running it twice. */

@@ -10,7 +10,7 @@ export function mountSchedule(store: Store, copy: (text: string) => void): void 
     renderedRun = store.current;
     const { model } = store.current;
     const { schedule, faults } = model.data.head;
-    const { shrunk } = schedule;
+    const { shrunk, shared } = schedule;
     replace(
       element,
       h(
@@ -29,60 +29,75 @@ export function mountSchedule(store: Store, copy: (text: string) => void): void 
           'section',
           {},
           h('h3', {}, 'Shrunk schedule'),
-          shrunk === null
+          shrunk === null && shared !== undefined
             ? h(
-                'p',
-                {},
-                schedule.command === ''
-                  ? 'Nothing failed, so there is nothing to shrink.'
-                  : 'The schedule was not shrunk. ',
-                schedule.command === '' ? '' : h('code', {}, schedule.command),
-                schedule.command === ''
-                  ? ''
-                  : ' finds the smallest schedule that still fails, and shows which faults are required.',
-              )
-            : h(
                 'div',
                 {},
                 h(
                   'p',
                   {},
-                  shrunk.sizes,
-                  shrunk.minimal
-                    ? ''
-                    : ' Shrinking ran out of budget, so a smaller schedule may exist.',
+                  'Save this as ',
+                  h('code', {}, shared.file),
+                  ' in your project, and run ',
+                  h('code', {}, shared.command),
+                  '.',
                 ),
-                h(
-                  'table',
-                  { class: 'necessity' },
+                renderSnippet('Shrunk scenario YAML', shared.text, copy),
+              )
+            : shrunk === null
+              ? h(
+                  'p',
+                  {},
+                  schedule.command === ''
+                    ? 'Nothing failed, so there is nothing to shrink.'
+                    : 'The schedule was not shrunk. ',
+                  schedule.command === '' ? '' : h('code', {}, schedule.command),
+                  schedule.command === ''
+                    ? ''
+                    : ' finds the smallest schedule that still fails, and shows which faults are required.',
+                )
+              : h(
+                  'div',
+                  {},
                   h(
-                    'thead',
+                    'p',
                     {},
-                    h(
-                      'tr',
-                      {},
-                      ...['fault', 'required', 'evidence and timing tolerance'].map((name) =>
-                        h('th', { scope: 'col' }, name),
-                      ),
-                    ),
+                    shrunk.sizes,
+                    shrunk.minimal
+                      ? ''
+                      : ' Shrinking ran out of budget, so a smaller schedule may exist.',
                   ),
                   h(
-                    'tbody',
-                    {},
-                    ...shrunk.faults.map(({ text, needed, necessity }) =>
+                    'table',
+                    { class: 'necessity' },
+                    h(
+                      'thead',
+                      {},
                       h(
                         'tr',
                         {},
-                        h('td', {}, escapeControls(text)),
-                        h('td', {}, needed ? '● required' : '○ not proven'),
-                        h('td', {}, necessity),
+                        ...['fault', 'required', 'evidence and timing tolerance'].map((name) =>
+                          h('th', { scope: 'col' }, name),
+                        ),
+                      ),
+                    ),
+                    h(
+                      'tbody',
+                      {},
+                      ...shrunk.faults.map(({ text, needed, necessity }) =>
+                        h(
+                          'tr',
+                          {},
+                          h('td', {}, escapeControls(text)),
+                          h('td', {}, needed ? '● required' : '○ not proven'),
+                          h('td', {}, necessity),
+                        ),
                       ),
                     ),
                   ),
+                  ...shrunk.twin.map((line) => h('p', { class: 'twin' }, escapeControls(line))),
+                  renderSnippet('Shrunk scenario YAML', shrunk.yaml, copy),
                 ),
-                ...shrunk.twin.map((line) => h('p', { class: 'twin' }, escapeControls(line))),
-                renderSnippet('Shrunk scenario YAML', shrunk.yaml, copy),
-              ),
         ),
       ),
     );

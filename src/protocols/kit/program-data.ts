@@ -22,10 +22,20 @@ export type PlainData =
  * configuration and observer. To expose private fields, a protocol defines a `view`.
  */
 export function programData(program: object | null): PlainData {
-  return program === null ? null : toPlainData(program, new Set(), 0);
+  return program === null ? null : toPlainData(program, new Set(), 0, false);
 }
 
-function toPlainData(value: unknown, ancestors: Set<unknown>, depth: number): PlainData {
+/** Like {@link programData}, for a value that was chosen to be shown, so no field is left out. */
+export function toCompleteData(value: unknown): PlainData {
+  return toPlainData(value, new Set(), 0, true);
+}
+
+function toPlainData(
+  value: unknown,
+  ancestors: Set<unknown>,
+  depth: number,
+  isComplete: boolean,
+): PlainData {
   switch (typeof value) {
     case 'string':
     case 'boolean':
@@ -42,14 +52,21 @@ function toPlainData(value: unknown, ancestors: Set<unknown>, depth: number): Pl
       break;
   }
   if (value === null) return null;
+  if (isComplete && value instanceof Date) return value.toJSON();
   if (ancestors.has(value) || depth > MAX_DEPTH) return '...';
   ancestors.add(value);
-  const result = convertContainer(value, (inner) => toPlainData(inner, ancestors, depth + 1));
+  const result = convertContainer(value, isComplete, (inner) =>
+    toPlainData(inner, ancestors, depth + 1, isComplete),
+  );
   ancestors.delete(value);
   return result;
 }
 
-function convertContainer(value: object, inner: (value: unknown) => PlainData): PlainData {
+function convertContainer(
+  value: object,
+  isComplete: boolean,
+  inner: (value: unknown) => PlainData,
+): PlainData {
   if (Array.isArray(value)) return value.map((item) => inner(item));
   if (ArrayBuffer.isView(value)) return Array.from(value as unknown as Iterable<unknown>, inner);
   if (value instanceof Set) return [...value].map((item) => inner(item));
@@ -57,11 +74,12 @@ function convertContainer(value: object, inner: (value: unknown) => PlainData): 
     value instanceof Map
       ? [...value].map(([key, field]) => [formatKey(key), field] as const)
       : Object.entries(value).filter(
-          ([name, field]) => !DEPENDENCY_FIELDS.has(name) && typeof field !== 'function',
+          ([name, field]) =>
+            (isComplete || !DEPENDENCY_FIELDS.has(name)) && typeof field !== 'function',
         );
   const fields = entries.map(([name, field]) => [name, inner(field)] as const);
   // Omit objects that have only private state.
-  return Object.fromEntries(fields.filter(([, field]) => !isEmptyObject(field)));
+  return Object.fromEntries(fields.filter(([, field]) => isComplete || !isEmptyObject(field)));
 }
 
 function formatKey(key: unknown): string {

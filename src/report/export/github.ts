@@ -12,6 +12,8 @@ import {
   formatMarkdownCode,
 } from '../../util/index.ts';
 import { formatFailureName } from '../text/verdict-text.ts';
+import { writeCodeBlock } from './markdown.ts';
+import { formatSharedScenario, type SharedFailure } from './shared-scenario.ts';
 
 /** GitHub shows at most ten error annotations per step. The job summary lists all failures. */
 const MAX_ANNOTATIONS = 10;
@@ -85,4 +87,23 @@ export function formatGithubSummary(result: CampaignResult, requireCoverage: boo
     ...listCampaignNotes(tally).map((note) => `- Note: ${escapeMarkdown(note)}`),
     '',
   ].join('\n');
+}
+
+/** Returns a `::notice` command with each shrunk scenario. They follow the errors, which do not wait for shrinking. */
+export function formatGithubScenarioNotices(shrunk: readonly SharedFailure[]): string[] {
+  return shrunk.map(
+    ({ failure, scenario }) =>
+      `::notice title=${escapeWorkflowParameter(`shrunk scenario of ${failure.signature}`)}::${escapeWorkflowMessage(formatSharedScenario(scenario))}`,
+  );
+}
+
+/** Returns the Markdown that adds the shrunk scenarios to the job summary. */
+export function formatGithubScenarioSummary(shrunk: readonly SharedFailure[]): string {
+  return shrunk
+    .flatMap(({ failure, scenario: { file, text, command } }) => [
+      `\n#### Shrunk scenario of ${escapeMarkdown(failure.signature)}\n\n`,
+      `Save it as ${formatMarkdownCode(file)}, and run ${formatMarkdownCode(command)}.\n\n`,
+      ...writeCodeBlock('yaml', `${text.trimEnd()}\n`),
+    ])
+    .join('');
 }

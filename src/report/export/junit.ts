@@ -2,8 +2,10 @@
 import {
   evaluateCampaign,
   formatPlace,
+  isSameFailure,
   listNewFailures,
   listUnseenFailures,
+  type Bucket,
   type CampaignResult,
   type Omission,
   type PropertyOutcome,
@@ -13,6 +15,7 @@ import { formatBucketCommand, formatSignature } from '../campaign/bucket-text.ts
 import { nameUnseenFailure } from '../campaign/known-text.ts';
 import { listCampaignNotes } from '../text/note-lines.ts';
 import { sharedPath } from '../reproduce.ts';
+import { formatSharedScenario, type SharedFailure } from './shared-scenario.ts';
 
 interface TestCase extends PropertyOutcome {
   /** The body of a failure. */
@@ -24,10 +27,14 @@ interface TestCase extends PropertyOutcome {
  * determinism and coverage of the campaign. Seeds do not get cases, because CI pages cannot display
  * 100,000 of them.
  */
-export function formatJunitXml(result: CampaignResult, requireCoverage: boolean): string {
+export function formatJunitXml(
+  result: CampaignResult,
+  requireCoverage: boolean,
+  shrunk: readonly SharedFailure[] = [],
+): string {
   const { tally, header, elapsedMs } = result;
   const { campaignReasons, scenarios, omissions } = evaluateCampaign(result, requireCoverage);
-  const suites = scenarios.map((scenario) => formatScenario(result, scenario));
+  const suites = scenarios.map((scenario) => formatScenario(result, scenario, shrunk));
   const notes = listCampaignNotes(tally).map((note) => `Note: ${note}`);
   const campaign: TestCase = {
     name: 'deterministic, checked and covered',
@@ -58,10 +65,18 @@ function toSkippedCase({ kind, name, scenario, reason }: Omission): TestCase {
   return { name: `${kind} ${label}`, outcome: 'skipped', reason };
 }
 
-function formatScenario(result: CampaignResult, scenario: ScenarioResult): string {
+function formatScenario(
+  result: CampaignResult,
+  scenario: ScenarioResult,
+  shrunk: readonly SharedFailure[],
+): string {
   const { tally, header, elapsedMs } = result;
   const { name, runs, protocol, properties } = scenario;
   const buckets = listNewFailures(tally).filter((bucket) => bucket.scenario === name);
+  const formatShrunk = (bucket: Bucket): string => {
+    const found = shrunk.find(({ failure }) => isSameFailure(failure, bucket));
+    return found === undefined ? '' : `\n\n${formatSharedScenario(found.scenario)}`;
+  };
   const cases = properties.map((property): TestCase => ({
     ...property,
     name: buckets.find((bucket) => bucket.property === property.name)?.checked ?? property.name,
@@ -69,7 +84,7 @@ function formatScenario(result: CampaignResult, scenario: ScenarioResult): strin
       .filter((bucket) => bucket.property === property.name)
       .map(
         (bucket) =>
-          `${formatSignature(bucket)}: ${bucket.count} runs\n${[bucket.sentence, formatPlace(bucket.place)].join('\n').trim()}\nshortest: seed ${bucket.seed}, trace ${bucket.hash}\nReproduce   ${formatBucketCommand(result, bucket, sharedPath)}`,
+          `${formatSignature(bucket)}: ${bucket.count} runs\n${[bucket.sentence, formatPlace(bucket.place)].join('\n').trim()}\nshortest: seed ${bucket.seed}, trace ${bucket.hash}\nReproduce   ${formatBucketCommand(result, bucket, sharedPath)}${formatShrunk(bucket)}`,
       )
       .join('\n\n'),
   }));

@@ -67,7 +67,7 @@ function* yamlFile(introduction: string, file: string, text: string): Generator<
 }
 
 /** Writes a code block whose fence is longer than any run of backticks in the text. */
-function* writeCodeBlock(language: string, written: string): Generator<string> {
+export function* writeCodeBlock(language: string, written: string): Generator<string> {
   const text = escapeForTerminal(written, false);
   const longest = Math.max(2, ...[...text.matchAll(/`+/g)].map(([ticks]) => ticks.length));
   const fence = '`'.repeat(longest + 1);

@@ -1,4 +1,5 @@
 import type { Fact } from '../../util/index.ts';
+import type { SharedScenario } from '../export/shared-scenario.ts';
 import type {
   ComparedValues,
   InterruptedWrite,
@@ -262,6 +263,8 @@ export interface ScheduleData {
     }[];
     readonly twin: readonly string[];
   } | null;
+  /** The scenario file of this run, if it is a shrunk one. */
+  readonly shared?: SharedScenario;
   /** The command that shrinks the schedule. */
   readonly command: string;
 }

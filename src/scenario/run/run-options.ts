@@ -51,6 +51,8 @@ export interface RunOptions {
   readonly judgeRestarts?: boolean;
   /** Set in the run that confirms a missed bound. It applies from the heal onward. @internal */
   readonly relief?: Relief;
+  /** If a check needs a further run, this is called instead, and the check does without it. @internal */
+  readonly onSkippedRerun?: () => void;
   /** Leaves the scenario's `checks`, and the confirmation of a missed bound, to the caller. @internal */
   readonly defersChecks?: boolean;
   /**

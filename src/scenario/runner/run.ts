@@ -76,6 +76,13 @@ function* checkFinishedRun(
 ): Generator<NextStep, RunResult> {
   const checks = followUp(finished, options);
   let step = checks.next();
+  if (step.done !== true && options.onSkippedRerun !== undefined) {
+    options.onSkippedRerun();
+    while (step.done !== true) step = checks.next(null);
+    // The checks of services may have continued the run before they asked for another.
+    const { trace } = finished;
+    return Object.assign(step.value, { hash: trace.hash(), events: trace.events });
+  }
   while (step.done !== true) step = checks.next(yield* runFollowUp(finished.scenario, step.value));
   return step.value;
 }

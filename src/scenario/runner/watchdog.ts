@@ -3,6 +3,7 @@ import type { Script } from 'node:vm';
 import { executionAsyncId, withoutNewTicks } from '../../sim/host/index.ts';
 import {
   AmbientGuard,
+  isInspectorOpen,
   EndlessEventError,
   leaveContexts,
   runPromiseJobs,
@@ -100,7 +101,6 @@ interface ThreadState {
   /** The script's `globalThis`, which differs from this module's under a test runner such as Jest. */
   readonly scriptGlobal: typeof globalThis;
   readonly share: CpuShare;
-  readonly inspector: typeof import('node:inspector') | null;
 }
 
 let thread: ThreadState | undefined;
@@ -113,7 +113,6 @@ function getThread(): ThreadState {
     script: new Script(`globalThis[Symbol.for(${JSON.stringify(WORK.description)})]()`),
     scriptGlobal: new Script('globalThis').runInThisContext() as typeof globalThis,
     share: CpuShare.measureSoFar(),
-    inspector: process.features.inspector ? process.getBuiltinModule('node:inspector') : null,
   });
 }
 
@@ -145,8 +144,8 @@ class EventWatchdog implements Watchdog {
     const startMs = now();
     this.#sliceEndMs = startMs + sliceMs;
     // A pause at a breakpoint may last for any time.
-    const { inspector, share } = getThread();
-    if (AmbientGuard.runUnguarded(() => inspector?.url()) !== undefined) return runSlice();
+    if (isInspectorOpen()) return runSlice();
+    const { share } = getThread();
     const outside = executionAsyncId();
     const restore = AmbientGuard.saveState();
     const startCpuMs = readCpuMs();

@@ -96,6 +96,8 @@ export class AdapterNode<Monitor = unknown> implements ClientProgram {
   #exported!: Promise<Readonly<Record<string, unknown>>>;
   /** Resolves to the error message if `client()` throws. */
   #client: Promise<Perform | string> | null = null;
+  /** The result of `server()` or of a similar export. */
+  #started: { state?: unknown } | undefined;
   #requests = 0;
   #intervalsAtStart = Infinity;
   #housekeeping: readonly WaitingInterval[] = [];
@@ -216,7 +218,14 @@ export class AdapterNode<Monitor = unknown> implements ClientProgram {
       );
     this.#intervalsAtStart = this.#process.countIntervals();
     this.#watched.hasStarted = true;
+    this.#started = result as object | undefined;
     return result as Result;
+  }
+
+  inspectState(): unknown {
+    const started = this.#started;
+    if (typeof started?.state !== 'function') return undefined;
+    return (started as { state(): unknown }).state() ?? null;
   }
 
   /** Counts the running intervals beyond those that the adapter started with. */

@@ -32,10 +32,12 @@ export interface ReplicaContext extends AdapterContext, AdapterTransport {
   readonly lead: (term: number | null) => void;
 }
 
-/** The part of a server's result that goes with `send`. */
+/** The members that the result of any server may have. `receive` goes with `send`. */
 export interface MessageReceiver {
   // eslint-disable-next-line @typescript-eslint/no-explicit-any -- its shape is the library's own
   receive?(from: string, message: any): unknown;
+  /** Optional. Returns the data that `inspect` shows in `replay --step`. No other run calls it. */
+  state?(): unknown;
 }
 
 /** The `state` of a server's node. */

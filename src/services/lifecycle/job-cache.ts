@@ -6,7 +6,7 @@ import { deserialize, serialize } from 'node:v8';
 
 import type { ProgramSource } from '../runtime/index.ts';
 import { CacheEntry, identifyFile } from '../servers/index.ts';
-import { recordInput, type MountRequest, type RunNote } from '../../sim/index.ts';
+import { isInspectorOpen, recordInput, type MountRequest, type RunNote } from '../../sim/index.ts';
 import { maskSecrets, packagePath, RUNS_FROM_SOURCE, workerPath } from '../../util/index.ts';
 import { runtime } from './service-runtime.ts';
 import {
@@ -66,7 +66,7 @@ export class JobCache {
 
   /** Returns null if the jobs have to run. */
   static open({ services, nodes, builders, programs, epochMs }: JobSetup): JobCache | null {
-    const { isCoverageEnabled, isInspectorOpen, listProjectFolders } = runtime.loaded;
+    const { isCoverageEnabled, listProjectFolders } = runtime.loaded;
     // No build identifies the code of splitbrain when it runs from source.
     if (RUNS_FROM_SOURCE || isCoverageEnabled() || isInspectorOpen()) return null;
     const used = services.flatMap((one) =>

@@ -1,24 +1,5 @@
 import { StringDecoder } from 'node:string_decoder';
 
-import { PRINT, type NodeEnv, type NodeHost } from '../../sim/index.ts';
-
-/** Adds a line to the node's log and to the trace. */
-export function printLine(host: NodeHost, env: NodeEnv, line: string): void {
-  const { simulation } = host;
-  // A blocked process may exit before simulated time has caught up with the line.
-  const isLogged = simulation.trace.level === 'full' && host.env === env;
-  host.whenThere(() => {
-    if (isLogged) simulation.observer?.onLog?.(env.id, line);
-    simulation.trace.recordUnhashed({
-      timeUs: simulation.nowUs,
-      kind: PRINT,
-      node: env.id,
-      digest: simulation.digester.ofString(line),
-      payload: line,
-    });
-  });
-}
-
 /** Splits a process's stdout and stderr into lines. */
 export class LogLines {
   readonly #onLine: (line: string, descriptor: number) => void;

@@ -13,7 +13,7 @@ import escapeRegExp from 'escape-string-regexp';
 import type { AdapterTestOptions } from './adapter-test.ts';
 import { createCampaignTest } from './campaign-test.ts';
 import type { CampaignTestOptions } from './check-campaign.ts';
-import type { RegisterTest } from './runner.ts';
+import { isCi, type RegisterTest } from './runner.ts';
 import { createSimTest, type SimTestOptions } from './sim-test.ts';
 import type { SimWorld } from './sim-world.ts';
 import { formatCampaignFailure, formatSeedFailure, type RerunTest } from './test-failure.ts';
@@ -57,9 +57,9 @@ export type CampaignTest = (
 export function simTestWith(adapter: TestRunnerAdapter): SimTest {
   return createSimTest(
     adapter.register,
-    (failed) => formatSeedFailure(failed, adapter.rerun),
+    (failed) => formatSeedFailure(failed, adapter.rerun, isCi(process.env)),
     process.env,
-    (failed) => formatCampaignFailure(failed, adapter.rerun),
+    (failed) => formatCampaignFailure(failed, adapter.rerun, isCi(process.env)),
   );
 }
 
@@ -67,7 +67,7 @@ export function simTestWith(adapter: TestRunnerAdapter): SimTest {
 export function campaignWith(adapter: TestRunnerAdapter): CampaignTest {
   return createCampaignTest(
     adapter.register,
-    (failed) => formatCampaignFailure(failed, adapter.rerun),
+    (failed) => formatCampaignFailure(failed, adapter.rerun, isCi(process.env)),
     process.env,
   );
 }

@@ -2,6 +2,7 @@ import {
   compileDocument,
   withDocument,
   writeScenario,
+  type ScenarioDocument,
   type ShrinkResult,
   type Subject,
 } from '../../search/index.ts';
@@ -20,6 +21,8 @@ import {
   formatFailureName,
   createCommands,
   formatScreen,
+  formatSharedScenario,
+  shareDocument,
   listFindings,
   listRunSections,
   PLAIN,
@@ -44,7 +47,11 @@ export type RerunTest = (name: string) => string;
  * Formats a failed campaign: the violation, its causes, the shrunk run,
  * and the command that reproduces it.
  */
-export function formatCampaignFailure(failed: FailedCampaign, rerun: RerunTest): string {
+export function formatCampaignFailure(
+  failed: FailedCampaign,
+  rerun: RerunTest,
+  isInCi = false,
+): string {
   const { name, subject, result, bucket, shrunk, run } = failed;
   const count = `${formatFailureName(bucket.signature, bucket)}: ${bucket.count} of ${result.tally.runs} runs, shortest seed ${bucket.seed}`;
   // A protocol that was passed as an object has no file, so the CLI could not load a saved run.
@@ -54,18 +61,18 @@ export function formatCampaignFailure(failed: FailedCampaign, rerun: RerunTest):
   const code = failed.testFile ?? getProtocolFile(subject.document.protocol);
   const modules = code === null ? [] : [code];
   return formatFailure(
-    { subject, run, shrunk, modules: isKnown ? modules : null },
+    { subject, run, shrunk, modules: isKnown ? modules : null, isInCi },
     [`  ${count}`],
     formatWithVariables({ SPLITBRAIN_SEED: bucket.seed }, rerun(name)),
   );
 }
 
 /** Formats a failing `simTest` seed in the same layout as {@link formatCampaignFailure}. */
-export function formatSeedFailure(failed: FailedSeed, rerun: RerunTest): string {
+export function formatSeedFailure(failed: FailedSeed, rerun: RerunTest, isInCi = false): string {
   const { name, world, explained } = failed;
   const reproduce = formatWithVariables({ SPLITBRAIN_SEED: world.runName }, rerun(name));
   if (typeof explained === 'string') return formatPlainFailure(failed, explained, reproduce);
-  return formatFailure({ ...explained, modules: [explained.subject.file] }, [], reproduce);
+  return formatFailure({ ...explained, modules: [explained.subject.file], isInCi }, [], reproduce);
 }
 
 interface Failure {
@@ -74,10 +81,11 @@ interface Failure {
   readonly shrunk: ShrinkResult | null;
   /** The files that define the protocol, or null if no file does. */
   readonly modules: readonly string[] | null;
+  readonly isInCi: boolean;
 }
 
 function formatFailure(
-  { subject, run, shrunk, modules }: Failure,
+  { subject, run, shrunk, modules, isInCi }: Failure,
   counts: readonly string[],
   reproduce: string,
 ): string {
@@ -101,10 +109,28 @@ function formatFailure(
     ]),
   ];
   // Without a saved run, no command could show the rest.
-  return formatScreen(sections, PLAIN, modules === null, '`splitbrain replay last-failed -v`')
+  const screen = formatScreen(
+    sections,
+    PLAIN,
+    modules === null,
+    '`splitbrain replay last-failed -v`',
+  )
     // A test runner would parse `at` lines in the message as the error's own stack frames.
     .map((line) => line.replace(/^( +)at (?=.*:\d+:\d+\)?$)/, '$1in '))
     .join('\n');
+  // The saved run stays on the machine of a CI job, so only the message can carry the scenario.
+  if (modules === null || shrunk === null || !isInCi) return screen;
+  const document = { ...withOrigin(smallest, modules, shrunk.original), seed: reported.seed };
+  return `${screen}\n\n${formatSharedScenario(shareDocument(document, modules[0]))}`;
+}
+
+function withOrigin(
+  { document }: Subject,
+  modules: readonly string[],
+  original: ShrinkResult['original'],
+): ScenarioDocument {
+  const source = { scenario: document.name, file: modules.map(projectPath)[0] };
+  return { origin: { source, original }, ...document };
 }
 
 /**
@@ -128,7 +154,7 @@ function isUnchanged({ before, after, experiment }: ShrinkResult): boolean {
 /** Saves the run as `splitbrain run` does, and returns the lines that explain how to inspect it. */
 function saveRun(
   run: RunResult,
-  { document }: Subject,
+  subject: Subject,
   modules: readonly string[],
   original: ShrinkResult['original'],
 ): string[] {
@@ -137,8 +163,7 @@ function saveRun(
     const scenario = { ...run.scenario, file: null };
     // `figures` is a lazy getter that the spread does not copy.
     const copy = { ...run, scenario, figures: run.figures };
-    const source = { scenario: document.name, file: modules.map(projectPath)[0] };
-    const text = writeScenario({ origin: { source, original }, ...document });
+    const text = writeScenario(withOrigin(subject, modules, original));
     const folder = writeRunFiles(toSavedRun(copy), text, modules);
     return [`  Inspect     ${formatCommand('report', { target: folder })}`];
   } catch (error) {

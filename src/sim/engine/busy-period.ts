@@ -8,6 +8,12 @@ export interface DeferredStep {
   readonly actions: (() => void)[];
 }
 
+interface UnhashedAction {
+  readonly computedUs: number;
+  readonly atUs: number;
+  readonly action: () => void;
+}
+
 /**
  * Models the CPU time that a process spends within one event. Its code runs immediately, ahead of
  * simulated time. Its side effects are deferred until simulated time catches up, and incoming
@@ -16,11 +22,13 @@ export interface DeferredStep {
  */
 export class BusyPeriod {
   /** Whether the process was killed, which cancels the remaining steps. */
-  isCancelled = false;
+  #isCancelled = false;
   readonly #host: NodeHost;
   #last: DeferredStep | null = null;
   /** Steps that became due while the process was paused. */
   #waiting: DeferredStep[] = [];
+  /** Actions of {@link addUnhashed} that have no step at their own time, in order. */
+  readonly #unhashed: UnhashedAction[] = [];
 
   constructor(host: NodeHost) {
     this.#host = host;
@@ -36,6 +44,33 @@ export class BusyPeriod {
     this.#last.actions.push(action);
   }
 
+  /** Like {@link add}, but waits for the next step, because one of its own would be an event. */
+  addUnhashed(action: () => void): void {
+    const { aheadUs: computedUs, nowUs: atUs } = this.#host;
+    if (this.#last?.computedUs === computedUs) this.#last.actions.push(action);
+    else this.#unhashed.push({ computedUs, atUs, action });
+  }
+
+  /** Cancels the remaining steps of a process that was killed. */
+  cancel(): void {
+    this.#isCancelled = true;
+    this.#runUnhashed(({ atUs }) => atUs <= this.#host.simulation.nowUs);
+  }
+
+  /** Call it if the process has exited, so that no further step will be added. */
+  close(): void {
+    const finish = (): void => {
+      this.#runUnhashed(() => true);
+    };
+    if (this.#last === null) finish();
+    else this.#last.actions.push(finish);
+  }
+
+  #runUnhashed(isDue: (one: UnhashedAction) => boolean): void {
+    const due = this.#unhashed.splice(0, this.#unhashed.findLastIndex(isDue) + 1);
+    for (const { action } of due) action();
+  }
+
   #schedule(step: DeferredStep, atUs: number): void {
     const { simulation, id } = this.#host;
     simulation.schedule(atUs, BUSY, id, -1, step.computedUs, 0, step);
@@ -44,12 +79,13 @@ export class BusyPeriod {
   /** Runs a step that has become due. */
   runStep(step: DeferredStep): void {
     const host = this.#host;
-    if (this.isCancelled) return;
+    if (this.#isCancelled) return;
     if (host.isPaused()) {
       this.#waiting.push(step);
       return;
     }
     host.simulation.record(BUSY, host.id, -1, step.computedUs, 0, undefined);
+    this.#runUnhashed(({ computedUs }) => computedUs <= step.computedUs);
     for (const action of step.actions) action();
   }
 

@@ -54,6 +54,12 @@ export interface NodeProgram {
    * @internal
    */
   onSocketsClosed?(): void;
+  /**
+   * Returns the state for `replay --step`, or undefined to show the public fields. It may run the
+   * user's code, so call it only in a run that will not continue.
+   * @internal
+   */
+  inspectState?(): unknown;
 }
 
 /** Creates the program of a node each time that the node starts. */

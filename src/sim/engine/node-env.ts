@@ -256,9 +256,12 @@ export class IncarnationEnv implements NodeEnv {
   }
 
   log(text: string | (() => string)): void {
-    const { simulation } = this.#host;
-    if (simulation.trace.level === 'full' && this.#host.env === this)
-      simulation.observer?.onLog?.(this.id, typeof text === 'function' ? text() : text);
+    const { trace, observer, callWatcher } = this.#host.simulation;
+    const isPrinted = observer?.onPrint !== undefined && callWatcher !== null;
+    if ((trace.level !== 'full' && !isPrinted) || this.#host.env !== this) return;
+    const line = typeof text === 'function' ? text() : text;
+    if (trace.level === 'full') observer?.onLog?.(this.id, line);
+    if (isPrinted) observer.onPrint?.(this.id, line);
   }
 }
 

@@ -2,7 +2,7 @@ import { AsyncTasks } from './async-tasks.ts';
 import { NodeClock } from './clock.ts';
 import { BusyPeriod } from './busy-period.ts';
 import type { DiskError, Message, NodeFactory, NodeId, NodeProgram, Task } from './env.ts';
-import { CLOCK, CRASH, HANDOVER, PAUSE, RESUME } from './event-kind.ts';
+import { CLOCK, CRASH, HANDOVER, PAUSE, PRINT, RESUME } from './event-kind.ts';
 import { AmbientAccessError, AmbientGuard } from '../guard/guard.ts';
 import { IncarnationEnv } from './node-env.ts';
 import { ProcessExit, type CrashCause, type Intake, type SocketFaults } from './ports.ts';
@@ -163,6 +163,24 @@ export class NodeHost {
   }
 
   /**
+   * Adds a line of the program's output to the trace. It adds no event and is not hashed, so logging
+   * never changes a run.
+   * @internal
+   */
+  print(line: string): void {
+    const { simulation, id: node } = this;
+    const record = (): void => {
+      const { trace, observer, digester, nowUs: timeUs } = simulation;
+      if (trace.level === 'full') observer?.onLog?.(node, line);
+      observer?.onPrint?.(node, line);
+      const digest = digester.ofString(line);
+      trace.recordUnhashed({ timeUs, kind: PRINT, node, digest, payload: line });
+    };
+    if (this.aheadUs === 0 || this.#busyPeriod === null) record();
+    else this.#busyPeriod.addUnhashed(record);
+  }
+
+  /**
    * Ends an event in which the process used CPU time. It stays busy until simulated time has caught
    * up.
    */
@@ -173,7 +191,10 @@ export class NodeHost {
       computing.add(() => {
         if (this.#busyPeriod === computing) this.#becomeIdle();
       });
-    } else this.#busyPeriod = null;
+    } else {
+      computing?.close();
+      this.#busyPeriod = null;
+    }
     this.aheadUs = 0;
     this.simulation.computing = null;
   }
@@ -255,7 +276,7 @@ export class NodeHost {
     this.status = 'down';
     if (cause !== 'power-loss') this.program?.onSocketsClosed?.();
     // A kill cancels deferred side effects. They remain if the process exits in the current event.
-    if (this.#busyPeriod !== null && this.aheadUs === 0) this.#busyPeriod.isCancelled = true;
+    if (this.#busyPeriod !== null && this.aheadUs === 0) this.#busyPeriod.cancel();
     if (this.aheadUs === 0) this.#busyPeriod = null;
     this.program = null;
     this.env = null;

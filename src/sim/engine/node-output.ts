@@ -1,5 +1,4 @@
 import { maskSecrets, Replacements } from '../../util/index.ts';
-import { PRINT } from './event-kind.ts';
 import type { Simulation } from './simulation.ts';
 
 /** The other methods of `console` print through these, or through the streams. */
@@ -58,19 +57,21 @@ export class NodeOutput {
 
   #record(text: string, echo: (line: string) => void): void {
     const simulation = this.#simulation;
-    const { trace, nowUs: timeUs, elapsedUs } = simulation;
     const node = simulation.guard.runningNode;
     for (const line of text.split('\n')) {
-      if (trace.level === 'full') simulation.observer?.onLog?.(node, line);
-      const digest = simulation.digester.ofString(line);
-      trace.recordUnhashed({ timeUs, kind: PRINT, node, digest, payload: line });
+      simulation.hosts[node]!.print(line);
       if (!NodeOutput.isEchoed) continue;
       this.#isEchoing = true;
       try {
-        echo(`[${simulation.nameOf(node)} ${(elapsedUs / 1e6).toFixed(6)}s] ${maskSecrets(line)}`);
+        echo(formatLogLine(simulation, node, maskSecrets(line)));
       } finally {
         this.#isEchoing = false;
       }
     }
   }
+}
+
+/** Prefixes a line with its node and the current time. */
+export function formatLogLine(simulation: Simulation, node: number, line: string): string {
+  return `[${simulation.nameOf(node)} ${(simulation.elapsedUs / 1e6).toFixed(6)}s] ${line}`;
 }

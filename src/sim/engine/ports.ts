@@ -173,6 +173,10 @@ export interface SimulationObserver {
   onFailure?(failure: NodeFailure): void;
   /** Called for each `env.log()` line, but only at trace level `full`. */
   onLog?(node: NodeId, text: string): void;
+  /** Called for each line that the user's code prints or logs, at any trace level. @internal */
+  onPrint?(node: NodeId, line: string): void;
+  /** Called before each entry of the queue is handled, unless the trace level is `off`. @internal */
+  onDispatch?(): void;
   /** @internal */
   onAct?(node: NodeId, act: UnhashedAct): void;
   /** @internal */

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 
 import type { NodeEnv, NodeFactory } from '../../../src/sim/engine/env.ts';
-import { CRASH, DROP, DROP_REASONS, START } from '../../../src/sim/engine/event-kind.ts';
+import { CRASH, DROP, DROP_REASONS, PRINT, START } from '../../../src/sim/engine/event-kind.ts';
 import { matchMessage } from '../../message.ts';
 import { buildWorld, countRows, exposeEnv, idle, listRows } from '../support/build-world.ts';
 
@@ -303,5 +303,38 @@ describe('a paused node', () => {
     });
     simulation.run();
     expect(hosts[0]!.status).toBe('down');
+  });
+});
+
+describe('a line that a busy process prints', () => {
+  /** The process computes for 10 us before and after it prints. */
+  function run(lines: readonly string[], end?: 'exit' | { readonly killAtUs: number }) {
+    const { simulation, hosts } = buildWorld({
+      nodes: {
+        n1: () => ({
+          onStart: () => {
+            hosts[0]!.compute(10);
+            for (const line of lines) hosts[0]!.print(line);
+            hosts[0]!.compute(10);
+            if (end === 'exit') hosts[0]!.crash('exit');
+          },
+        }),
+      },
+    });
+    if (typeof end === 'object')
+      simulation.control(end.killAtUs, 'kill', () => {
+        hosts[0]!.crash('process-kill');
+      });
+    simulation.run();
+    return { hash: simulation.trace.hash(), printed: countRows(simulation, PRINT) };
+  }
+
+  it.each([
+    ['it continues', undefined, 1],
+    ['it exits', 'exit', 1],
+    ['it is killed after the line', { killAtUs: 15 }, 1],
+    ['it is killed before the line', { killAtUs: 5 }, 0],
+  ] as const)('keeps the hash if %s', (_name, end, printed) => {
+    expect(run(['hello'], end)).toEqual({ hash: run([], end).hash, printed });
   });
 });

@@ -6,7 +6,6 @@ import {
   type TcpMachine,
 } from '../../../sim/index.ts';
 import { toError } from '../../../util/index.ts';
-import { printLine } from '../log-lines.ts';
 import type { Machines } from '../machines.ts';
 import { getActivity } from '../node-activity.ts';
 import type { Crash } from '../process/process-lifecycle.ts';
@@ -174,7 +173,7 @@ class CommandRunner implements NodeProgram {
 
   #print(line: string): void {
     getActivity(this.#tcp).recordLogLine(line);
-    printLine(this.#host, this.#host.env!, line);
+    this.#host.print(line);
   }
 
   #end(code: number): void {

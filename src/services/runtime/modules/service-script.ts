@@ -1,13 +1,9 @@
 import { isAbsolute } from 'node:path';
 import { Script } from 'node:vm';
 
-import { AmbientGuard, recordInput } from '../../../sim/index.ts';
+import { AmbientGuard, isInspectorOpen, recordInput } from '../../../sim/index.ts';
 import { isInternalFile } from '../../../util/index.ts';
-import {
-  annotateScript,
-  isCoverageEnabled,
-  isInspectorOpen,
-} from './source-maps/script-annotations.ts';
+import { annotateScript, isCoverageEnabled } from './source-maps/script-annotations.ts';
 import { ScriptMap } from './source-maps/script-map.ts';
 import { loadAttachedMap, parseOwnMap, type PositionLookup } from './source-maps/source-map.ts';
 import type { Shift } from './syntax/edits.ts';

@@ -3,7 +3,7 @@ import { mkdirSync, renameSync, writeFileSync } from 'node:fs';
 import { basename, join, resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
 
-import { AmbientGuard } from '../../../../sim/index.ts';
+import { AmbientGuard, isInspectorOpen } from '../../../../sim/index.ts';
 import { hashText } from '../typescript/compile-cache.ts';
 import { DISK } from '../typescript/source-files.ts';
 import type { ScriptMap } from './script-map.ts';
@@ -16,13 +16,6 @@ const folder = requestedFolder === '' ? null : resolve(requestedFolder);
 const writerId = `${process.pid}-${threadId}`;
 /** An end offset beyond any file, which makes c8 apply the range before all others. */
 const WHOLE_FILE = 2 ** 30;
-
-const inspector = process.features.inspector ? process.getBuiltinModule('node:inspector') : null;
-
-/** Returns true if a debugger is attached or can attach, as with `node --inspect`. */
-export function isInspectorOpen(): boolean {
-  return AmbientGuard.runUnguarded(() => inspector?.url() !== undefined);
-}
 
 export function isCoverageEnabled(): boolean {
   return isNodeCoverageEnabled() || isVitestCoverageEnabled();

@@ -1,0 +1,356 @@
+// A failure from `fuzz` to the debugger, and to another checkout.
+import { spawn, spawnSync } from 'node:child_process';
+import { once } from 'node:events';
+import { mkdirSync, readFileSync, symlinkSync } from 'node:fs';
+import type { Debugger } from 'node:inspector';
+import { SourceMap, type SourceMapPayload } from 'node:module';
+import { basename } from 'node:path';
+import { inflateRawSync } from 'node:zlib';
+import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest';
+
+import { unpackReport } from '../../src/report/html/container.ts';
+import { packagePath } from '../../src/util/package-paths.ts';
+import { BIN, environment, Workshop, type CliResult } from './cli.ts';
+
+/** A server that hears of no leader for a while claims term 1. */
+const ADAPTER = `import { fsyncSync, openSync } from 'node:fs';
+import type { LogContext } from 'splitbrain';
+
+interface Claim {
+  readonly term: number;
+}
+
+export function server({ name, servers, directory, send, lead }: LogContext) {
+  const seen = { claims: 0, reads: 0, config: { size: servers.length } };
+  fsyncSync(openSync(directory, 'r'));
+  console.log('started');
+  fsyncSync(openSync(directory, 'r'));
+  setTimeout(async () => {
+    if (seen.claims > 0) return;
+    lead(1);
+    for (const other of servers) if (other !== name) send(other, { term: 1 }, 'Claim');
+  }, 20 + Math.random() * 20);
+  return {
+    receive(from: string, { term }: Claim) {
+      seen.claims += term;
+      process.stderr.write('claim of ' + from + '\\n');
+    },
+    propose: () => false,
+    state: () => ({ ...seen, reads: ++seen.reads }),
+  };
+}
+`;
+const ADAPTER_PROJECT = {
+  'adapter.ts': ADAPTER,
+  'simulation.mjs': `import { simulation } from 'splitbrain';
+export default simulation({
+  name: 'claims',
+  adapter: { contract: 'log', entry: new URL('./adapter.ts', import.meta.url), timeout: '50ms' },
+});`,
+  'election.yaml': `protocol: claims
+protocolFile: simulation.mjs
+topology: { servers: 3, clients: 0 }
+network: { latency: [1ms, 8ms] }
+duration: 200ms
+liveness: none
+faults:
+  - { id: idle, at: 150ms, kind: pause, target: n1, for: 10ms }
+  - { id: cut, at: 0s, kind: isolate, target: n3, for: 100ms }
+`,
+};
+
+const SERVER = `import { createServer } from 'node:http';
+type Count = number;
+let count: Count = 0;
+console.log('booted');
+createServer(async (_request, response) => {
+  await new Promise((resolve) => setTimeout(resolve, 5));
+  count += 1;
+  console.log('count', count);
+  response.end(String(count));
+}).listen(3000);
+`;
+const SERVICE_PROJECT = {
+  'server.ts': SERVER,
+  'client.mjs': `export async function client({ http, wait }) {
+  for (const expected of [1, 2, 3]) {
+    await wait('100ms');
+    const { body } = await http.get('api', '/');
+    if (Number(body) !== expected) throw new Error('the count went back');
+  }
+}`,
+  'api.yaml': `name: api
+duration: 1s
+checks: true
+services: { api: { entry: ./server.ts } }
+clients: { entry: ./client.mjs }
+faults:
+  - { at: 50ms, kind: pause, target: api, for: 10ms }
+  - { at: 180ms, kind: kill, target: api, for: 10ms }
+`,
+};
+
+const shops: Workshop[] = [];
+afterAll(() => {
+  for (const shop of shops) shop.remove();
+});
+
+function createCheckout(files: Readonly<Record<string, string>>): Workshop {
+  const shop = new Workshop();
+  shops.push(shop);
+  mkdirSync(shop.path('node_modules'));
+  symlinkSync(packagePath('.'), shop.path('node_modules/splitbrain'), 'junction');
+  shop.write('package.json', '{ "type": "module" }');
+  for (const [name, text] of Object.entries(files)) shop.write(name, text);
+  return shop;
+}
+
+/** Each command has a process of its own, because the checkouts define the same protocol. */
+function cli(shop: Workshop, line: string, { env = {}, input = '' } = {}): CliResult {
+  const options = { cwd: shop.folder, env: environment({ env }), input, encoding: 'utf8' } as const;
+  const { status, stdout, stderr } = spawnSync(
+    process.execPath,
+    [BIN, ...line.split(' ')],
+    options,
+  );
+  return { code: status, stdout, stderr };
+}
+
+const read = (shop: Workshop, file: string): string => readFileSync(shop.path(file), 'utf8');
+const findReproduce = ({ stdout }: CliResult): string =>
+  /Reproduce +npx splitbrain (.*)/.exec(stdout)![1]!;
+const findEvent = (listing: string, row: RegExp): number =>
+  Number.parseInt(listing.split('\n').findLast((line) => row.test(line))!);
+
+interface Stop {
+  readonly file: string;
+  readonly source: string;
+  /** The value of the expression in the paused frame. */
+  readonly value: unknown;
+}
+
+/** Runs a command under `--inspect-brk`, as a debugger does that continues after each pause. */
+async function debug(
+  shop: Workshop,
+  line: string,
+  expression = '0',
+): Promise<CliResult & { readonly stops: readonly Stop[] }> {
+  const args = ['--inspect-brk=127.0.0.1:0', BIN, ...line.split(' ')];
+  const child = spawn(process.execPath, args, { cwd: shop.folder, env: environment({}) });
+  onTestFinished(() => void child.kill());
+  const closed = once(child, 'close');
+  const output = { stdout: '', stderr: '' };
+  const address = Promise.withResolvers<string>();
+  const finished = Promise.withResolvers<null>();
+  child.stdout.on('data', (chunk) => (output.stdout += String(chunk)));
+  child.stderr.on('data', (chunk) => {
+    output.stderr += String(chunk);
+    const [url] = /ws:\S+(?=\s)/.exec(output.stderr) ?? [];
+    if (url !== undefined) address.resolve(url);
+    if (output.stderr.includes('Waiting for the debugger to disconnect')) finished.resolve(null);
+  });
+  const socket = new WebSocket(await address.promise);
+  await once(socket, 'open');
+  const replies: ((result: unknown) => void)[] = [];
+  const post = (method: string, params: object = {}): Promise<unknown> =>
+    new Promise((resolve) => {
+      socket.send(JSON.stringify({ id: replies.push(resolve) - 1, method, params }));
+    });
+  const maps = new Map<string, string>();
+  const stops: Stop[] = [];
+  const onPause = async ({ reason, callFrames }: Debugger.PausedEventDataType): Promise<void> => {
+    if (reason !== 'Break on start') {
+      const { callFrameId, location } = callFrames[0]!;
+      const evaluated = await post('Debugger.evaluateOnCallFrame', { callFrameId, expression });
+      const { value } = (evaluated as Debugger.EvaluateOnCallFrameReturnType).result;
+      stops.push({ ...findSource(maps.get(location.scriptId)!, location), value });
+    }
+    await post('Debugger.resume');
+  };
+  socket.addEventListener('message', ({ data }) => {
+    const { id, result, method, params } = JSON.parse(String(data));
+    replies[id]?.(result);
+    if (method === 'Debugger.scriptParsed') maps.set(params.scriptId, params.sourceMapURL);
+    if (method === 'Debugger.paused') onPause(params).catch(finished.reject);
+  });
+  await post('Debugger.enable');
+  await post('Runtime.runIfWaitingForDebugger');
+  await Promise.race([finished.promise, closed]);
+  socket.close();
+  await closed;
+  return { code: child.exitCode, ...output, stops };
+}
+
+function findSource(mapUrl: string, location: Debugger.Location): Omit<Stop, 'value'> {
+  const json = Buffer.from(mapUrl.split(',')[1]!, 'base64').toString();
+  const map = new SourceMap(JSON.parse(json) as SourceMapPayload);
+  const entry = map.findEntry(location.lineNumber, location.columnNumber!);
+  if (!('originalSource' in entry)) throw new Error('the debugger paused in generated code');
+  const lines = readFileSync(new URL(entry.originalSource), 'utf8').split('\n');
+  return { file: basename(entry.originalSource), source: lines[entry.originalLine]!.trim() };
+}
+
+describe('the failure of an adapter', () => {
+  let shop: Workshop;
+  let fuzz: CliResult;
+  let shrunkFile: string;
+  let listing: string;
+  beforeAll(() => {
+    shop = createCheckout(ADAPTER_PROJECT);
+    const env = { GITHUB_ACTIONS: 'true', GITHUB_STEP_SUMMARY: shop.path('summary.md') };
+    const flags = '--seeds 1 --workers 1 --shrink-runs 30 --junit junit.xml';
+    fuzz = cli(shop, `fuzz election.yaml ${flags}`, { env });
+    shrunkFile = /\.splitbrain\/shrunk\/\S+\.yaml/.exec(fuzz.stdout)![0];
+    listing = cli(shop, `show ${shrunkFile}`).stdout;
+  }, 120_000);
+
+  it('is the shrunk run in show and diff, unless --original is given', () => {
+    expect(cli(shop, 'show last-failed')).toMatchObject({
+      code: 0,
+      stdout: listing,
+      stderr: expect.stringContaining(shrunkFile),
+    });
+    const original = /--expect (\w+)/.exec(fuzz.stdout)![1]!;
+    expect(listing).not.toContain(original);
+    expect(cli(shop, 'show last-failed --original').stdout).toContain(original);
+    const diff = cli(shop, 'diff last-failed --without idle');
+    expect(diff).toMatchObject({ code: 64, stderr: expect.stringContaining(shrunkFile) });
+  });
+
+  it('has its logs in the replay, with their node and time', () => {
+    const { code, stdout } = cli(shop, findReproduce(fuzz));
+    expect(code).toBe(1);
+    expect(stdout).toContain(shrunkFile);
+    expect(stdout.match(/^\[n1 0\.\d{6}s] started$/gm)).toHaveLength(1);
+  });
+
+  it('runs once under an inspector, and stops once at the event, in TypeScript', async () => {
+    const event = findEvent(listing, /timer .* fires/);
+    const node = /(n\d) timer/.exec(
+      listing.split('\n').find((row) => Number.parseInt(row) === event)!,
+    )![1];
+    const { code, stdout, stops } = await debug(
+      shop,
+      `${findReproduce(fuzz)} --break ${event}`,
+      'name',
+    );
+    expect(stops).toEqual([
+      { file: 'adapter.ts', source: 'if (seen.claims > 0) return;', value: node },
+    ]);
+    expect(code).toBe(1);
+    expect(stdout).toContain(/trace (\w+)/.exec(listing)![0]);
+  });
+
+  it('reaches a `debugger` statement only in the printed run', async () => {
+    onTestFinished(() => void shop.write('adapter.ts', ADAPTER));
+    shop.write(
+      'adapter.ts',
+      ADAPTER.replace("console.log('started');", "if (name === 'n1') debugger;"),
+    );
+    const { code, stops } = await debug(shop, findReproduce(fuzz), 'name');
+    expect([code, stops.map(({ value }) => value)]).toEqual([1, ['n1']]);
+  });
+
+  it('says why --break cannot pause', async () => {
+    expect(cli(shop, 'replay last-failed --break 3')).toMatchObject({
+      code: 64,
+      stderr: expect.stringContaining('--inspect-brk'),
+    });
+    const [busy, start] = [/n1 prints: started/, /n1 starts/].map((row) => findEvent(listing, row));
+    expect(await debug(shop, `replay last-failed --break ${busy}`)).toMatchObject({
+      code: 64,
+      stops: [],
+      stderr: expect.stringContaining(`--break ${start}`),
+    });
+  });
+
+  it('shows state() in --step, where no call affects another', () => {
+    const input = 'violation\ninspect n1\ninspect n1 full\n';
+    const { code, stdout, stderr } = cli(shop, 'replay last-failed --step', { input });
+    expect([code, stderr]).toEqual([0, expect.stringContaining(shrunkFile)]);
+    expect(stdout).toContain('config: {"size":');
+    expect(stdout.match(/.*reads.*/g)).toEqual(['  reads: 1']);
+  });
+
+  it('travels in the outputs of CI and in the report, and survives an edit that loses the hash', () => {
+    const [, file, text] = /Save it as `(.*?)`[^]*```yaml\n([^]*)```/.exec(
+      read(shop, 'summary.md'),
+    )!;
+    const name = /^name: .*/m.exec(text!)![0];
+    cli(shop, 'report last-failed -o report.html');
+    for (const output of [fuzz.stderr, read(shop, 'junit.xml'), read(shop, 'summary.md')]) {
+      expect(output).toContain(name);
+      expect(output).not.toContain(basename(shop.folder));
+    }
+    const [, data] = />\s*([\w+/=]{1000,})\s*</.exec(read(shop, 'report.html'))!;
+    const { runs } = unpackReport(inflateRawSync(Buffer.from(data!, 'base64')));
+    expect(runs[0]!.head.schedule.shared!.text).toContain(name);
+    const edited = ADAPTER.replace('  setTimeout(', "  fsyncSync(openSync(directory, 'r'));\n$&");
+    const other = createCheckout({ ...ADAPTER_PROJECT, 'adapter.ts': edited, [file!]: text! });
+    expect(cli(other, findReproduce(fuzz)).code).toBe(3);
+    expect(cli(other, `replay ${file}`)).toMatchObject({
+      code: 1,
+      stdout: expect.stringContaining('election-safety'),
+    });
+  });
+
+  it('is saved in the corpus as the shrunk scenario, with the original', () => {
+    expect(cli(shop, 'corpus add last-failed').code).toBe(0);
+    const entry = JSON.parse(read(shop, 'corpus/election.expect.json'));
+    expect(listing).toContain(`trace ${entry.hash}`);
+    expect(read(shop, 'corpus/election.yaml')).not.toContain('idle');
+    expect(JSON.stringify(entry.original)).toContain('idle');
+    expect(entry.source).toMatchObject({ scenario: 'election', file: '../election.yaml' });
+  });
+});
+
+it('runs the shrunk failure of a service once, and stops after an await', async () => {
+  const shop = createCheckout(SERVICE_PROJECT);
+  const fuzz = cli(shop, 'fuzz api.yaml --seeds 1 --workers 1 --shrink-runs 6');
+  const show = cli(shop, 'show last-failed');
+  expect(show.stderr).toContain('.splitbrain/shrunk/');
+  const event = findEvent(show.stdout, /prints: count 1/);
+  shop.write('server.ts', SERVER.replace("console.log('count', count);", '$& debugger;'));
+  const { code, stops } = await debug(shop, `${findReproduce(fuzz)} --break ${event}`, 'count');
+  expect(stops.map(({ source, value }) => [source.slice(0, 11), value])).toEqual([
+    ['console.log', 1],
+    ['count += 1;', 0],
+    ['console.log', 1],
+  ]);
+  expect(code).toBe(1);
+  const start = await debug(shop, 'replay last-failed --break 1', 'typeof count');
+  expect(start.stops[0]).toMatchObject({ file: 'server.ts' });
+}, 120_000);
+
+it('gives the same run with and without logging', () => {
+  const silent = ADAPTER.replace(/^.*(?:console\.log|stderr\.write).*$/gm, '');
+  const noisy = ADAPTER.replace(
+    /^ +(?:fsyncSync|lead|seen\.claims).*$/gm,
+    "$& console.error(new Error(name)); console.table([1]); process.stdout.write('.');",
+  );
+  const [first, ...others] = [silent, ADAPTER, noisy].map((text) => {
+    const shop = createCheckout({ ...ADAPTER_PROJECT, 'adapter.ts': text });
+    return cli(shop, 'show election.yaml --kind send').stdout.replace(/shown: .*/, '');
+  });
+  expect(first).toMatch(/trace \w+ +\d+ events[^]*Claim/);
+  expect(others).toEqual([first, first]);
+});
+
+it('puts a scenario that another checkout can replay into the message of a test in CI', () => {
+  const files = {
+    ...ADAPTER_PROJECT,
+    'claims.test.mjs': `import { campaign } from 'splitbrain/node-test';
+campaign('elects one leader', new URL('./election.yaml', import.meta.url), { seeds: 1, timeoutMs: 20_000 });`,
+  };
+  const shop = createCheckout(files);
+  const args = ['--test-reporter=spec', 'claims.test.mjs'];
+  const env = environment({ env: { CI: 'true' } });
+  const { stdout } = spawnSync(process.execPath, args, { cwd: shop.folder, env, encoding: 'utf8' });
+  const [, file, text] = /save it as (\S+), .*\n\s*\n([^]*?origin: .*)/.exec(stdout)!;
+  expect(text).not.toContain(basename(shop.folder));
+  const other = createCheckout({ ...files, [file!]: text! });
+  expect(cli(other, `replay ${file}`)).toMatchObject({
+    code: 1,
+    stdout: expect.stringContaining('election-safety'),
+  });
+});
