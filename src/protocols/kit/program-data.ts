@@ -52,7 +52,8 @@ function toPlainData(
       break;
   }
   if (value === null) return null;
-  if (isComplete && value instanceof Date) return value.toJSON();
+  if (isComplete && Object.prototype.toString.call(value) === '[object Date]')
+    return (value as Date).toJSON();
   if (ancestors.has(value) || depth > MAX_DEPTH) return '...';
   ancestors.add(value);
   const result = convertContainer(value, isComplete, (inner) =>
