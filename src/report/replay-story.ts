@@ -14,6 +14,7 @@ import type { Explanation } from './explanation.ts';
 import { RunProbe } from './html/run-probe.ts';
 import { MAX_PAST_EVENTS } from './explain-protocols/causal-past.ts';
 import { findCausalPast } from './explain-protocols/find-past.ts';
+import { readSources } from './read-sources.ts';
 import { selectReportedProperties } from './text/run-text.ts';
 import { describeFirstDifference } from './explain-protocols/first-difference.ts';
 
@@ -97,9 +98,11 @@ export function replayStory(run: FailedRun | null): Explanation | null {
     ) ?? run.violation;
   if (property === undefined) return null;
   const all = [property, ...(property.further ?? [])];
-  return findCausalPast(
+  const past = findCausalPast(
     replay,
     probe,
     all.find(({ sentence }) => sentence === run.sentence) ?? property,
   );
+  const sites = past?.steps.flatMap(({ origins = [] }) => origins.flat()) ?? [];
+  return past === null || sites.length === 0 ? past : { ...past, sources: readSources(sites) };
 }

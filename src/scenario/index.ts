@@ -265,7 +265,7 @@ export type { BrokenInvariant, SimulatedRun } from './run/simulated-run.ts';
 export { findStoryteller, summarizeServices, countRoutes } from './checks/service-checks.ts';
 export { formatRequestCounts, type RequestCounts } from './run/request-counts.ts';
 export type { Planner } from './model/planner.ts';
-export type { FailureStory, StoryStep } from './run/failure-story.ts';
+export type { FailureStory, SourceLine, StoryStep } from './run/failure-story.ts';
 export { DETECTION_TIME } from './checks/check-run.ts';
 export { confirmMissedBound } from './checks/bound-confirmation.ts';
 export type { FollowUps } from './run/follow-up.ts';

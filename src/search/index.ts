@@ -189,4 +189,5 @@ export { withProtocolFile, findProtocolFile } from './documents/protocol-path.ts
 export { WorkerKilledError, type WorkerLike } from './pool/isolated-worker.ts';
 export { describeMissedFaults } from './campaign/missed-fault-tally.ts';
 export { listEntryFiles, listIncompleteEntries, type CorpusFile } from './corpus/files.ts';
-export { getTallies } from './campaign/campaign-subject.ts';
+export { createRuns, getTallies } from './campaign/campaign-subject.ts';
+export type { SearchRuns } from './campaign/search-runs.ts';

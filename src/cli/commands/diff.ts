@@ -1,5 +1,6 @@
 import {
   describeRow,
+  isOurs,
   diffMetrics,
   diffRuns,
   formatDiff,
@@ -135,5 +136,6 @@ function diffToJson(a: RecordedRun, b: RecordedRun, diff: RunDiff | null): unkno
 function rowToJson({ result, names }: RecordedRun, index: number): unknown {
   if (index < 0) return null;
   const row = result.trace.row(index);
-  return { row: index, event: row.event, timeUs: row.timeUs, what: describeRow(row, names).trim() };
+  const what = describeRow(row, names, { namesNodes: isOurs(result.scenario) }).trim();
+  return { row: index, event: row.event, timeUs: row.timeUs, what };
 }

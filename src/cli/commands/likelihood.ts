@@ -1,6 +1,7 @@
 import { likelihoodInSteps } from '../../search/index.ts';
 import {
   describeRow,
+  isOurs,
   findMainViolation,
   findViolationRow,
   formatLikelihood,
@@ -94,7 +95,9 @@ export async function likelihood(arg: string, options: LikelihoodCommandOptions)
   signals.release();
   if (options.json === true) {
     const jumpRow = found.jump === null ? null : trace.firstRowOf(found.jump.after.event);
-    const what = jumpRow === null ? null : describeRow(trace.row(jumpRow), run.names).trim();
+    const context = { namesNodes: isOurs(scenario) };
+    const what =
+      jumpRow === null ? null : describeRow(trace.row(jumpRow), run.names, context).trim();
     print(
       JSON.stringify({ scenario: scenario.name, seed, hash, property, ...found, what }, null, 2),
     );

@@ -1,5 +1,6 @@
 // Chooses the picture that a report opens on, and its steps.
 
+import { formatOrigin, listOrigins } from '../../report/text/source-lines.ts';
 import { factText } from '../../util/index.ts';
 import type { OpenRun } from '../app/open-run.ts';
 import { listPictures } from '../pictures/list-pictures.ts';
@@ -78,8 +79,10 @@ function listSteps(model: RunModel, picture: LivePicture | undefined): OpeningSt
   if (steps.length > 0 || picture === undefined)
     return steps.map((step) => ({
       ...step,
-      kind: step.isFault === true ? 'fault' : 'event',
-      text: factText(step.text),
+      kind: step.kind === 'fault' ? 'fault' : 'event',
+      text: [factText(step.text), ...listOrigins(step).map((one) => `(${formatOrigin(one)})`)].join(
+        ' ',
+      ),
     }));
   const events = picture.figure?.listEvents() ?? picture.events;
   // A short sequence diagram is complete only at the end.

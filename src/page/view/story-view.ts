@@ -3,6 +3,7 @@ import escapeRegExp from 'escape-string-regexp';
 import type { RunHead } from '../../report/html/report-data.ts';
 import type { FailureStory, StoryStep } from '../../scenario/index.ts';
 import { excerpt, shortenIds } from '../../report/text/excerpt.ts';
+import { listOrigins } from '../../report/text/source-lines.ts';
 import type { Store } from '../app/store.ts';
 import { buildHeadline } from '../model/headline.ts';
 import { getCause } from '../model/stated-cause.ts';
@@ -51,7 +52,9 @@ function renderStory(store: Store, head: RunHead, story: FailureStory): (HTMLEle
   const [title = '', ...message] = headline.split(/\r?\n/);
   const details = [...message, ...error];
   const cause = getCause(head);
-  const unused = sources.filter(({ site }) => steps.every((step) => step.site !== site));
+  const unused = sources.filter(({ site }) =>
+    steps.every((step) => !listOrigins(step).flat().includes(site)),
+  );
   const names = participants.map((name) => h('span', { title: name }, escapeControls(name)));
   const diagram = h(
     'div',

@@ -23,9 +23,8 @@ import { measureWidest } from '../../util/index.ts';
 import { formatFailureName } from '../text/verdict-text.ts';
 import { formatFaultReport } from '../text/fault-lines.ts';
 import { splitExplanation, type Explanation } from '../explanation.ts';
-import type { PastStep } from '../explain-protocols/causal-past.ts';
 import { drawEvidence } from '../text/experiment-table.ts';
-import { writeDuration, listRecordingNodes } from '../../scenario/index.ts';
+import { writeDuration, listRecordingNodes, type StoryStep } from '../../scenario/index.ts';
 import { formatOperations } from '../text/operation-lines.ts';
 import { createSection, type Section } from '../text/screen.ts';
 import { listViolationSections } from '../text/violation-sections.ts';
@@ -110,7 +109,7 @@ export function listFindings(
   style: Style,
   isVerbose: boolean,
   flagPrefix?: FlagPrefix,
-  steps: readonly PastStep[] = [],
+  steps: readonly Pick<StoryStep, 'faultId'>[] = [],
 ): Section[] {
   const { before, subject, necessity, twin: passingRun, minimal, reports = [] } = shrunk;
   const after = { ...shrunk.after, events: shrunk.after.activeEvents ?? shrunk.after.events };

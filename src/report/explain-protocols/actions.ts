@@ -1,37 +1,31 @@
 import type { RunResult } from '../../scenario/index.ts';
-import {
-  getFaultDefinition,
-  Kind,
-  Segment,
-  type FaultBegun,
-  type FileAct,
-  type Trace,
-  type TraceRow,
-  type UnhashedAct,
-} from '../../sim/index.ts';
+import { Kind, Segment, type Trace, type TraceRow, type UnhashedAct } from '../../sim/index.ts';
 import { getOrCreate } from '../../util/index.ts';
 import type { RunProbe } from '../html/run-probe.ts';
 import type { Causes } from '../trace/causes.ts';
-import type { Note, RecordedMark } from './causal-past.ts';
+import type { CodeAct, RecordedMark } from './causal-past.ts';
 import { listAffectedNodes } from './light-cone.ts';
-import { listSocketNotes } from './socket-notes.ts';
 import { visitStateChanges, type StateChange } from './state-changes.ts';
+
+export interface IndexedRow extends TraceRow {
+  readonly index: number;
+}
 
 /** The work of one node in one event, or a fault, or a lost message. */
 export interface Action {
   /** The index of `trigger`. */
   readonly row: number;
-  readonly trigger: TraceRow;
+  readonly trigger: IndexedRow;
   /** Its last row, which is in a later event if the process was blocked in between. */
-  end: TraceRow;
+  end: IndexedRow;
   readonly nodes: readonly number[];
   /** The sends, invocations, completions, crashes and changes of files. */
-  readonly effects: TraceRow[];
+  readonly effects: IndexedRow[];
   readonly marks: RecordedMark[];
-  readonly notes: Note[];
+  /** The acts of the user's code, in their order. */
+  readonly code: CodeAct[];
   /** Its timers and disk operations, which are shown only where the correct code differs. */
   readonly acts: Exclude<UnhashedAct, { kind: 'told' }>[];
-  readonly files: FileAct[];
   readonly changes: StateChange[];
   /** The history indexes of the operations that it works for. */
   readonly operations: Set<number>;
@@ -56,24 +50,14 @@ export function listActions(result: RunResult, probe: RunProbe, causes: Causes):
   for (const mark of probe.marks) find(mark.row, mark.node)?.marks.push(mark);
   for (const { row, node, act } of probe.acts)
     if (act.kind !== 'told') find(row, node)?.acts.push(act);
-    else
-      find(row, node)?.notes.push({
-        row,
-        node,
-        role: 'told',
-        text: act.text,
-        shape: act.text.template,
-        data: act.text.parameters,
-      });
-  for (const { row, node, act } of probe.fileActs) find(row, node)?.files.push(act);
+  for (const one of probe.codeActs) find(one.row, one.node)?.code.push(one);
   // The state of an adapter's node only repeats its marks.
   if (result.scenario.subject.isOpaque !== true)
     visitStateChanges(probe.states(), (row, node, changes) =>
       find(row, node)?.changes.push(...changes),
     );
   const actions = [...new Set(byKey.values())];
-  const lateUs = markIrregularDeliveries(actions, trace, causes);
-  for (const note of listSocketNotes(result, lateUs)) find(note.row, note.node)?.notes.push(note);
+  markIrregularDeliveries(actions, trace, causes);
   const isHidden = (action: Action): boolean =>
     isRuntimeDetail(action.trigger, result) && isEmpty(action);
   for (const action of actions)
@@ -88,9 +72,9 @@ function groupRows({ trace, scenario }: RunResult, causes: Causes): Map<string, 
   const byRow: Action[] = [];
   const latest: (Action | undefined)[] = [];
   for (let index = 0; index < trace.rows; index += 1) {
-    const row = trace.row(index);
+    const row = { ...trace.row(index), index };
     const isSeparate = row.kind === Kind.DROP || row.kind === Kind.FAULT_START;
-    if (isSeparate ? isShownByItsEffects(row) : row.node < 0) continue;
+    if (!isSeparate && row.node < 0) continue;
     const key = isSeparate ? `${index}` : `${row.event} ${row.node}`;
     const action = getOrCreate(
       byKey,
@@ -103,9 +87,8 @@ function groupRows({ trace, scenario }: RunResult, causes: Causes): Map<string, 
           nodes: listAffectedNodes(row, names),
           effects: [],
           marks: [],
-          notes: [],
+          code: [],
           acts: [],
-          files: [],
           changes: [],
           operations: new Set(),
           cause: byRow[causes.findCause(index)],
@@ -149,8 +132,52 @@ export function isRuntimeDetail({ kind, payload }: TraceRow, { scenario }: RunRe
   return isWakeUp && scenario.subject.isOpaque === true;
 }
 
-export function isEmpty({ marks, notes, changes, effects, files }: Action): boolean {
-  return marks.length + notes.length + changes.length + effects.length + files.length === 0;
+export function isEmpty({ marks, changes, effects, code }: Action): boolean {
+  return marks.length + changes.length + effects.length + code.length === 0;
+}
+
+export function hasEffect({ trigger, effects }: Action, test: (row: TraceRow) => boolean): boolean {
+  return test(trigger) || effects.some(test);
+}
+
+export function hasUserLines({ code }: Action): boolean {
+  return code.some(({ lines }) => lines.length > 0);
+}
+
+/** Whether the node does more than pass messages and write files. */
+export function isNotable({ marks, code, effects }: Action): boolean {
+  return (
+    marks.length > 0 ||
+    code.some(({ act }) => act.kind === 'told') ||
+    effects.some(({ kind }) => kind === Kind.INVOKE || kind === Kind.COMPLETE)
+  );
+}
+
+/** Whether the node goes on with the work of its cause, after a wait for its disk. */
+export function isContinuation({ trigger, cause }: Action): boolean {
+  const isOfDisk = trigger.kind === Kind.FILE || trigger.kind === Kind.SYNCED;
+  return isOfDisk && cause?.trigger.node === trigger.node;
+}
+
+/** Returns the action that an action continues, directly or through others. */
+export function findWorkStart(action: Action): Action {
+  let start = action;
+  while (isContinuation(start)) start = start.cause!;
+  return start;
+}
+
+/** Actions of one shape differ only in their nodes and values. */
+export function getShape({ trigger, marks, code, effects, changes }: Action): string {
+  const getType = ({ kind, payload }: TraceRow): unknown =>
+    (payload as { readonly type?: unknown } | null | undefined)?.type ?? kind;
+  return JSON.stringify([
+    trigger.kind,
+    getType(trigger),
+    marks.map(({ name }) => name),
+    [...new Set(code.map(({ act, lines }) => `${act.kind} ${lines.join()}`))],
+    [...new Set(effects.map(getType))],
+    changes.length > 0,
+  ]);
 }
 
 /** Whether the scenario, or the step of a fault, already says it. */
@@ -159,7 +186,12 @@ export function isImplied(action: Action): boolean {
 }
 
 /** Returns the time in transit beyond which a message is late. */
-function markIrregularDeliveries(actions: readonly Action[], trace: Trace, causes: Causes): number {
+export function findLateUs(transitsUs: readonly number[]): number {
+  const medianUs = transitsUs.toSorted((a, b) => a - b)[transitsUs.length >> 1] ?? 0;
+  return LATE_FACTOR * Math.max(MIN_USUAL_US, medianUs);
+}
+
+function markIrregularDeliveries(actions: readonly Action[], trace: Trace, causes: Causes): void {
   const deliveries = actions
     .filter(({ trigger }) => trigger.kind === Kind.DELIVER)
     .map((action) => {
@@ -167,8 +199,7 @@ function markIrregularDeliveries(actions: readonly Action[], trace: Trace, cause
       const sentUs = trace.row(send).timeUs;
       return { action, send, sentUs, transitUs: action.trigger.timeUs - sentUs };
     });
-  const transitsUs = deliveries.map(({ transitUs }) => transitUs).sort((a, b) => a - b);
-  const lateUs = LATE_FACTOR * Math.max(MIN_USUAL_US, transitsUs[deliveries.length >> 1] ?? 0);
+  const lateUs = findLateUs(deliveries.map(({ transitUs }) => transitUs));
   const delivered = new Set<number>();
   for (const { action, send, sentUs, transitUs } of deliveries) {
     if (action.trigger.payload instanceof Segment) continue;
@@ -176,13 +207,6 @@ function markIrregularDeliveries(actions: readonly Action[], trace: Trace, cause
     if (isCopy || transitUs > lateUs) action.irregular = { sentUs, isCopy };
     delivered.add(send);
   }
-  return lateUs;
-}
-
-function isShownByItsEffects({ kind, payload }: TraceRow): boolean {
-  if (kind !== Kind.FAULT_START) return false;
-  const { on, harmless } = getFaultDefinition((payload as FaultBegun).fault.action.kind);
-  return on === 'messages' || harmless === true;
 }
 
 function isFirstStart({ trigger, effects }: Action): boolean {
@@ -193,9 +217,9 @@ function isFirstStart({ trigger, effects }: Action): boolean {
   );
 }
 
-function repeatsFault({ trigger: { kind }, effects, files }: Action): boolean {
+function repeatsFault({ trigger: { kind }, effects, code }: Action): boolean {
   const losesWrites =
-    files.length > 0 || effects.some((row) => row.kind === Kind.POWER_LOSS && row.a > 0);
+    code.length > 0 || effects.some((row) => row.kind === Kind.POWER_LOSS && row.a > 0);
   return (
     [Kind.CRASH, Kind.POWER_LOSS, Kind.PAUSE, Kind.RESUME, Kind.CLOCK].includes(kind) &&
     !losesWrites

@@ -4,10 +4,13 @@ import type { PropertyResult, RunResult } from '../../scenario/index.ts';
 import { Kind } from '../../sim/index.ts';
 import { listCitations, listFactValues, type Fact } from '../../util/index.ts';
 import { findOperationRows } from '../trace/operation-rows.ts';
-import { isEmpty, type Action } from './actions.ts';
-import { getShape, isAbout, isNotable, listNearCauses, type Focus } from './select-actions.ts';
-import { MAX_WITNESS } from './wrong-value.ts';
+import { isEmpty, isNotable, type Action } from './actions.ts';
+import { isAbout, type Focus } from './subject.ts';
 
+/** A longer counterexample, such as that of a counter, is about a sum and not about one write. */
+export const MAX_WITNESS = 8;
+/** The length of the chain of direct causes that is always of interest. */
+const NEAR_CAUSES = 4;
 /** A shorter value, such as a term or an amount, occurs in many unrelated messages. */
 const MIN_ID_LENGTH = 4;
 /** A sentence tells at most two acts of a node, as in "voted for n1, then for n2". */
@@ -45,7 +48,7 @@ export function listCitedActions(
     const responses = results.flatMap(({ cause, trigger }) =>
       cause === undefined || cause.trigger.node === trigger.node ? [] : [cause],
     );
-    return [...timed, ...results, ...responses.reverse()];
+    return [...responses.reverse(), ...timed, ...(responses.length === 0 ? results : [])];
   }
   const values = listFactValues(anomaly ?? []);
   const named = result.world.simulation.hosts.filter(({ name }) => values.includes(name));
@@ -64,15 +67,16 @@ export function listCitedActions(
   // A sentence about the branches of a transaction need not name their nodes.
   const isOfBranches = focus.subject?.kind === 'transaction' && named.length === 0;
   const received = isOfBranches ? about.filter(({ trigger }) => trigger.kind === Kind.DELIVER) : [];
-  const ofServers = actions.filter(({ trigger }) => trigger.node < result.scenario.servers.length);
   const ofBranches = new Map(received.map((action) => [action.trigger.node, action])).values();
-  return [
-    ...timed,
-    ...findCommands(ofServers, timed, focus),
-    ...ofNodes,
-    ...ofValues,
-    ...ofBranches,
-  ];
+  return [...timed, ...ofNodes, ...ofValues, ...ofBranches];
+}
+
+/** Returns the action, followed by its nearest direct causes. */
+export function listNearCauses(last: Action | undefined): Action[] {
+  const chain: Action[] = [];
+  for (let link = last; link !== undefined && chain.length <= NEAR_CAUSES; link = link.cause)
+    chain.push(link);
+  return chain;
 }
 
 function findTimed(actions: readonly Action[], facts: readonly Fact[]): Action[] {
@@ -88,17 +92,6 @@ function findTimed(actions: readonly Action[], facts: readonly Fact[]): Action[]
       found.findLast(isNotable) ?? found.findLast((action) => !isEmpty(action)) ?? found.slice(-1)
     );
   });
-}
-
-/** Returns the action in which another node sent the result of an operation. */
-export function findResponse(
-  actions: readonly Action[],
-  index: number,
-  result: RunResult,
-): Action | undefined {
-  const [{ cause, trigger, effects } = {}] = findOperations(actions, [index], result);
-  const isComplete = effects?.some(({ kind }) => kind === Kind.COMPLETE) === true;
-  return isComplete && cause?.trigger.node !== trigger?.node ? cause : undefined;
 }
 
 /** An operation is cited by its result, or by its invocation if it has none. */
@@ -118,40 +111,4 @@ function findOperations(
         ) ?? []
       );
     });
-}
-
-/** Returns the commands behind the cited grants of a lock, and whatever has freed it in between. */
-function findCommands(
-  actions: readonly Action[],
-  timed: readonly Action[],
-  focus: Focus,
-): Action[] {
-  if (timed.length === 0) return [];
-  const grants = [...timed, focus.last ?? []].flat();
-  const commands = actions.filter(({ notes }) =>
-    notes.some(({ isWrite, role }) => isWrite === true || role === 'told'),
-  );
-  const own = grants.flatMap(
-    ({ row, trigger }) =>
-      commands.findLast(
-        (one) =>
-          one.row < row &&
-          one.notes.some(({ peer, isWrite }) => isWrite === true && peer === trigger.node),
-      ) ?? [],
-  );
-  const rows = (own.length > 1 ? own : grants).map(({ row }) => row);
-  const between = commands.filter(({ row }) => row > Math.min(...rows) && row < Math.max(...rows));
-  // The retries of other clients count once.
-  const distinct = [...Map.groupBy(between.reverse(), getShape).values()].map(
-    ([latest]) => latest!,
-  );
-  // A release may rely on the command before it, as in GET and then DEL.
-  const checks = distinct.flatMap(({ row, notes }) => {
-    const sender = notes.find(({ isWrite }) => isWrite === true)?.peer ?? -1;
-    const before = actions.findLast(
-      (one) => one.row < row && one.notes.some(({ peer }) => peer === sender),
-    );
-    return before === undefined || commands.includes(before) ? [] : [before];
-  });
-  return [...own, ...distinct, ...checks];
 }

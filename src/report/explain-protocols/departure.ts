@@ -3,7 +3,6 @@
 
 import { PROTOCOLS, runScenario, type RunResult } from '../../scenario/index.ts';
 import { Kind, type TraceRow } from '../../sim/index.ts';
-import { factText } from '../../util/index.ts';
 import { RunProbe } from '../html/run-probe.ts';
 import { Causes } from '../trace/causes.ts';
 import { listActions, type Action } from './actions.ts';
@@ -111,10 +110,6 @@ export function subtract(action: Action, other: Action): Action {
     marks: keepOwn(
       ({ marks }) => marks,
       ({ name, detail }) => getValueKey([name, detail]),
-    ),
-    notes: keepOwn(
-      ({ notes }) => notes,
-      ({ text }) => factText(text),
     ),
     acts: keepOwn(({ acts }) => acts, getValueKey),
     changes: keepOwn(

@@ -1,3 +1,5 @@
+// Words the action of a protocol's node, whose marks and state are known.
+
 import { describeRequest, describeResult } from '../../history/index.ts';
 import type { OperationRequest, Outcome } from '../../protocols/index.ts';
 import { formatMarkWords, type RunResult } from '../../scenario/index.ts';
@@ -5,9 +7,7 @@ import { CRASH_CAUSES, Kind, type FaultBegun, type TraceRow } from '../../sim/in
 import { type FactOrText, addToGroup, fact, phrase, type Fact } from '../../util/index.ts';
 import { createActionFact } from '../text/describe-fault.ts';
 import { formatSeconds } from '../text/format.ts';
-import type { Note } from './causal-past.ts';
-import { isRuntimeDetail, type Action } from './actions.ts';
-import { describeFileChanges, describeLosses } from './file-contents.ts';
+import type { Action } from './actions.ts';
 import {
   formatChanges,
   formatMessage,
@@ -20,21 +20,22 @@ import { isOurs } from '../text/node-fields.ts';
 
 const MAX_VALUE_LENGTH = 40;
 const MAX_TEXT_LENGTH = 80;
-const MAX_NOTES = 3;
 const MAX_SENDS = 2;
 
-/** Describes a fault or a lost message, which has no acting node. Returns null for other actions. */
-export function describeFaultAction({ trigger }: Action, result: RunResult): Fact | null {
-  const { faults, world } = result;
-  const { kind, node, peer, a, payload } = trigger;
-  if (kind === Kind.DROP) {
-    const [from, to] = [world.simulation.nameOf(node), world.simulation.nameOf(peer)];
-    const lost = fact`${formatMessage(trigger, 'brief', getValueFormat(result))} from ${from} to ${to} is lost`;
-    const reason = Kind.DROP_REASONS[a]!;
-    return reason === 'rule' || reason === 'loss' ? lost : fact`${lost} (${phrase(reason)})`;
-  }
-  if (kind !== Kind.FAULT_START) return null;
-  const { id, action } = (payload as FaultBegun).fault;
+/** @param message The words for the message. */
+export function describeLoss(
+  { node, peer, a }: TraceRow,
+  message: string,
+  { world }: RunResult,
+): Fact {
+  const [from, to] = [world.simulation.nameOf(node), world.simulation.nameOf(peer)];
+  const lost = fact`${message} from ${from} to ${to} is lost`;
+  const reason = Kind.DROP_REASONS[a]!;
+  return reason === 'rule' || reason === 'loss' ? lost : fact`${lost} (${phrase(reason)})`;
+}
+
+export function describeFaultStart(trigger: TraceRow, { faults }: RunResult): Fact {
+  const { id, action } = (trigger.payload as FaultBegun).fault;
   const report = faults.find((fault) => fault.id === id)!;
   const text = createActionFact(action, { resolved: report });
   const endUs = report.endUs ?? trigger.timeUs;
@@ -48,15 +49,17 @@ export function getValueFormat(result: RunResult): ValueFormat {
 }
 
 /**
- * Returns the words that follow the node's name. Marks say more than messages and changes of state
- * do, so an action with marks shows its messages only if `isDecisive`.
+ * Returns the words that follow the node's name, or null if it does nothing. Marks say more than
+ * messages and changes of state do, so an action with marks shows its messages only if `isDecisive`.
  */
-export function describeAction(action: Action, result: RunResult, isDecisive: boolean): Fact {
+export function describeAction(
+  action: Action,
+  result: RunResult,
+  isDecisive: boolean,
+): Fact | null {
   const { marks, changes, irregular, trigger } = action;
   const told = describeEffects(action, result);
-  // Only the messages of an adapter's library are known.
-  const isFull = isDecisive || result.scenario.subject.isOpaque === true;
-  const showsMessages = isFull || told.length === 0;
+  const showsMessages = isDecisive || told.length === 0;
   const showsTrigger =
     trigger.kind === Kind.START
       ? marks.length === 0
@@ -71,68 +74,47 @@ export function describeAction(action: Action, result: RunResult, isDecisive: bo
     ({ kind }) => kind === Kind.INVOKE || kind === Kind.COMPLETE,
   );
   const isTerse = !isDecisive && irregular === undefined && (showsChanges || isOfOperation);
-  const detail = isTerse ? 'type' : isFull ? 'full' : 'brief';
+  const detail = isTerse ? 'type' : isDecisive ? 'full' : 'brief';
   const isReaction = told.length > 0 || trigger.kind === Kind.DELIVER;
   const sendDetail = isTerse || !isReaction || (isDecisive && told.length === 0) ? detail : 'whole';
   const text = joinParts([
-    ...(showsTrigger ? describeInputs(action, result, detail) : []),
+    ...(showsTrigger ? describeTrigger(action, result, detail) : []),
     ...told,
     ...(showsMessages ? describeSends(action, result, sendDetail) : []),
   ]);
-  return showsChanges ? fact`${text} [${formatChanges(changes)}]` : text;
+  if (!showsChanges) return text;
+  return text === null
+    ? fact`changes its state [${formatChanges(changes)}]`
+    : fact`${text} [${formatChanges(changes)}]`;
 }
 
-export function joinParts([first = fact`acts`, ...others]: readonly FactOrText[]): Fact {
+export function joinParts([first, ...others]: readonly FactOrText[]): Fact | null {
+  if (first === undefined) return null;
   return others.reduce<Fact>((all, part) => fact`${all}; ${part}`, fact`${first}`);
 }
 
-function describeInputs(action: Action, result: RunResult, detail: Detail): Fact[] {
-  return [
-    ...(isRuntimeDetail(action.trigger, result) ? [] : describeTrigger(action, result, detail)),
-    ...listNotes(action, 'input'),
-  ];
-}
-
 /** Describes everything that the node did, apart from its messages and its state. */
-export function describeEffects(action: Action, result: RunResult): FactOrText[] {
-  const { marks, effects, files, trigger } = action;
-  const isFromPeer = trigger.kind === Kind.DELIVER && trigger.peer < result.scenario.servers.length;
-  const losses = describeLosses(files);
-  if (losses.length > 0) return [fact`loses power`, ...losses];
+export function describeEffects({ marks, effects }: Action, result: RunResult): FactOrText[] {
   const { markTexts = {} } = result.scenario.subject;
   // The last mark of each name has the state in which the action ended.
   const latest = marks.filter((mark) => mark === marks.findLast(({ name }) => name === mark.name));
-  // A line that is addressed to splitbrain only repeats a mark.
-  const printed = effects.find(
-    ({ kind, payload }) => kind === Kind.PRINT && !String(payload).startsWith('splitbrain:'),
-  );
+  const printed = effects.find(({ kind }) => kind === Kind.PRINT);
   return [
-    ...(hasRestart(result) ? describeFileChanges(files, isFromPeer) : []),
     ...latest.map(({ name, detail }) => formatMarkWords(name, detail, {}, markTexts)),
-    ...listNotes(action, 'told').map(shortenValues),
-    ...(printed === undefined ? [] : [shortenValues(fact`prints "${String(printed.payload)}"`)]),
-    ...effects.flatMap((row) => describeEffect(row, result)),
+    ...effects.flatMap((row) =>
+      row.kind === Kind.PRINT && row !== printed ? [] : describeEffect(row, result),
+    ),
   ];
 }
 
-function listNotes({ notes }: Action, role: Note['role']): Fact[] {
-  const texts = notes.filter((note) => note.role === role).map(({ text }) => text);
-  return texts.length <= MAX_NOTES ? texts : [fact`${'...'}`, ...texts.slice(1 - MAX_NOTES)];
-}
-
-function shortenValues(text: Fact): Fact {
+export function shortenValues(text: Fact): Fact {
   const parameters = text.parameters.map((value) =>
     typeof value === 'string' ? shorten(value, MAX_TEXT_LENGTH) : value,
   );
   return { ...text, parameters };
 }
 
-/** A missing fsync shows only here. In a run without a restart, files explain nothing. */
-function hasRestart({ world }: RunResult): boolean {
-  return world.servers.some((id) => world.simulation.hosts[id]!.boots > 1);
-}
-
-function describeTrigger(
+export function describeTrigger(
   { trigger, irregular }: Action,
   result: RunResult,
   detail: Detail,
@@ -148,7 +130,11 @@ function describeTrigger(
     case Kind.SYNCED:
       return [payload === null ? fact`completes an fsync` : fact`gets an error from fsync`];
     case Kind.DELIVER: {
-      const received = fact`receives ${formatMessage(trigger, detail, getValueFormat(result))} from ${result.world.simulation.nameOf(peer)}`;
+      const message = formatMessage(trigger, detail, getValueFormat(result));
+      const sender = result.world.simulation.nameOf(peer);
+      if (trigger.dropped !== undefined)
+        return [fact`does not get ${message} from ${sender} (${trigger.dropped})`];
+      const received = fact`receives ${message} from ${sender}`;
       if (irregular === undefined) return [received];
       const sent = formatSeconds(irregular.sentUs);
       return [
@@ -162,11 +148,14 @@ function describeTrigger(
   }
 }
 
-function describeEffect(row: TraceRow, result: RunResult): Fact[] {
+export function describeEffect(row: TraceRow, result: RunResult): Fact[] {
   const { kind, payload, a } = row;
   const describe = ({ f, key, value }: OperationRequest): Fact =>
     describeRequest({ f, key, input: value }, MAX_VALUE_LENGTH);
   if (kind === Kind.INVOKE) return [fact`invokes ${describe(payload as OperationRequest)}`];
+  // A line that is addressed to splitbrain only repeats a mark.
+  if (kind === Kind.PRINT && !String(payload).startsWith('splitbrain:'))
+    return [shortenValues(fact`prints "${String(payload)}"`)];
   if (kind === Kind.CRASH) return [shortenValues(describeCrash(row, result))];
   if (kind === Kind.POWER_LOSS && a > 0)
     return [a === 1 ? fact`loses an unsynced write` : fact`loses ${a} unsynced writes`];
@@ -202,7 +191,6 @@ export function describeSends(action: Action, result: RunResult, detail: Detail)
   const sends = [...receivers].map(
     ([message, names]) => fact`sends ${message} to ${[...new Set(names)]}`,
   );
-  sends.push(...listNotes(action, 'output'));
   return sends.length <= MAX_SENDS
     ? sends
     : [...sends.slice(0, MAX_SENDS), fact`sends more messages`];

@@ -1,8 +1,7 @@
-import { formatDuration, type RunResult } from '../../scenario/index.ts';
-import { Kind, type Message, type TraceRow } from '../../sim/index.ts';
-import { fact, factText, isMapping, toFact, type Fact, type FactOrText } from '../../util/index.ts';
-import type { Action } from './actions.ts';
-import type { PastStep } from './causal-past.ts';
+import { formatDuration, type RunResult, type StoryStep } from '../../scenario/index.ts';
+import { Kind, type Message } from '../../sim/index.ts';
+import { fact, factText, isMapping, type Fact, type FactOrText } from '../../util/index.ts';
+import type { Action, IndexedRow } from './actions.ts';
 import { getValueKey, subtract, type Departure } from './departure.ts';
 import {
   describeAction,
@@ -22,13 +21,14 @@ const MAX_RECORD_LENGTH = 110;
 export function describeDeparture(
   { action, actual, correct }: Departure,
   result: RunResult,
-): Required<Pick<PastStep, 'text' | 'departure'>> {
+): Required<Pick<StoryStep<Fact>, 'text' | 'departure'>> {
   const name = result.world.simulation.nameOf(action.trigger.node);
   const common = { ...subtract(action, actual), changes: [] };
   // The version that does nothing more may be waiting for it.
   const sync = common.acts.some(({ kind }) => kind === 'sync') ? [fact`starts an fsync`] : [];
+  const words = joinParts([describeAction(common, result, true) ?? [], sync].flat());
   const departure = {
-    shared: fact`${name} ${joinParts([describeAction(common, result, true), ...sync])}`,
+    shared: words === null ? fact`On ${name}` : fact`${name} ${words}`,
     actual: describeVersion(actual, correct, result),
     correct: describeVersion(correct, actual, result),
   };
@@ -55,14 +55,14 @@ function describeVersion(own: Action, other: Action, result: RunResult): Fact {
   ];
   const shown: FactOrText[] = [];
   for (const part of parts) {
-    if (factText(toFact(joinParts(shown))).length > ENOUGH_LENGTH)
-      return joinParts([...shown, '...']);
+    if (factText(joinParts(shown) ?? fact``).length > ENOUGH_LENGTH)
+      return joinParts([...shown, '...'])!;
     shown.push(part);
   }
-  return shown.length === 0 ? fact`does nothing more` : joinParts(shown);
+  return joinParts(shown) ?? fact`does nothing more`;
 }
 
-function contrastSend(row: TraceRow, { effects }: Action): TraceRow {
+function contrastSend(row: IndexedRow, { effects }: Action): IndexedRow {
   const { type } = row.payload as Message;
   const counterpart = effects.find(
     ({ kind, peer, payload }) =>

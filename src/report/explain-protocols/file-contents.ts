@@ -6,20 +6,17 @@ import { shorten } from './format-data.ts';
 
 type FileLoss = Extract<FileAct, { kind: 'loss' }>;
 
-const MAX_CONTENT_LENGTH = 56;
-/** The message that a step receives already shows what it stores. */
-const MAX_REPEATED_BYTES = 48;
-const MAX_CHANGES = 5;
+const MAX_CONTENT_LENGTH = 72;
 const MAX_LOSSES = 2;
 
 /** Returns null for binary data. */
-export function decodeText(bytes: Uint8Array | undefined): string | null {
+function decodeText(bytes: Uint8Array | undefined): string | null {
   const text = new TextDecoder().decode(bytes);
   return /[^\P{Cc}\s]|\uFFFD/u.test(text) ? null : text.trim();
 }
 
 /** Returns the bytes that a file had before a power loss, from the first one that it lost. */
-export function getLostBytes({ before, after }: FileLoss): Uint8Array | undefined {
+function getLostBytes({ before, after }: FileLoss): Uint8Array | undefined {
   return isCutOff(before, after) ? before!.subarray(after!.length) : before;
 }
 
@@ -34,20 +31,13 @@ function formatContents(bytes: Uint8Array): string {
   return `\`${shorten(text.replaceAll(/\\*"/g, ''), MAX_CONTENT_LENGTH)}\``;
 }
 
-export function describeFileChanges(files: readonly FileAct[], isFromPeer: boolean): Fact[] {
-  const changes = files.filter((act) => act.kind === 'change');
-  const texts = changes.flatMap(({ file, brief, bytes }, at) => {
-    if (bytes !== undefined)
-      return isFromPeer && bytes.length > MAX_REPEATED_BYTES && decodeText(bytes) !== null
-        ? [brief]
-        : [`write ${formatContents(bytes)} to ${file}`];
-    const next = changes[at + 1];
-    return brief === `create ${file}` && next?.file === file && next.bytes !== undefined
-      ? []
-      : [brief];
-  });
-  const shown = texts.length > MAX_CHANGES ? ['...', ...texts.slice(-MAX_CHANGES)] : texts;
-  return shown.length === 0 ? [] : [fact`files: ${shown}`];
+/** The brief form of a change starts with its system call, such as `rename a -> b`. */
+export function describeFileChange({
+  file,
+  brief,
+  bytes,
+}: Extract<FileAct, { kind: 'change' }>): Fact {
+  return bytes === undefined ? fact`${brief}` : fact`writes ${formatContents(bytes)} to ${file}`;
 }
 
 export function describeLosses(files: readonly FileAct[]): Fact[] {

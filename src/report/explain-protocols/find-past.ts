@@ -1,36 +1,43 @@
-import {
-  CONVERGENCE,
-  type PropertyResult,
-  type RunResult,
-  findStoryteller,
-} from '../../scenario/index.ts';
-import { Kind, type FaultBegun } from '../../sim/index.ts';
+import { findStoryteller, type PropertyResult, type RunResult } from '../../scenario/index.ts';
+import { CRASH_CAUSES, Kind } from '../../sim/index.ts';
 import type { RunProbe } from '../html/run-probe.ts';
 import { hadEffect } from '../text/fault-lines.ts';
 import { Causes } from '../trace/causes.ts';
-import { collectSpans } from '../trace/fault-spans.ts';
+import { collectSpans, type FaultSpan } from '../trace/fault-spans.ts';
 import { findOperationRows } from '../trace/operation-rows.ts';
-import { isImplied, listActions, type Action } from './actions.ts';
+import { getShape, hasUserLines, isImplied, listActions, type Action } from './actions.ts';
 import { MAX_PAST_EVENTS, type CausalPast } from './causal-past.ts';
-import { findResponse, listCitedActions, listQuoted } from './citations.ts';
-import { createSteps, MAX_FAULT_STEPS } from './create-steps.ts';
+import { listCitedActions, listQuoted, MAX_WITNESS } from './citations.ts';
+import { createSteps } from './create-steps.ts';
 import { listDepartures, type Departure } from './departure.ts';
-import { isOurs } from '../text/node-fields.ts';
-import { followValue } from './follow-value.ts';
-import { LightCone } from './light-cone.ts';
+import { describeEarlySend, findEarlySend, listUnfinishedWrites } from './early-send.ts';
+import { findFaultEffects } from './fault-effects.ts';
 import {
-  createUnrelatedTest,
-  getShape,
-  isFault,
-  listElections,
-  listNearCauses,
-  rankActions,
-  withoutBystanders,
-  withoutIdleEnd,
-} from './select-actions.ts';
-import { findWrongValue } from './wrong-value.ts';
+  findFaultNeeds,
+  findWorkNeeds,
+  type Needs,
+  type OperationCandidate,
+} from './find-needs.ts';
+import { LightCone } from './light-cone.ts';
+import { Reruns } from './omissions.ts';
+import { listAnswers, selectActions } from './select-actions.ts';
+import { createUnrelatedTest, type Focus } from './subject.ts';
+import { TransferText } from './transfer-text.ts';
+import { listTransfers, type Transfer, type Transfers } from './transfers.ts';
 
-const MAX_SHOWN_OPERATIONS = 5;
+/** The part of a run that happened before its violation. */
+interface Past {
+  /** Every action up to the violation, on any node. */
+  readonly all: readonly Action[];
+  /** Those that can have influenced the violation, without the suite's own polling. */
+  readonly actions: readonly Action[];
+  readonly allTransfers: Transfers;
+  readonly transfers: readonly Transfer[];
+  readonly background: readonly Transfer[];
+  readonly focus: Focus;
+  /** The history indexes of the operations that the violation is about. */
+  readonly witness: readonly number[];
+}
 
 /** Returns the steps and faults that led to a violation. The run needs a full trace and the probe. */
 export function findCausalPast(
@@ -38,122 +45,183 @@ export function findCausalPast(
   probe: RunProbe,
   property: PropertyResult,
 ): CausalPast | null {
-  const { trace, scenario, history } = result;
+  const { scenario } = result;
   if (findStoryteller(scenario) !== undefined || property.verdict !== 'violated') return null;
-  if (result.events > MAX_PAST_EVENTS) return null;
+  const past = result.events > MAX_PAST_EVENTS ? null : collectPast(result, probe, property);
+  if (past === null) return null;
+  const { actions, transfers, background, focus, witness } = past;
   const names = [...scenario.servers, ...scenario.clients];
+  const reruns = new Reruns(result, property);
+
+  const spans = collectSpans({ result });
+  const rows = new Set(actions.map(({ row }) => row));
+  const begun = spans.faults.filter(
+    ({ fault, startRow }) =>
+      rows.has(startRow) && hadEffect(result.faults.find(({ id }) => id === fault.id)),
+  );
+  const faultNeeds = findFaultNeeds(reruns, begun);
+  const relevant = rankFaults(begun, faultNeeds);
+  const messages = { all: transfers, lateUs: past.allTransfers.lateUs };
+  const faults = new Map(
+    relevant.map((span) => [span, findFaultEffects(span, spans, actions, messages, names)]),
+  );
+  const crashes = [...new Set(faults.values().flatMap((effects) => effects.crashes))];
+  const unfinished = listUnfinishedWrites(past.all, crashes, reruns);
+
+  const operations = listOperations(result, actions, spans.healUs ?? Infinity);
+  const received = transfers.filter(({ receipts }) => receipts.some(({ row }) => rows.has(row)));
+  const workNeeds = findWorkNeeds(reruns, operations, received, scenario.servers.length);
+  const needs = new Map([...faultNeeds, ...workNeeds]);
+
+  const text = new TransferText(result, past.allTransfers);
+  const answers = listAnswers(actions, [
+    ...witness,
+    ...operations.filter((one) => needs.get(one) === 'required').map(({ index }) => index),
+  ]);
+  const isRelied = (transfer: Transfer): boolean =>
+    (needs.get(transfer) ?? 'none') !== 'none' || transfer.receipts.some((one) => answers.has(one));
+  const earlySend = findEarlySend(
+    unfinished,
+    received.filter((one) => isRelied(one) && text.format(one, 'type') !== null),
+  );
+  const { departure, isDeciding, cited } = findCited(result, property, past);
+  const exits = actions.filter(isExit);
+  const findings = { actions, transfers, operations, faults, needs, witness, exits, unfinished };
+  const selection = selectActions({ ...findings, background, cited, answers, earlySend }, focus);
+  const source = { result, transfers: past.allTransfers, text, focus, departure, isDeciding };
+  const untested = begun.length + operations.length + received.length - needs.size;
+  return {
+    property: property.name,
+    ...createSteps(selection, source),
+    faults: relevant.map(({ fault }) => fault.id),
+    ...(earlySend !== undefined && {
+      why: [
+        describeEarlySend(
+          earlySend,
+          text.format(earlySend.transfer, 'whole')!,
+          needs.get(earlySend.transfer) === 'required',
+          result,
+        ),
+      ],
+    }),
+    ...(untested > 0 && { untested }),
+  };
+}
+
+function collectPast(result: RunResult, probe: RunProbe, property: PropertyResult): Past | null {
+  const { trace, scenario, world } = result;
+  const names = [...scenario.servers, ...scenario.clients];
+  const serverCount = scenario.servers.length;
   const tip = findTip(result, property, names);
   if (tip === null) return null;
   const causes = new Causes({ result });
   // A history is wrong as a whole: the results of every client are part of the violation.
-  const clients =
-    property.operations.length > 0 ? [...names.keys()].slice(scenario.servers.length) : [];
+  const clients = property.operations.length > 0 ? [...names.keys()].slice(serverCount) : [];
   const cone = new LightCone(trace, causes, names, { ...tip, nodes: [...tip.nodes, ...clients] });
-  const faults = collectSpans({ result }).faults.filter(
-    ({ fault, startRow }) =>
-      cone.has(startRow) && hadEffect(result.faults.find(({ id }) => id === fault.id)),
-  );
-  const all = listActions(result, probe, causes).filter(({ row }) => row <= tip.row);
-  const actions = all.filter((action) =>
-    action.trigger.kind === Kind.FAULT_START
-      ? faults.some(({ startRow }) => startRow === action.row)
-      : cone.has(action.row) && !isImplied(action),
-  );
+  const whole = listActions(result, probe, causes);
+  const allTransfers = listTransfers(result, whole, causes);
+  const all = whole.filter(({ row }) => row <= tip.row);
   const { event } = trace.row(tip.row);
-  const last = tip.isAct
-    ? actions.find(({ trigger, end }) => trigger.event === event || end.event === event)
+  const end = tip.isAct
+    ? all.find(
+        (one) =>
+          one.trigger.kind !== Kind.FAULT_START &&
+          !isImplied(one) &&
+          (one.trigger.event === event || one.end.event === event),
+      )
     : undefined;
-  const focus = {
-    subject: property.subject,
-    quoted: listQuoted(result, property),
-    nodes: tip.nodes,
-    last,
-  };
-  const isUnrelated = createUnrelatedTest(actions, focus, history);
-  const isRelated = (action: Action): boolean => cone.has(action.row) && !isUnrelated(action);
+  const witness = listWitness(result, property, end);
+
+  // After the faults, only the suite makes the clients work.
+  const polling = new Set<Action>();
+  for (const action of all) {
+    const { trigger, cause, operations } = action;
+    const isOfSuite = trigger.node >= serverCount && trigger.timeUs >= world.healUs;
+    const isCaused = trigger.kind !== Kind.TIMER && cause !== undefined && polling.has(cause);
+    const isAsked = witness.some((index) => operations.has(index));
+    if ((isOfSuite || isCaused) && !isAsked && trigger.kind !== Kind.START) polling.add(action);
+  }
+  const last = end && (end.trigger.node < serverCount || !polling.has(end)) ? end : undefined;
+  const actions = all.filter(
+    (action) => action === last || (cone.has(action.row) && !polling.has(action)),
+  );
+  const kept = new Set(actions);
+  const transfers = allTransfers.all.filter(({ send }) => kept.has(send));
+  const background = allTransfers.all.filter(
+    ({ send }) => polling.has(send) && send.trigger.node >= serverCount && hasUserLines(send),
+  );
+  const quoted = listQuoted(result, property);
+  const focus = { subject: property.subject, quoted, nodes: tip.nodes, last };
+  return { all, actions, allTransfers, transfers, background, focus, witness };
+}
+
+/** Without a counterexample, these are the operation at the violation, or those that were stuck. */
+function listWitness(
+  { trace, world }: RunResult,
+  { operations, nodes = [] }: PropertyResult,
+  end: Action | undefined,
+): readonly number[] {
+  if (operations.length > 0)
+    return operations.length > MAX_WITNESS ? operations.slice(-2) : operations;
+  if (end !== undefined && end.operations.size > 0) return [...end.operations];
+  const rows = findOperationRows(trace);
+  return nodes
+    .map((name) => rows.findLastIndex(({ node }) => world.simulation.nameOf(node) === name))
+    .filter((index) => index >= 0)
+    .slice(0, 1);
+}
+
+/** Lists the operations of the script or workload. The suite's final ones only observe. */
+function listOperations(
+  { trace }: RunResult,
+  actions: readonly Action[],
+  healUs: number,
+): OperationCandidate[] {
+  const indexes = new Set(actions.flatMap(({ operations }) => [...operations]));
+  return findOperationRows(trace).flatMap(({ node: client, invokeRow }, index) => {
+    const { a: token, timeUs } = trace.row(invokeRow);
+    return indexes.has(index) && timeUs < healUs ? [{ index, client, token }] : [];
+  });
+}
+
+/** Leaves out the faults that a rerun has shown to be dispensable. */
+function rankFaults(faults: readonly FaultSpan[], needs: Needs): FaultSpan[] {
+  return (['required', 'involved', undefined] as const).flatMap((need) =>
+    faults.filter((span) => needs.get(span) === need).reverse(),
+  );
+}
+
+/** Whether the node's own code ended its process. */
+function isExit({ effects }: Action): boolean {
+  return effects.some(
+    ({ kind, a }) => kind === Kind.CRASH && ['exit', 'exception'].includes(CRASH_CAUSES[a]!),
+  );
+}
+
+/** Returns the departure from the correct code, and the actions that must be steps, the best first. */
+function findCited(
+  result: RunResult,
+  property: PropertyResult,
+  { all, actions, focus }: Past,
+): { departure: Departure | undefined; isDeciding: boolean; cited: Action[] } {
+  const isUnrelated = createUnrelatedTest(actions, focus, result.history);
+  const inCone = new Set(actions);
+  const isRelated = (action: Action): boolean => inCone.has(action) && !isUnrelated(action);
   const departure = chooseDeparture(listDepartures(result, property.name, all), isRelated);
   // A bug that already changes the start-up, or another key, has not decided anything there.
   const firstRequest = all.find(({ operations }) => operations.size > 0);
-  const isDecisive =
+  const isDeciding =
     departure !== undefined &&
     isRelated(departure.action) &&
     departure.action.row >= (firstRequest?.row ?? 0);
   // The runs may have parted long ago. The bug then probably acted again in an action of that shape.
   const shape = departure && getShape(departure.action);
-  const repetition = departure && last && actions.findLast((action) => getShape(action) === shape);
-  const wrong = findWrongValue(
-    history,
-    property.operations.length > 0 ? property.operations : listRejected(last, property, result),
-  );
-  const response = wrong.observer && findResponse(all, wrong.observer.index, result);
+  const repetition = departure && focus.last && actions.findLast((one) => getShape(one) === shape);
   const mentioned = listCitedActions(all, property, focus, result);
-  const clues = {
-    wrong,
-    response,
-    mentioned,
-    isDivergence: property.name === CONVERGENCE,
-    isOpaque: scenario.subject.isOpaque === true,
-  };
-  const trail = isOurs(scenario)
-    ? undefined
-    : followValue(all, focus, clues, scenario.servers.length);
-  const deciding =
-    trail === undefined
-      ? isDecisive
-        ? departure.action
-        : property.operations.length > 0
-          ? response
-          : last
-      : trail.deciding;
-  const starts = actions.filter(({ trigger }) => trigger.kind === Kind.FAULT_START);
-  // The table of operations already shows what the clients saw.
-  const isTold = ({ trigger, effects }: Action): boolean =>
-    property.operations.length > 0 &&
-    trigger.node >= scenario.servers.length &&
-    effects.some(({ kind }) => kind === Kind.INVOKE || kind === Kind.COMPLETE);
-  const essential = [
-    deciding,
-    response,
-    trail?.isComplete === true && response !== undefined ? undefined : last,
-    ...(starts.length <= MAX_FAULT_STEPS ? starts : []),
-    ...(trail?.actions ?? []),
-    ...(trail?.isComplete === true ? [] : mentioned),
-    ...(departure === undefined ? listElections(actions, focus) : [repetition]),
-  ].filter((action) => action !== undefined);
-  const cited = [...essential.filter((action) => !isTold(action)), ...essential.filter(isTold)];
-  const active = tip.isAct ? actions : withoutIdleEnd(actions);
-  // The steps of an adapter's clients would crowd out the messages, which alone show the cause.
-  const isCrowded =
-    scenario.subject.isOpaque === true && history.length > MAX_SHOWN_OPERATIONS && tip.isAct;
-  const candidates = isCrowded ? withoutBystanders(active, cited, scenario.servers.length) : active;
-  const causesOfEnd = listNearCauses(deciding ?? last).slice(0, 2);
-  const ranked = rankActions(candidates, focus, cited, history).filter(
-    (action) =>
-      trail?.isComplete !== true ||
-      (isFault(action) && (tip.isAct || action.trigger.kind === Kind.FAULT_START)) ||
-      action.trigger.kind === Kind.START ||
-      (causesOfEnd.includes(action) && !isTold(action)),
-  );
-  const rankedFaults = ranked.flatMap(({ trigger: { kind, payload } }) =>
-    kind === Kind.FAULT_START ? [(payload as FaultBegun).fault.id] : [],
-  );
-  return {
-    property: property.name,
-    steps: createSteps({ cited, ranked, departure, deciding }, focus, result),
-    faults: [...new Set([...rankedFaults, ...faults.map(({ fault }) => fault.id).reverse()])],
-  };
-}
-
-/** Lists the operation whose reply an adapter's monitor has rejected, without checking the history. */
-function listRejected(
-  last: Action | undefined,
-  { subject }: PropertyResult,
-  { scenario }: RunResult,
-): number[] {
-  const isReply = last?.effects.some(({ kind }) => kind === Kind.COMPLETE) === true;
-  return isReply && subject === undefined && scenario.subject.isOpaque === true
-    ? [...last.operations].slice(0, 1)
-    : [];
+  const ends =
+    property.operations.length > 0 ? [...mentioned, focus.last] : [focus.last, ...mentioned];
+  const cited = [departure?.action, ...ends, repetition].filter((action) => action !== undefined);
+  return { departure, isDeciding, cited };
 }
 
 /** A bug may act on another lock or transaction first. If the runs then part, only that is known. */

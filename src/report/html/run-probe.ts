@@ -1,10 +1,15 @@
 import type { LaneReader, LaneState } from '../../protocols/index.ts';
-import type { World } from '../../scenario/index.ts';
-import { CallLog, type FileAct, type UnhashedAct, Kind } from '../../sim/index.ts';
+import { findStoryteller, type World } from '../../scenario/index.ts';
+import { CallLog, type UnhashedAct, Kind } from '../../sim/index.ts';
 import type { ClockPoint, LaneAppearance, StateColumns, TimerPoint } from './report-data.ts';
 import { StationProbe } from '../load/station-probe.ts';
 import { TiersProbe } from '../load/tiers-probe.ts';
-import { MAX_PAST_EVENTS, type RecordedMark } from '../explain-protocols/causal-past.ts';
+import {
+  MAX_PAST_EVENTS,
+  type CodeAct,
+  type RecordedMark,
+} from '../explain-protocols/causal-past.ts';
+import { recordCode } from '../explain-protocols/code-recorder.ts';
 import { FieldTracker } from './field-tracker.ts';
 import { createValueList } from './value-list.ts';
 
@@ -23,7 +28,8 @@ export class RunProbe {
   readonly marks: RecordedMark[] = [];
   /** `row` is the trace row before the act. */
   readonly acts: { readonly row: number; readonly node: number; readonly act: UnhashedAct }[] = [];
-  readonly fileActs: { readonly row: number; readonly node: number; readonly act: FileAct }[] = [];
+  /** Empty for a built-in protocol. */
+  readonly codeActs: CodeAct[] = [];
   readonly stations = new StationProbe();
   tiers: TiersProbe | null = null;
   readonly #appearanceIndexes = new Map<string, number>();
@@ -75,24 +81,17 @@ export class RunProbe {
     simulation.observer = {
       ...observer,
       onAct: (node, act) => {
-        if (
-          trace.events <= MAX_PAST_EVENTS &&
-          (act.kind === 'told' || scenario.subject.isOpaque !== true)
-        )
+        if (trace.events <= MAX_PAST_EVENTS && scenario.subject.isOpaque !== true)
           this.acts.push({ row: trace.rows - 1, node, act });
       },
-      ...(scenario.subject.isOpaque === true && {
-        onFileAct: (node: number, act: FileAct) => {
-          if (trace.events <= MAX_PAST_EVENTS)
-            this.fileActs.push({ row: trace.rows - 1, node, act });
-        },
-      }),
       onEvent: (event) => {
         this.#recordChanges();
         this.tiers?.onEvent();
         observer.onEvent?.(event);
       },
     };
+    if (!scenario.subject.isBuiltIn && findStoryteller(scenario) === undefined)
+      simulation.observer = recordCode(world, simulation.observer, this.codeActs);
   };
 
   /** Returns the recorded state changes. */

@@ -49,6 +49,8 @@ type Role = (typeof GRANTS)[number][0] | 'details';
 
 export interface Section {
   readonly role: Role;
+  /** The section gets this many lines in the end, even if they exceed the screen. */
+  readonly minLines?: number;
   /** Returns the most that the section can say in `maxLines`, which may be nothing. */
   readonly format: (maxLines: number) => readonly string[];
 }
@@ -124,6 +126,8 @@ export function formatScreen(
       const free = MAX_ROWS * scale - countRows(shown.with(index, []).flat(), columns);
       shown[index] = fit(section, Math.floor(Math.min(maxRows * scale, free)), columns);
     }
+  for (const [index, { minLines = 0, format }] of sections.entries())
+    if (shown[index]!.length < minLines) shown[index] = format(minLines);
   const cut = sections.filter(
     ({ format }, index) => shown[index]!.length < format(Infinity).length,
   );

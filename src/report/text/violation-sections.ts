@@ -1,8 +1,8 @@
 import { splitExplanation, type Explanation } from '../explanation.ts';
-import { MAX_WITNESS } from '../explain-protocols/wrong-value.ts';
+import { MAX_WITNESS } from '../explain-protocols/citations.ts';
 import { drawExperiment } from './experiment-table.ts';
 import { getTextWidth, wrapMessage, type Style } from './format.ts';
-import { formatDecidingStep, formatPast } from './past-lines.ts';
+import { createFindingSection, createPastSection } from './past-lines.ts';
 import { listReasons, type Violation } from './property-text.ts';
 import { createMessage, createSection, type Item, type Section } from './screen.ts';
 import { listStorySections } from './story-lines.ts';
@@ -28,7 +28,6 @@ export function listViolationSections(
       // The fix, and the line that accepts the difference, are the user's next step.
       createSection('cause', listReasons({ because: [], ...experiment }, style), ['']),
     ];
-  const deciding = past === undefined ? [] : formatDecidingStep(past, style);
   const reasons = listReasons(violation, style);
   // The operations of a long counterexample, such as a sum, say less than its reasons do.
   const isLong = witness.length > MAX_WITNESS;
@@ -36,17 +35,14 @@ export function listViolationSections(
   const why = first && { lines: ['', '  Why no valid order exists:', ...first.lines] };
   return [
     message,
-    { role: 'cause', format: (maxLines) => (deciding.length <= maxLines ? deciding : []) },
+    ...(past === undefined ? [] : [createFindingSection(past, style)]),
     ...(witness.length <= 1
       ? [createSection('evidence', [...witness, ...reasons], [''])]
       : [
           createSection(isLong ? 'notes' : 'witness', witness, ['']),
           createSection(isLong ? 'evidence' : 'proof', why === undefined ? [] : [why, ...rest]),
         ]),
-    {
-      role: 'steps',
-      format: (maxLines) => (past === undefined ? [] : formatPast(past, style, maxLines)),
-    },
+    ...(past === undefined ? [] : [createPastSection(past, style)]),
   ];
 }
 

@@ -74,6 +74,8 @@ const RETRY_US = 10_000;
  */
 export class ClientDriver {
   readonly host: NodeHost;
+  /** The tokens of the operations that a rerun leaves out. */
+  omittedTokens: readonly number[] = [];
   readonly #simulation: Simulation;
   readonly #history: HistoryBuilder;
   readonly #listener: DriverListener;
@@ -172,6 +174,10 @@ export class ClientDriver {
     if (job === undefined) return;
     this.#end(job, outcome);
     job.then?.(outcome);
+    this.#continue();
+  }
+
+  #continue(): void {
     if (this.#queue.length > 0) this.#scheduleNext(0);
     else if (this.#source !== null) this.#scheduleNext(this.#source.thinkUs());
   }
@@ -284,6 +290,15 @@ export class ClientDriver {
     }
     const job = this.#queue.shift() ?? this.#generate();
     if (job === null) return;
+    if (
+      job.invocation === null &&
+      job.then === null &&
+      this.omittedTokens.includes(this.#token + 1)
+    ) {
+      this.#token += 1;
+      this.#continue();
+      return;
+    }
     const token = this.#begin(job);
     this.host.act(() => {
       (this.host.program as ClientProgram).perform(job.operation, token);

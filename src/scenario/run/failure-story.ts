@@ -1,3 +1,5 @@
+import type { FactOrText } from '../../util/index.ts';
+
 /** A failure of a run with services, as plain data for the terminal, the HTML report and JSON. */
 export interface FailureStory {
   /** The name of the violated property. */
@@ -21,7 +23,8 @@ export interface FailureStory {
 
 /**
  * A `call` is a request together with its result. If other steps happen while it is open, it is
- * split into a `request` and a `response`. A `process` step is an exit or a restart.
+ * split into a `request` and a `response`. A `process` step is an exit or a restart. An `action` is
+ * the work of a protocol's node in one event.
  */
 type StepKind =
   | 'call'
@@ -31,10 +34,11 @@ type StepKind =
   | 'process'
   | 'log'
   | 'file'
-  | 'operation';
+  | 'operation'
+  | 'action';
 
-/** One row of the sequence diagram. */
-export interface StoryStep {
+/** One step of a failure. The text of a protocol's step is data, so that a page can translate it. */
+export interface StoryStep<Text extends FactOrText = string> {
   readonly kind: StepKind;
   readonly timeUs: number;
   readonly event: number;
@@ -42,7 +46,7 @@ export interface StoryStep {
   readonly row: number;
   /** The sender and the receiver of a message, or else the nodes concerned. */
   readonly nodes: readonly string[];
-  readonly text: string;
+  readonly text: Text;
   /** The text is a database query, which is shown in full if there is room. */
   readonly isQuery?: boolean;
   /** The response of a `call`, or what happened in its place. */
@@ -55,6 +59,18 @@ export interface StoryStep {
   readonly request?: string;
   /** The user's source line, such as `orders.ts:41`. */
   readonly site?: string;
+  /** Each line that sent, wrote or replied in this step, followed by its caller. */
+  readonly origins?: readonly (readonly string[])[];
+  /** 0 for the step that says most about the violation. */
+  readonly rank?: number;
+  /** Set if no check failed in a rerun without the fault, operation or received message of this step. */
+  readonly isRequired?: true;
+  /** Set if the run leaves the correct code in this step, and that bears on the violation. */
+  readonly isDeciding?: true;
+  /** Set if the run leaves the correct code in this step. These are the parts of `text`. */
+  readonly departure?: { readonly shared: Text; readonly actual: Text; readonly correct: Text };
+  /** Set if the step is the start of a fault. */
+  readonly faultId?: string;
   /** Set if the step stands for several equal ones. */
   readonly repeats?: { readonly count: number; readonly untilUs: number };
   /** The participants that are down after this step. */

@@ -97,7 +97,7 @@ export class AdapterNode<Monitor = unknown> implements ClientProgram {
   /** Resolves to the error message if `client()` throws. */
   #client: Promise<Perform | string> | null = null;
   /** The result of `server()` or of a similar export. */
-  #started: { state?: unknown } | undefined;
+  #started: Readonly<Record<string, unknown>> | undefined;
   #requests = 0;
   #intervalsAtStart = Infinity;
   #housekeeping: readonly WaitingInterval[] = [];
@@ -218,13 +218,23 @@ export class AdapterNode<Monitor = unknown> implements ClientProgram {
       );
     this.#intervalsAtStart = this.#process.countIntervals();
     this.#watched.hasStarted = true;
-    this.#started = result as object | undefined;
+    this.#started = result as Readonly<Record<string, unknown>> | undefined;
     return result as Result;
+  }
+
+  /** Returns a function to call once the result of `member` is known, if an observer wants its line. */
+  watchReturn(member: string, returned: unknown): (() => void) | undefined {
+    const { observer, lineFinder } = this.#watched.host.simulation;
+    if (observer?.onReturn === undefined || lineFinder === null) return undefined;
+    const findLines = lineFinder.watchReturn(this.#started?.[member], returned);
+    return () => {
+      observer.onReturn!(this.env.id, findLines());
+    };
   }
 
   inspectState(): unknown {
     const started = this.#started;
-    if (typeof started?.state !== 'function') return undefined;
+    if (typeof started?.['state'] !== 'function') return undefined;
     return (started as { state(): unknown }).state() ?? null;
   }
 

@@ -191,6 +191,10 @@ export function readReplicaLane(program: NodeProgram): LaneState | null {
       };
 }
 
+export const LEADER_TEXTS = {
+  leader: ['becomes leader', 'becomes leader[ in term {term}]'],
+} as const;
+
 export const REPLICA_VIEW: ServerView = {
   // A fault that aims at a follower may hit any replica that does not lead.
   role: (program) => {

@@ -11,7 +11,8 @@ import {
   type PropertyResult,
   type RunResult,
 } from '../../scenario/index.ts';
-import { readTextFile, parseFramePlace } from '../../util/index.ts';
+import { parseFramePlace } from '../../util/index.ts';
+import { readSources } from '../../report/read-sources.ts';
 import { countDiagramLines, MAX_DIAGRAM_LINES } from '../../report/text/story-lines.ts';
 import { explain, type Explanation } from './causes/explain.ts';
 import { explainFailover } from './failovers.ts';
@@ -24,8 +25,6 @@ import { findSlice, type Slice } from './slice.ts';
 import { createSteps } from './steps.ts';
 import type { FailureStory, SourceLine, StoryStep } from '../../scenario/run/failure-story.ts';
 import { findInvariantRun } from '../invariants/run-state.ts';
-
-const MAX_SOURCE_LENGTH = 200;
 
 /**
  * Builds the story of a violation, from a run with a full trace and a call log with sites. Returns
@@ -50,7 +49,7 @@ export function buildStory(result: RunResult, property: PropertyResult): Failure
     values: listValues(slice),
     participants,
     steps,
-    sources: readSources(steps, [opened, thrown]),
+    sources: listSources(steps, [opened, thrown]),
     evidence,
   };
 }
@@ -74,7 +73,7 @@ function drawDiagram(
     const story = {
       ...diagram,
       values: listValues(slice),
-      sources: readSources(diagram.steps, []),
+      sources: [],
     };
     // A whole query is worth more than a call that no sentence mentions.
     if (count <= 1 || countDiagramLines(story, count > required) <= MAX_DIAGRAM_LINES)
@@ -97,20 +96,10 @@ function findThrowSite(
     .map(({ file, line }) => `${file}:${line}`)[0];
 }
 
-function readSources(
+function listSources(
   steps: readonly StoryStep[],
   others: readonly (string | null | undefined)[],
 ): SourceLine[] {
-  const sites = [...steps.map(({ site }) => site), ...others].filter((site) => site != null);
-  return [...new Set(sites)].map((site) => ({ site, text: readSourceLine(site) }));
-}
-
-function readSourceLine(site: string): string {
-  const [, file = '', line = ''] = /^(.*):(\d+)$/.exec(site) ?? [];
-  try {
-    const text = readTextFile(file).split(/\r?\n/)[Number(line) - 1] ?? '';
-    return text.replaceAll('\t', ' ').trim().slice(0, MAX_SOURCE_LENGTH);
-  } catch {
-    return '';
-  }
+  const sites = steps.flatMap(({ origins = [] }) => origins.flat());
+  return readSources([...sites, ...others.filter((site) => site != null)]);
 }

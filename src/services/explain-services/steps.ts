@@ -121,9 +121,9 @@ function getColumn(run: RunRecord, node: NodeId, { calls }: Selection): number {
 }
 
 /** A library ends a transaction on its own, so the line that began it is the one to look at. */
-function findSite(run: RunRecord, call: Call): string | null {
-  if (run.isClient(call.from)) return null;
-  return call.transaction?.end === call ? call.transaction.calls[0]!.site : call.site;
+function findOrigin(run: RunRecord, call: Call): string[] {
+  const { site, callers = [] } = call.transaction?.end === call ? call.transaction.calls[0]! : call;
+  return site === null || run.isClient(call.from) ? [] : [site, ...callers.slice(0, 1)];
 }
 
 function draftCall(
@@ -134,7 +134,7 @@ function draftCall(
   events: readonly Draft[],
 ): Draft[] {
   const { from, to, sent, delivered, answered, received, endedAt } = call;
-  const site = findSite(run, call);
+  const origin = findOrigin(run, call);
   const operation = [...(operations ?? [])].find(([, own]) => own.includes(call))?.[0];
   const group = repeats.get(call);
   const request = {
@@ -142,7 +142,7 @@ function draftCall(
     text: describeRequest(call),
     ...(isQuery(call) && { isQuery: true }),
     ...(operation !== undefined && { operation }),
-    ...(site !== null && { site }),
+    ...(origin.length > 0 && { site: origin[0]!, origins: [origin] }),
     ...(group !== undefined && {
       repeats: { count: group.length, untilUs: run.toElapsedUs(group.at(-1)!.sent) },
     }),

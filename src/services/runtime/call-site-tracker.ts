@@ -8,11 +8,12 @@ import {
   type Call,
   type CallOrigin,
   isCreatingProbe,
+  type LineFinder,
   type Simulation,
   type TcpEnd,
 } from '../../sim/index.ts';
 import { isInternalFile, packagePath } from '../../util/index.ts';
-import { locateFrame } from './modules/source-maps/script-map.ts';
+import { locateFrame, locateFunction } from './modules/source-maps/script-map.ts';
 
 /**
  * The limit is high because many Node.js and package frames can lie between a socket call and the
@@ -29,6 +30,7 @@ const MAX_UNREAD_STEPS = 200;
 const MIN_POLL_REPEATS = 20;
 /** Enough to reach the handler from a query helper that a repository calls. */
 const MAX_LINES = 3;
+const EVENT_LOOP = '#loop';
 const PACKAGE = packagePath('./');
 
 /** The creation of a promise, tick or timer. Its stack is read only if a call descends from it. */
@@ -61,7 +63,7 @@ const READ_STEP = { stack: null, previous: null, sibling: null, unreadSteps: 0 }
  * line is the innermost user frame on the current stack, or else on the stacks that created the
  * current tick, timer or promise and its ancestors.
  */
-export class CallSiteTracker implements CallSites {
+export class CallSiteTracker implements CallSites, LineFinder {
   readonly #simulation: Simulation;
   readonly #steps = new WeakMap<object, Step>();
   /** The display path of each script, or null if it is not the user's. */
@@ -69,6 +71,8 @@ export class CallSiteTracker implements CallSites {
   /** Set while a process handles bytes from a socket. */
   #reading: { readonly step: Step; readonly settled: Step[] } | null = null;
   #last: { readonly step: Step; readonly context: Step | null } | null = null;
+  /** The promises that a handler has returned, with the lines that have settled them. */
+  readonly #returned = new WeakMap<object, readonly string[]>();
   #isCreatingScope = false;
   #stopSettledHook: (() => void) | null = null;
   readonly #hook = createHook({
@@ -87,6 +91,7 @@ export class CallSiteTracker implements CallSites {
     this.#stopSettledHook ??= promiseHooks.onSettled((promise) => {
       const step = this.#reading === null ? undefined : this.#steps.get(promise);
       if (step !== undefined) this.#reading!.settled.push(step);
+      if (this.#returned.has(promise)) this.#returned.set(promise, this.readStack());
     }) as () => void;
   }
 
@@ -104,6 +109,39 @@ export class CallSiteTracker implements CallSites {
       callers,
       parent: step.parent,
       ...(step.files !== undefined && { files: step.files }),
+    };
+  }
+
+  findLines(): readonly string[] {
+    return this.#findLines(this.#createStep(STACK_FRAMES));
+  }
+
+  readStack(): readonly string[] {
+    return this.#listUserLines(captureFrames().filter((frame) => !frame.isAsync()));
+  }
+
+  bind(work: () => void): () => void {
+    const step = this.#createStep(STACK_FRAMES);
+    return () => {
+      this.#reading = { step, settled: [] };
+      try {
+        work();
+      } finally {
+        this.#reading = null;
+      }
+    };
+  }
+
+  /** No stack shows a return without a wait, so the first line of the handler stands for it. */
+  watchReturn(handler: unknown, returned: unknown): () => readonly string[] {
+    const promise = Object(returned) as object;
+    this.#returned.set(promise, NO_LINES);
+    return () => {
+      const lines = this.#returned.get(promise)!;
+      if (lines.length > 0 || typeof handler !== 'function') return lines;
+      const place = locateFunction(Function.prototype.toString.call(handler));
+      const file = place && this.#formatFile(place.file);
+      return file === null ? NO_LINES : [`${file}:${place!.line + 1}`];
     };
   }
 
@@ -233,6 +271,8 @@ export class CallSiteTracker implements CallSites {
   #listUserLines(frames: readonly NodeJS.CallSite[]): string[] {
     const lines: string[] = [];
     for (const frame of frames) {
+      // The frames below the event loop belong to whoever started the run, such as a test.
+      if (frame.getFunctionName() === EVENT_LOOP && frame.getTypeName() === 'Simulation') break;
       const script = frame.getFileName() ?? 'node:';
       if (script.startsWith('node:') || this.#formatFile(toPath(script)) === null) continue;
       const place = findPlace(frame);

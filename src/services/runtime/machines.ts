@@ -93,6 +93,7 @@ export function getMachines(env: NodeEnv): Machines {
   };
   created.files.volumes.restore(simulation.context.get(INITIAL_VOLUMES));
   simulation.context.set(MACHINES, created);
+  simulation.lineFinder = created.callSites;
   // The checks, the summaries and the rows of a full trace all read this one record of requests.
   CallLog.of(simulation);
   simulation.createCallDecoder = (sink) => new ConnectionDecoder(sink);

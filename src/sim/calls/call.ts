@@ -73,6 +73,9 @@ export interface Call extends CallMeaning {
   transaction: Transaction | null;
   /** When the sender first transmitted the call. */
   readonly sent: Point;
+  /** The stream offsets after the segments that completed the call, and its response. */
+  endOffset?: number;
+  responseEndOffset?: number;
   /** When the call reached the receiver's socket. */
   delivered: Point | null;
   /** When the receiving process read the call from its socket. */

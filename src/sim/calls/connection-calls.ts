@@ -173,6 +173,8 @@ export class ConnectionCalls implements CallSink {
 
   #mark(stream: Stream, call: Call, part: Mark['part']): void {
     stream.inFlight.push({ call, part, offset: stream.sentBytes });
+    if (this.#recorder.summarizes)
+      call[part === 'call' ? 'endOffset' : 'responseEndOffset'] = stream.sentBytes;
   }
 
   onSegment(segment: Segment): void {

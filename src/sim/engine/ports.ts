@@ -2,7 +2,7 @@ import type { Fact } from '../../util/index.ts';
 import type { FactOrText } from '../../util/index.ts';
 import type { Disk, DiskError, Message, NodeId } from './env.ts';
 import type { Simulation } from './simulation.ts';
-import type { FileAct, UnhashedAct } from './unhashed-act.ts';
+import type { FileAct, SocketAct, UnhashedAct } from './unhashed-act.ts';
 
 /** Carries messages between nodes. `Network` implements it. */
 export interface Transport {
@@ -181,4 +181,8 @@ export interface SimulationObserver {
   onAct?(node: NodeId, act: UnhashedAct): void;
   /** @internal */
   onFileAct?(node: NodeId, act: FileAct): void;
+  /** @internal */
+  onSocketAct?(node: NodeId, act: SocketAct): void;
+  /** Called when a function of an adapter has returned the result that its node replies with. @internal */
+  onReturn?(node: NodeId, lines: readonly string[]): void;
 }

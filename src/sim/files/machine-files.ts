@@ -5,6 +5,7 @@ import type { KernelNotification, KernelNotifier } from '../engine/kernel-notifi
 import { ProcessExit, type DiskChange } from '../engine/ports.ts';
 import type { RandomStream } from '../engine/random.ts';
 import type { Simulation } from '../engine/simulation.ts';
+import type { FileAct } from '../engine/unhashed-act.ts';
 import type { DiskArray } from '../storage/disk-array.ts';
 import { FileChange } from './file-change.ts';
 import { listLosses, readFiles } from './file-losses.ts';
@@ -114,6 +115,7 @@ export class MachineFiles {
     this.#changedNames.add(file);
     observer.onFileAct(this.host.id, {
       kind: 'change',
+      change: kind,
       file: file + suffix,
       brief,
       bytes: bytes && Uint8Array.from(bytes),
@@ -160,9 +162,20 @@ export class MachineFiles {
       name,
       number: 0,
       shouldDeliver: () => true,
-      deliver: call,
+      deliver: delayUs === undefined ? this.#announceCall(name, call) : call,
     };
     notifier.notify(this.host, notification, this.host.nowUs + afterUs);
+  }
+
+  #announceCall(name: string, call: () => void): () => void {
+    const { observer, lineFinder } = this.#world.simulation;
+    if (observer?.onFileAct === undefined || lineFinder === null) return call;
+    const act: FileAct = { kind: 'call', name, hasRun: false };
+    observer.onFileAct(this.host.id, act);
+    return lineFinder.bind(() => {
+      act.hasRun = true;
+      call();
+    });
   }
 
   /**

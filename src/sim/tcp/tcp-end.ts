@@ -2,6 +2,7 @@ import { copyBytes } from '../../util/index.ts';
 import type { CallLog } from '../calls/call-log.ts';
 import { CHECK_INVARIANTS, invariant } from '../engine/invariant.ts';
 import type { KernelNotification } from '../engine/kernel-notification.ts';
+import type { SocketAct } from '../engine/unhashed-act.ts';
 import { ByteQueue } from './byte-queue.ts';
 import { DelayedWrites } from './delayed-writes.ts';
 import { RetransmissionTimeout } from './retransmission-timeout.ts';
@@ -184,12 +185,21 @@ export class TcpEnd implements KernelNotification {
     const delayUs = taken > 0 ? this.#machine.drawWriteDelayUs(this) : 0;
     if (delayUs > 0) this.#delayed.add(this.#written, this.#machine.nowUs + delayUs);
     this.#unacknowledged.push(written);
+    if (taken > 0) this.#announce('write', this.bytesWritten, written);
     if (taken > 0) this.observer?.sent();
     if (taken > 0) this.pendingRequest ??= { bytes: written, sinceUs: this.#machine.nowUs };
     this.bytesWritten += taken;
     this.#wantsWritable = taken < bytes.length;
     this.#transmit();
     return taken;
+  }
+
+  #announce(kind: SocketAct['kind'], offset = 0, bytes?: Uint8Array, code?: string): void {
+    const { id, simulation } = this.host;
+    if (simulation.observer?.onSocketAct === undefined) return;
+    const { connection, fromClient: isClient } = this.route;
+    const act = { kind, connection, isClient, peer: this.peer, offset, bytes, code };
+    simulation.observer.onSocketAct(id, act);
   }
 
   #recordLine(line: string): void {
@@ -199,6 +209,7 @@ export class TcpEnd implements KernelNotification {
 
   /** Closes the write side. A FIN follows the buffered data. */
   shutdown(): void {
+    if (!this.#isShut && !this.#hasReportedEof) this.#announce('close');
     this.bytesReadAtShutdown ??= this.bytesRead;
     this.#isShut = true;
     this.#transmit();
@@ -615,6 +626,7 @@ export class TcpEnd implements KernelNotification {
       this.#isConnectPending = false;
       this.#callLog?.onConnected(this.route);
       this.#recordEvent(this.#failure !== null);
+      if (this.#failure !== null) this.#announce('failure', 0, undefined, this.#failure);
       this.observer?.connected(this.#failure === null);
       owner.connected(this.#failure);
     } else if (this.#isReadable()) {
@@ -635,6 +647,7 @@ export class TcpEnd implements KernelNotification {
     this.#recordEvent(this.#unread.length === 0);
     if (this.#unread.length > 0) {
       const bytes = this.#unread.take(READ_BYTES);
+      this.#announce('read', this.bytesRead, bytes);
       this.bytesRead += bytes.length;
       this.#reopenWindow();
       this.#callLog?.onRead(this.route, this.bytesRead);
@@ -642,11 +655,13 @@ export class TcpEnd implements KernelNotification {
       owner.received(bytes);
     } else if (this.#peerShut) {
       this.#hasReportedEof = true;
+      if (!this.#isShut) this.#announce('end');
       this.observer?.ended?.();
       owner.ended();
     } else {
       const failure = this.#failure!;
       this.#failure = null;
+      this.#announce('failure', 0, undefined, failure);
       this.observer?.ended?.();
       owner.failed(failure);
     }

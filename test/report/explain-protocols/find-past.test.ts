@@ -8,7 +8,7 @@ import { compileDocument, readSubject } from '../../../src/search/index.ts';
 import { factText } from '../../../src/util/index.ts';
 import { NODE_FIELDS } from '../../../src/report/text/node-fields.ts';
 import { PLAIN } from '../../../src/report/text/format.ts';
-import { formatDecidingStep } from '../../../src/report/text/past-lines.ts';
+import { createFindingSection } from '../../../src/report/text/past-lines.ts';
 
 function explain(yaml: string, seed = '1') {
   const scenario = compileDocument(readSubject(yaml, 'past.yaml'));
@@ -22,7 +22,7 @@ function explain(yaml: string, seed = '1') {
 }
 
 describe('the causal past of a violation', () => {
-  it('leaves out another lock, and a fault whose effect reaches no node of the violation', () => {
+  it('leaves out another lock, and the faults without which the run still fails', () => {
     const { violation, past, text } = explain(`
 protocol: redlock
 bug: plain-delete
@@ -35,10 +35,10 @@ script:
   - { at: 1001ms, client: c2, do: increment, key: x }
 faults:
   - { id: bystander, at: 800ms, kind: kill, target: c3 }
-  - { id: related, at: 900ms, for: 10ms, kind: pause, target: c2 }
+  - { id: harmless, at: 900ms, for: 10ms, kind: pause, target: c2 }
 `);
     expect(violation.subject).toEqual({ kind: 'lock', key: 'x' });
-    expect(past.faults).toEqual(['related']);
+    expect(past.faults).toEqual([]);
     expect(text).toMatch(/c1 invokes increment x[^]*Del/);
     expect(text).not.toContain('c3');
   });
@@ -116,7 +116,7 @@ describe('the comparison with the correct code', () => {
     expect(factText(step.departure.shared)).toMatch(input);
     expect(factText(step.departure.correct)).toMatch(omitted);
     expect(factText(step.departure.actual)).not.toMatch(omitted);
-    expect(formatDecidingStep(past, PLAIN).join('\n')).toMatch(omitted);
+    expect(createFindingSection(past, PLAIN).format(Infinity).join('\n')).toMatch(omitted);
   });
 
   it('shows a write to disk that is left out, long before it matters', () => {
@@ -158,7 +158,7 @@ it('knows each field in which a message has the number of a node', () => {
   expect(fields.filter((name) => !NODE_FIELDS.has(name))).toEqual([]);
 });
 
-it('marks the step in which a stale read was served, and shows it first', () => {
+it('shows first where a stale read was served, but does not call a symptom deciding', () => {
   const { past } = explain(
     `
 protocol: raft
@@ -169,8 +169,7 @@ faults: default
 `,
     '2',
   );
-  const [deciding, ...others] = past.steps.filter(({ isDeciding }) => isDeciding);
-  expect(others).toEqual([]);
-  expect(deciding.rank).toBe(0);
-  expect(factText(deciding.text)).toContain('serves a read');
+  expect(past.steps.filter(({ isDeciding }) => isDeciding)).toEqual([]);
+  expect(factText(past.steps.find(({ rank }) => rank === 0).text)).toContain('serves a read');
+  expect(past.untested).toBeGreaterThan(0);
 });

@@ -13,6 +13,7 @@ import type { RunResult } from '../../../src/scenario/run/run-result.ts';
 import { runScenarioAsync } from '../../../src/scenario/runner/run.ts';
 import { waitForServices } from '../../../src/services/lifecycle/service-runtime.ts';
 import { compileDocument } from '../../../src/search/documents/document.ts';
+import { omit } from '../../../src/util/index.ts';
 
 export type Options = Partial<SimulationDefinition>;
 
@@ -24,17 +25,17 @@ export const SLOW_SERVICES = {
   seed: { entry: findProgram('open-accounts.mjs'), job: true, dependsOn: ['api'] },
 };
 
-export function writeAdapter(source: string): string {
+export function writeAdapter(source: string, name = 'adapter.mjs'): string {
   const directory = mkdtempSync(join(tmpdir(), 'splitbrain-'));
   onTestFinished(() => rmSync(directory, { recursive: true }));
-  writeFileSync(join(directory, 'adapter.mjs'), source);
-  return join(directory, 'adapter.mjs');
+  writeFileSync(join(directory, name), source);
+  return join(directory, name);
 }
 
-/** Makes one short run, with scheduled faults only. */
+/** Makes one short run, with scheduled faults only. A script replaces the workload. */
 export async function runOperations(
   adapter: Omit<AdapterOptions, 'timeout'>,
-  options: Options = {},
+  { script, ...options }: Options & { script?: unknown[] } = {},
 ): Promise<RunResult> {
   const { scenario, protocol } = simulation({
     name: 'own',
@@ -44,7 +45,8 @@ export async function runOperations(
     ...options,
   });
   await waitForServices();
-  const subject = { document: scenario, file: 'own.mjs', protocols: { own: protocol } };
+  const document = script === undefined ? scenario : { ...omit(scenario, 'workload'), script };
+  const subject = { document, file: 'own.mjs', protocols: { own: protocol } };
   return (await runScenarioAsync(
     compileDocument(subject),
     { seed: scenario.seed ?? '1' },

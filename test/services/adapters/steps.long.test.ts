@@ -1,32 +1,226 @@
 import { expect, it } from 'vitest';
 
 import { replayStory, toFailedRun } from '../../../src/report/replay-story.ts';
+import { PLAIN } from '../../../src/report/text/format.ts';
+import { createPastSection } from '../../../src/report/text/past-lines.ts';
+import { formatScreen } from '../../../src/report/text/screen.ts';
 import { onNextMacrotask } from '../../../src/sim/engine/promise-jobs.ts';
 import { factText } from '../../../src/util/index.ts';
 import { runOperations, writeAdapter } from './operations.ts';
 
-const UNSYNCED_STORE = `
-import fs from 'node:fs';
-export function server({ directory }) {
-  const path = (key) => directory + '/' + key;
+async function explain(adapter, options) {
+  const result = await runOperations(adapter, {
+    network: { latency: '1ms' },
+    disk: { sync: '1ms', unsynced: 'none' },
+    ...options,
+  });
+  const past = await onNextMacrotask(() => replayStory(toFailedRun(result, { seed: '1' })));
+  const texts = past.steps.map(({ text }) => factText(text));
+  const find = (pattern) => past.steps[texts.findIndex((text) => pattern.test(text))];
+  return { past, find, text: texts.join('\n'), why: (past.why ?? []).map(factText).join() };
+}
+
+const write = (at, value, server = 'n1') => ({
+  at,
+  client: 'c1',
+  do: 'write',
+  key: 'x',
+  value,
+  choices: { server },
+});
+const read = (at, server = 'n1') => ({
+  at,
+  client: 'c1',
+  do: 'read',
+  key: 'x',
+  choices: { server },
+});
+
+// The enum makes the compiled lines differ from those of the source.
+const UNSYNCED_STORE = `import fs from 'node:fs';
+enum Encoding { Text = 'utf8' }
+interface Request { key: string; value: number }
+export function server({ directory }: { directory: string }) {
+  const path = (key: string) => directory + '/' + key;
+  const save = (key: string, value: number) => fs.writeFileSync(path(key), String(value));
   return {
-    read: ({ key }) => (fs.existsSync(path(key)) ? Number(fs.readFileSync(path(key), 'utf8')) : null),
-    write: ({ key, value }) => fs.writeFileSync(path(key), String(value)),
+    read: ({ key }: Request) => (fs.existsSync(path(key)) ? Number(fs.readFileSync(path(key), Encoding.Text)) : null),
+    async write({ key, value }: Request) {
+      save(key, value);
+      await new Promise((resolve) => setTimeout(resolve, 1));
+      return undefined;
+    },
   };
 }`;
 
-it('follows a lost write to the power loss that took it', async () => {
-  const result = await runOperations(
-    { contract: 'store', entry: writeAdapter(UNSYNCED_STORE), servers: 1 },
+it('names the lines of a reply and of the write that was not yet durable', async () => {
+  const { past, find } = await explain(
+    { contract: 'store', entry: writeAdapter(UNSYNCED_STORE, 'store.ts'), servers: 1 },
     {
-      disk: { unsynced: 'none' },
+      script: [write('100ms', 7), read('600ms')],
+      faults: [
+        { id: 'harmless', at: '20ms', kind: 'pause', target: 'n1', for: '10ms' },
+        { id: 'cut', at: '500ms', kind: 'power-loss', target: 'n1', for: '10ms' },
+      ],
+    },
+  );
+  expect(past.faults).toEqual(['cut']);
+  expect(find(/cut power/)).toMatchObject({ isRequired: true, faultId: 'cut' });
+  expect(find(/pause/)).toBeUndefined();
+  expect(find(/invokes write/).isRequired).toBe(true);
+  expect(find(/invokes write/).site).toBeUndefined();
+  expect(find(/writes `7` to x/).origins).toEqual([['store.ts:6', 'store.ts:10']]);
+  expect(find(/sends ClientReply\(type=ok\)/).origins).toEqual([['store.ts:12']]);
+  expect(past.why.map(factText)).toEqual([
+    expect.stringMatching(
+      /n1 sent ClientReply.* \(store\.ts:12\) before its change to x \(store\.ts:6 < store\.ts:10\) was durable/,
+    ),
+  ]);
+  expect(past.steps.filter(({ isDeciding }) => isDeciding)).toEqual([]);
+});
+
+it('does not blame a lost write that the failure does not need', async () => {
+  const entry = writeAdapter(`import fs from 'node:fs';
+export function server({ directory }) {
+  const values = {};
+  return {
+    read: ({ key }) => values[key] ?? null,
+    write({ key, value }) {
+      fs.appendFileSync(directory + '/statistics', 'one more write');
+      values[key] = value;
+    },
+  };
+}`);
+  const { why, text } = await explain(
+    { contract: 'store', entry, servers: 1 },
+    {
+      script: [write('100ms', 7), read('600ms')],
       faults: [{ at: '500ms', kind: 'power-loss', target: 'n1', for: '10ms' }],
     },
   );
-  const { steps } = await onNextMacrotask(() => replayStory(toFailedRun(result, { seed: '1' })));
-  const deciding = steps.filter(({ isDeciding }) => isDeciding);
-  expect(deciding.map(({ timeUs, nodes }) => [timeUs, nodes])).toEqual([[500_000, ['n1']]]);
-  expect(steps.filter(({ faultId }) => faultId !== undefined)).toHaveLength(1);
-  expect(steps.map(({ text }) => factText(text)).join()).toMatch(/write `\d+` to /);
-  expect(result.world.describe(0)).toBe('up');
+  expect(text).toContain('the file statistics is gone');
+  expect(why).toBe('');
+});
+
+it('names a write that was requested but had not begun', async () => {
+  const entry = writeAdapter(`import fs from 'node:fs';
+export function server({ directory }) {
+  const path = directory + '/x';
+  return {
+    read: () => (fs.existsSync(path) ? Number(fs.readFileSync(path, 'utf8')) : null),
+    write({ value }) {
+      fs.promises.writeFile(path, String(value));
+    },
+  };
+}`);
+  const { why } = await explain(
+    { contract: 'store', entry, servers: 1 },
+    {
+      script: [write('100ms', 7), read('600ms')],
+      faults: [{ at: '101005us', kind: 'kill', target: 'n1', for: '10ms' }],
+    },
+  );
+  expect(why).toMatch(
+    /\(adapter\.mjs:6\) before a call that writes a file \(adapter\.mjs:7\) had run/,
+  );
+});
+
+it("shows a lost message, and neither harmless ones nor the suite's audit", async () => {
+  const entry = writeAdapter(`
+const NEXT = { Add: 'Added', Added: 'Close', Close: 'Closed', Closed: 'Forget' };
+export function server({ servers, send, accounts, initialBalance }) {
+  const balances = Object.fromEntries(accounts.map((account) => [account, initialBalance]));
+  const ownerOf = (account) => servers[account === 'x' ? 0 : 1];
+  const answers = [];
+  const look = (account) =>
+    new Promise((resolve) => send(ownerOf(account), { type: 'Look', account, ask: answers.push(resolve) - 1 }));
+  return {
+    receive(from, { type, ask, account, value }) {
+      if (type === 'Add') balances[account] += value;
+      if (type in NEXT) send(from, { type: NEXT[type], account });
+      if (type === 'Look') send(from, { type: 'Answer', ask, value: balances[account] });
+      if (type === 'Answer') answers[ask]?.(value);
+    },
+    transfer({ branches }) {
+      for (const { account, delta } of branches) send(ownerOf(account), { type: 'Add', account, value: delta });
+      return true;
+    },
+    audit: async () => Object.fromEntries(await Promise.all(accounts.map(async (one) => [one, await look(one)]))),
+  };
+}`);
+  const transfer = { do: 'transfer', key: 'x', value: { to: 'y', amount: 7 } };
+  const { text, find } = await explain(
+    { contract: 'transactions', isolation: 'none', entry, servers: 3 },
+    {
+      duration: '200ms',
+      script: [{ at: '50ms', client: 'c1', ...transfer, choices: { server: 'n3' } }],
+      faults: [{ at: '40ms', kind: 'isolate', target: 'n2', for: '30ms' }],
+    },
+  );
+  expect(find(/invokes transfer/).isRequired).toBe(true);
+  expect(text).toMatch(/sends Add\(account=y value=7\) to n2[^]*Add from n3 to n2 is lost/);
+  expect(text).not.toMatch(/Close|Forget|Look|Answer|audit|listOpen/);
+});
+
+it('requires the vote that elected a second leader, and not a refused one', async () => {
+  const entry = writeAdapter(`
+export function server({ name, send, lead }) {
+  let hasVoted = false;
+  const ask = () => ['n1', 'n2', 'n3'].forEach((peer) => peer !== name && send(peer, { type: 'Ask' }));
+  if (name !== 'n3') setTimeout(ask, name === 'n1' ? 200 : 300);
+  return {
+    receive(from, { type, granted }) {
+      if (type === 'Vote' && granted) lead(1);
+      if (type !== 'Ask') return;
+      send(from, { type: 'Vote', granted: name === 'n3' ? !hasVoted : name === 'n1' });
+      hasVoted = true;
+    },
+    read: () => null,
+    write: () => undefined,
+  };
+}`);
+  const { past, find, text } = await explain(
+    { contract: 'store', entry, servers: 3 },
+    { script: [read('900ms')] },
+  );
+  expect(find(/^n1 receives Ask from n2; sends Vote\(granted=true\)/).isRequired).toBe(true);
+  expect(find(/^n2 receives Vote\(granted=true\) from n1; becomes leader/).isRequired).toBe(true);
+  expect(text).not.toContain('granted=false');
+  const events = past.steps.map(({ event }) => event);
+  expect(events).toEqual(events.toSorted((a, b) => a - b));
+
+  // The steps that the failure needs stay, even if the screen is full.
+  const filler = { role: 'headline', format: () => Array.from({ length: 40 }, () => 'x') };
+  const screen = formatScreen([filler, createPastSection(past, PLAIN)], PLAIN, false).join('\n');
+  expect(screen).toMatch(
+    /\d+ [\d.]+ s \* n1 receives Ask from n2.* \[\d\][^]*\[\d\] adapter\.mjs:10/,
+  );
+});
+
+it('finds the required write of a TCP connection, although TCP would send it again', async () => {
+  const entry = writeAdapter(`import net from 'node:net';
+export function server({ name }) {
+  let value = null;
+  net.createServer((socket) => socket.on('error', () => {}).on('data', (line) => {
+    const message = JSON.parse(line);
+    if (message.type === 'Reset') value = null;
+  })).listen(7000);
+  const tell = (type) => {
+    const socket = net.connect(7000, 'n1', () => socket.end(JSON.stringify({ type }))).on('error', () => {});
+  };
+  if (name === 'n2') setTimeout(tell, 300, 'Reset');
+  if (name === 'n3') setTimeout(tell, 300, 'Hello');
+  const own = (refuse) => name === 'n1' || refuse();
+  return {
+    read: ({ refuse }) => own(refuse) && value,
+    write: (request) => void (own(request.refuse) && (value = request.value)),
+  };
+}`);
+  const { find, text } = await explain(
+    { contract: 'store', entry, servers: 3 },
+    { script: [write('150ms', 7), read('700ms')] },
+  );
+  expect(find(/^n1 receives \{type=Reset\} from n2/).isRequired).toBe(true);
+  expect(find(/^n2 sends \{type=Reset\}/).site).toBe('adapter.mjs:9');
+  expect(text).not.toContain('Hello');
 });

@@ -1,6 +1,6 @@
 import { parseDurationUs } from '../../../scenario/spec/units.ts';
 import type { Contract } from '../contract.ts';
-import { ELECTION_FOCUSES, readReplicaLane, REPLICA_VIEW } from '../leaders.ts';
+import { ELECTION_FOCUSES, readReplicaLane, LEADER_TEXTS, REPLICA_VIEW } from '../leaders.ts';
 import type { AdapterSettings } from '../options.ts';
 import { createRetryingClient } from '../retries.ts';
 import { ELECTION_INVARIANTS, ElectionMonitor } from './election-monitor.ts';
@@ -60,7 +60,7 @@ export function createElectionContract(settings: AdapterSettings): Contract<Elec
     report: {
       view: REPLICA_VIEW,
       createLaneReader: () => readReplicaLane,
-      markTexts: { leader: ['becomes leader', 'becomes leader[ in term {term}]'] },
+      markTexts: LEADER_TEXTS,
     },
     search: {
       campaign: { variants: [], focuses: ELECTION_FOCUSES, leaderMark: 'leader' },

@@ -1,5 +1,5 @@
 import type { Contract } from '../contract.ts';
-import { ELECTION_FOCUSES, readReplicaLane, REPLICA_VIEW } from '../leaders.ts';
+import { ELECTION_FOCUSES, readReplicaLane, LEADER_TEXTS, REPLICA_VIEW } from '../leaders.ts';
 import type { AdapterSettings } from '../options.ts';
 import { createRetryingClient } from '../retries.ts';
 import { LOG_INVARIANTS, LogMonitor } from './log-monitor.ts';
@@ -53,7 +53,7 @@ export function createLogContract({ quorum }: AdapterSettings): Contract<LogMoni
     report: {
       view: REPLICA_VIEW,
       createLaneReader: () => readReplicaLane,
-      markTexts: { leader: ['becomes leader', 'becomes leader in term {term}'] },
+      markTexts: LEADER_TEXTS,
     },
     search: {
       campaign: { variants: [], focuses: ELECTION_FOCUSES, leaderMark: 'leader' },

@@ -48,7 +48,11 @@ export async function callOperation(
   call: (attempt: OperationAttempt) => unknown,
 ): Promise<Reply> {
   try {
-    return { type: 'ok', value: await call({ server, refuse }) };
+    const returned = call({ server, refuse });
+    const onReturn = node.watchReturn(name, returned);
+    const value = await returned;
+    onReturn?.();
+    return { type: 'ok', value };
   } catch (error) {
     // `.catch(refuse)` must not turn a programming error into a refusal.
     if (error instanceof Refusal && isError(error.cause)) node.logError(name, error.cause);

@@ -6,6 +6,7 @@ import {
   ELECTION_SAFETY,
   LeaderMonitor,
   readReplicaLane,
+  LEADER_TEXTS,
   REPLICA_VIEW,
   startReplica,
 } from '../leaders.ts';
@@ -105,7 +106,11 @@ export function createStoreContract(settings: AdapterSettings): Contract<LeaderM
         },
       ],
     },
-    report: { view: REPLICA_VIEW, createLaneReader: () => readReplicaLane },
+    report: {
+      view: REPLICA_VIEW,
+      createLaneReader: () => readReplicaLane,
+      markTexts: LEADER_TEXTS,
+    },
   };
 }
 

@@ -6,7 +6,7 @@ import { loadCommit } from '../../../protocols/catalogue.ts';
 import { keyName } from '../../../protocols/index.ts';
 import type { AdapterNode } from '../adapter-node.ts';
 import type { Contract } from '../contract.ts';
-import { REPLICA_VIEW } from '../leaders.ts';
+import { LEADER_TEXTS, REPLICA_VIEW } from '../leaders.ts';
 import type { AdapterSettings } from '../options.ts';
 import { hasServerNodes, runsOnClients } from '../store/operations.ts';
 import { startBankServer, startOwnClient, type Attempt } from './bank-calls.ts';
@@ -81,7 +81,7 @@ export function createTransactionsContract(settings: AdapterSettings): Contract<
       listPending: (monitor) => monitor.listPending(),
       countBacklog: (monitor) => monitor.countBacklog(),
     },
-    report: { view: REPLICA_VIEW, createLaneReader: () => () => null },
+    report: { view: REPLICA_VIEW, createLaneReader: () => () => null, markTexts: LEADER_TEXTS },
     search: {
       goals: [
         {

@@ -92,3 +92,11 @@ export function locateFrame(frame: NodeJS.CallSite): SourcePosition | null {
   const column = (frame.getColumnNumber() ?? 1) - 1 - (line === 0 ? map.script.columnOffset : 0);
   return map.locate(map.lines.toOffset({ line, column }));
 }
+
+/** Returns where the function with this text starts, or null unless exactly one script has it once. */
+export function locateFunction(code: string): SourcePosition | null {
+  const [map, ...others] = scriptMaps.values().filter(({ script }) => script.text.includes(code));
+  if (map === undefined || others.length > 0) return null;
+  const offset = map.script.text.indexOf(code);
+  return offset === map.script.text.lastIndexOf(code) ? map.locate(offset) : null;
+}
