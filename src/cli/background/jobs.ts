@@ -34,7 +34,7 @@ export interface GenerateInput {
 
 export interface ShrinkInput extends Pick<
   ShrinkOptions,
-  'seed' | 'schedule' | 'signature' | 'limits'
+  'seed' | 'schedule' | 'signature' | 'limits' | 'isBrief'
 > {
   readonly subject: SubjectData;
   /** If set, the scenario that this plan generates for the seed is shrunk. */

@@ -12,7 +12,7 @@ import type { Explanation } from '../../report/index.ts';
 import type { Fault } from '../../sim/index.ts';
 import { printStderr } from '../io/output.ts';
 import { HeapExhaustedError, type Background } from './background.ts';
-import { toSubjectData } from './jobs.ts';
+import { toSubjectData, type ShrinkInput } from './jobs.ts';
 import { reportPhase } from '../../util/index.ts';
 
 export interface ShrinkJob {
@@ -30,6 +30,8 @@ export interface ShrinkBudget {
   readonly timeMs?: number | undefined;
   /** The limit on the number of runs that the user set. */
   readonly runs?: number | undefined;
+  /** True if the output leaves out other seeds, time ranges and the nearest passing run. */
+  readonly isBrief?: boolean;
 }
 
 type Limits = Partial<TrialLimits>;
@@ -64,11 +66,12 @@ export async function shrinkInBackground(
   announce(`shrinking ${job.subject.document.name} seed ${job.seed}`);
   const limits = resolveLimits(job);
   const deadlineMs = performance.now() + (limits.maxMs ?? Infinity);
-  let end = await shrinkOnce(background, job, limits, onProgress);
+  const { isBrief } = job.budget;
+  let end = await shrinkOnce(background, { ...job, isBrief }, limits, onProgress);
   while (end.abortedBy === 'heap' && end.shrunk !== null && performance.now() < deadlineMs) {
     const { document, seed, failure, before, runs, elapsedMs, original } = end.shrunk;
     const subject = withDocument(job.subject, document);
-    const rest = { subject, seed, signature: failure.signature };
+    const rest = { subject, seed, signature: failure.signature, isBrief };
     const { shrunk, abortedBy: abortedBy } = await shrinkOnce(
       background,
       rest,
@@ -109,7 +112,7 @@ export async function explainInBackground(
 
 async function shrinkOnce(
   background: Background,
-  { subject, ...job }: Omit<ShrinkJob, 'budget'>,
+  { subject, ...job }: Omit<ShrinkJob, 'budget'> & Pick<ShrinkInput, 'isBrief'>,
   limits: Limits,
   onProgress: (line: string) => void,
   known: ShrunkRun | null = null,

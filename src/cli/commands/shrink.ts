@@ -77,7 +77,8 @@ export async function shrinkCommand(arg: string, options: ShrinkCommandOptions):
   const signals = catchSignals();
   const progress = new ProgressPrinter('auto', options.json === true);
   const background = new Background(signals.signal);
-  const budget = { timeMs: options.time, runs: options.runs };
+  const isBrief = options.verbose !== true && options.json !== true;
+  const budget = { timeMs: options.time, runs: options.runs, isBrief };
   const { shrunk, abortedBy: abortedBy } = await shrinkInBackground(
     background,
     { ...opened, signature: options.signature ?? null, budget },

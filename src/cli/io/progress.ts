@@ -23,8 +23,6 @@ export class ProgressPrinter {
   #lineAtMs = performance.now() + MIN_LINE_GAP_MS;
   #status: readonly string[] = [];
   #phase: string | null = null;
-  readonly #quietUntilMs: number = 0;
-  #delayed: string[] = [];
 
   /** @param quietMs In the mode `auto`, no status line is printed before this much time has passed. */
   constructor(requested: ProgressMode, prefersLines: boolean, quietMs = 0) {
@@ -32,7 +30,7 @@ export class ProgressPrinter {
     const redraws = this.#terminal.isTTY && process.env['CI'] === undefined && !prefersLines;
     this.#mode = mode === 'auto' ? (redraws ? 'redraw' : 'line') : mode;
     if (mode === 'auto' && quietMs > 0) {
-      this.#quietUntilMs = this.#lineAtMs = performance.now() + quietMs;
+      this.#lineAtMs = performance.now() + quietMs;
       this.#lineGapMs = quietMs;
     }
     setPhaseListener((phase) => {
@@ -42,7 +40,6 @@ export class ProgressPrinter {
 
   /** On a terminal, the lines from `display` are shown instead of `line`. */
   show(line: string, display: () => readonly string[] = () => [line]): void {
-    this.#announceDelayed();
     if (this.#mode === 'redraw') {
       this.#status = display();
       this.#draw();
@@ -58,18 +55,7 @@ export class ProgressPrinter {
     if (this.#mode !== 'none') for (const line of lines) printStderr(line);
   }
 
-  /** Like {@link announce}, but drops the lines if the work ends within the quiet period. */
-  announceIfLong(lines: readonly string[]): void {
-    this.#delayed.push(...lines);
-    this.#announceDelayed();
-  }
-
-  #announceDelayed(): void {
-    if (performance.now() >= this.#quietUntilMs) this.announce(this.#delayed.splice(0));
-  }
-
   clear(): void {
-    this.#delayed = [];
     this.#status = [];
     this.#phase = null;
     drawStatus([]);

@@ -48,11 +48,12 @@ export async function saveFailure(
   }
   const loaded = loadScenario(file);
   const repeat = async (): Promise<SavedRun | null> => {
-    if (loaded.subject.isSlow !== true) {
+    if (loaded.subject.isSlow !== true && loaded.subject.searchSettings?.isCostly !== true) {
       const run = await runScenarioAsync(loaded, { seed }, shouldContinue, hold);
       return run && toSavedRun(run);
     }
-    // In this thread, the set-up of the services would delay a signal.
+    // In this thread, the set-up of the services would delay a signal. An adapter's first run
+    // is slow, and warms up the thread that shrinks it.
     const input = { subject: toSubjectData(readSubject(readSource(file), file)), seed };
     const end = await background.run('record', input, { timeMs: null });
     return end.ended === 'done' ? end.value : null;

@@ -166,11 +166,12 @@ export function formatSignature({ signature, property, checked }: Bucket): strin
 
 type RunSource = Pick<CampaignResult, 'subjects' | 'plan'>;
 
-/** Announces a failure while the campaign continues. */
+/** Announces a failure while the campaign continues, or before it is shrunk. */
 export function formatFoundFailure(campaign: RunSource, bucket: Bucket): string[] {
   const { scenario, seed } = bucket;
   return [
     `found: ${scenario} seed ${seed}: ${formatFailureName(formatSignature(bucket), bucket)}`,
+    `  ${bucket.sentence.split('\n', 1)[0]!}`,
     `  ${formatBucketCommand(campaign, bucket)}`,
   ];
 }

@@ -65,7 +65,7 @@ interface SearchSettings {
   readonly maxNearbyRuns?: number;
   /** The limit on the runs in which the adversary attacks a fix. */
   readonly maxAdversaryRuns?: number;
-  /** Small runs come in smaller batches, and a suite spends no run on reads alone. */
+  /** Small runs come in smaller batches, a suite spends no run on reads alone, and shrinking tries less. */
   readonly isCostly?: boolean;
   /** The checks may depend on the duration and the nodes, so a search changes only the faults. */
   readonly variesOnlyFaults?: boolean;

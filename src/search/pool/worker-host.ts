@@ -1,9 +1,13 @@
+import { setFlagsFromString } from 'node:v8';
 import { Worker } from 'node:worker_threads';
 
 import type { HostEvent, HostRequest } from './isolated-worker.ts';
 
 // The child process of an `IsolatedWorker`. The work runs in a thread, so this one stays free to
 // notice that the parent is gone.
+
+// See `cli/main.ts`. A child process does not inherit the flag.
+setFlagsFromString('--no-allocation-site-pretenuring');
 
 let worker: Worker | null = null;
 

@@ -14,19 +14,22 @@ export function runSearch<C, R>(search: Search<C, R>, fails: (candidate: C) => b
  * Finds a small sublist for which `test` is still true, by delta debugging (Zeller & Hildebrandt
  * 2002). It removes ever smaller chunks until no single item can be removed. `test(items)` is
  * assumed to be true.
+ * @param maxChunks Ends the search before it would split the remaining items into more chunks.
  */
 export function minimizeList<T>(
   items: readonly T[],
   test: (remaining: readonly T[]) => boolean,
+  maxChunks = Infinity,
 ): T[] {
-  return runSearch(minimizeStepwise(items), test);
+  return runSearch(minimizeStepwise(items, maxChunks), test);
 }
 
 /** The generator form of {@link minimizeList}. */
-function* minimizeStepwise<T>(items: readonly T[]): Search<readonly T[], T[]> {
+function* minimizeStepwise<T>(items: readonly T[], maxChunks: number): Search<readonly T[], T[]> {
   let remaining = [...items];
   for (let size = Math.ceil(remaining.length / 2); size >= 1 && remaining.length > 0;) {
     const before = remaining.length;
+    if (before > maxChunks * size) break;
     for (let from = 0; from < remaining.length;) {
       const without = [...remaining.slice(0, from), ...remaining.slice(from + size)];
       if (yield without) remaining = without;

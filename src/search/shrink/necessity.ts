@@ -44,6 +44,28 @@ export interface NecessityAnalysis {
   readonly finished: boolean;
 }
 
+/** Only finds out whether each fault is required. */
+export function analyzeNeed(document: ScenarioDocument, trials: Trials): NecessityAnalysis {
+  const necessity: FaultNecessity[] = [];
+  try {
+    for (const { id } of document.faults ?? []) {
+      const need = checkNeed(withoutFault(document, id), trials);
+      necessity.push({ id, ...need, failWith: 0, failWithout: 0, seedsTried: 0, slack: [] });
+    }
+    return { necessity, finished: true };
+  } catch (error) {
+    if (!(error instanceof BudgetError)) throw error;
+    return { necessity, finished: false };
+  }
+}
+
+function withoutFault(document: ScenarioDocument, id: string): ScenarioDocument {
+  return withFaults(
+    document,
+    document.faults!.filter((fault) => fault.id !== id),
+  );
+}
+
 /**
  * Analyses each fault, most useful result first: whether it is required, how other seeds behave,
  * and how far its times can vary. When the budget is spent, it returns the results so far.
@@ -54,21 +76,14 @@ export function analyzeNecessity(
   onPart: (necessity: readonly FaultNecessity[]) => void = () => undefined,
 ): NecessityAnalysis {
   const faults = document.faults ?? [];
-  const known: FaultNecessity[] = [];
-  const without = faults.map((fault) =>
-    withFaults(
-      document,
-      faults.filter((other) => other !== fault),
-    ),
-  );
+  const need = analyzeNeed(document, trials);
+  if (!need.finished) return need;
+  const known = [...need.necessity];
+  const without = faults.map(({ id }) => withoutFault(document, id));
   const change = (index: number, part: Partial<FaultNecessity>): void => {
     known[index] = { ...known[index]!, ...part };
   };
   try {
-    for (const [index, { id }] of faults.entries()) {
-      const need = checkNeed(without[index]!, trials);
-      known.push({ id, ...need, failWith: 0, failWithout: 0, seedsTried: 0, slack: [] });
-    }
     onPart([...known]);
     if (faults.length > 0) tryOtherSeeds(document, without, trials, change, known);
     onPart([...known]);

@@ -34,7 +34,23 @@ export const shrinkFaults: Pass = (document, trials) => {
   return withFaults(document, remaining);
 };
 
-export const shrinkOperations: Pass = (document, trials) => {
+export const shrinkOperations: Pass = (document, trials) =>
+  removeOperations(document, trials, Infinity);
+
+const MAX_COARSE_CHUNKS = 12;
+
+/**
+ * Leaves a long script as soon as large chunks cannot be removed. Its operations then mostly set
+ * the timing, and go in fewer runs after other passes have taken chance and idle time out.
+ */
+export const shrinkOperationsCoarsely: Pass = (document, trials) =>
+  removeOperations(document, trials, MAX_COARSE_CHUNKS);
+
+function removeOperations(
+  document: ScenarioDocument,
+  trials: Trials,
+  maxChunks: number,
+): ScenarioDocument {
   const { script } = document;
   if (script === undefined) return document;
   const withSteps = (steps: readonly StepEntry[]): ScenarioDocument => ({
@@ -48,8 +64,8 @@ export const shrinkOperations: Pass = (document, trials) => {
   const keys = minimizeList([...new Set(script.map(({ key }) => key))], (some) =>
     fails(select(some)),
   );
-  return withSteps(minimizeList(select(keys), fails));
-};
+  return withSteps(minimizeList(select(keys), fails, maxChunks));
+}
 
 /**
  * Reduces the number of operations, kinds and keys, for a workload that could not be turned into a

@@ -13,12 +13,16 @@ import type { ScenarioDocument } from '../documents/document.ts';
 import { omit } from '../../util/index.ts';
 import { listChance } from './chance/list-chance.ts';
 import { withFaults, type Pass } from './passes.ts';
-import type { Trial } from './trials.ts';
+import type { Trial, Trials } from './trials.ts';
 
 /** A run of this length is short enough to read. */
 const READABLE_EVENTS = 40;
 /** The pass ends when attempts with this many events in all have gained nothing. */
 const MAX_WASTED_EVENTS = 50_000;
+const MAX_COSTLY_MISSES = 12;
+/** {@link cutGaps} tries this many of the longest gaps, and keeps one of these shares of each. */
+const MAX_GAPS = 3;
+const KEPT_SHARES = [1 / 64, 1 / 4, 1 / 2];
 /** A fault or an operation takes as long to understand as this many events. */
 const EVENTS_PER_ITEM = 10;
 
@@ -27,12 +31,13 @@ type Change = (document: ScenarioDocument, stream: RandomStream, endUs: number) 
 export const shortenRun: Pass = (document, trials) => {
   const first = trials.recall(document);
   if (first === null) return document;
-  let best: Trial = first;
+  let best = trials.isCostly ? cutGaps(first, trials) : first;
+  const maxMisses = trials.isCostly ? MAX_COSTLY_MISSES : Infinity;
   const stream = new RandomStream(trials.seed, `shrink/${trials.runs}`);
   // Another server may have another job, whose loss no code could survive.
   const changes = trials.bug.hasCorrectCode ? [...CHANGES, swapServers] : CHANGES;
-  const tried = new Set([JSON.stringify(document)]);
-  for (let misses = 0; misses < countAttempts(best); misses += 1) {
+  const tried = new Set([JSON.stringify(best.document)]);
+  for (let misses = 0; misses < Math.min(maxMisses, countAttempts(best)); misses += 1) {
     if (trials.exhausted) break;
     const endUs = Math.min(best.result.virtualUs, best.result.scenario.durationUs);
     let candidate = best.document;
@@ -51,6 +56,39 @@ export const shortenRun: Pass = (document, trials) => {
   }
   return best.document;
 };
+
+/** Shortens the longest periods in which no fault or operation starts or ends. */
+function cutGaps(first: Trial, trials: Trials): Trial {
+  let best = first;
+  // From the last to the first, so that a cut does not move the remaining gaps.
+  for (const [fromUs, toUs] of listLongestGaps(first).sort(([a], [b]) => b - a))
+    for (const share of KEPT_SHARES) {
+      const keptUs = 1_000 * Math.ceil((share * (toUs - fromUs)) / 1_000);
+      if (keptUs >= toUs - fromUs) break;
+      const shorter = moveTimes(best.document, (us) =>
+        us < toUs ? us : us - toUs + fromUs + keptUs,
+      );
+      const isShorter = (trial: Trial): boolean => measure(trial) <= measure(best);
+      if (trials.check(shorter, isShorter) !== 'fails') continue;
+      best = trials.recall(shorter) ?? best;
+      break;
+    }
+  return best;
+}
+
+function listLongestGaps({ document, result }: Trial): [fromUs: number, toUs: number][] {
+  const timesUs = new Set([0]);
+  moveTimes(document, (us) => {
+    if (us <= result.virtualUs) timesUs.add(us);
+    return us;
+  });
+  const sorted = [...timesUs].sort((a, b) => a - b);
+  return sorted
+    .slice(1)
+    .map((us, at): [number, number] => [sorted[at]!, us])
+    .sort((a, b) => b[1] - b[0] - (a[1] - a[0]))
+    .slice(0, MAX_GAPS);
+}
 
 function countAttempts(best: Trial): number {
   return Math.min((measure(best) - READABLE_EVENTS) / 4, MAX_WASTED_EVENTS / best.result.events);

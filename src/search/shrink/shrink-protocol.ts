@@ -17,6 +17,7 @@ import {
   shrinkFaults,
   shrinkNodes,
   shrinkOperations,
+  shrinkOperationsCoarsely,
   shrinkWorkload,
   withFaults,
   withoutAnyFault,
@@ -177,12 +178,19 @@ export function shrinkProtocol(
     shrinkWorkload,
   ];
   const settings = keepSystem ? [weakenFaults] : [shrinkConfiguration, weakenFaults];
-  apply(removals);
+  const early = trials.isCostly
+    ? removals.map((pass) => (pass === shrinkOperations ? shrinkOperationsCoarsely : pass))
+    : removals;
+  apply(early);
   if (canStartSmall) apply([startSmallAgain]);
-  apply([...removals, ...settings, shortenRun, ...removals, nameRandomMessages]);
+  apply([...early, ...settings, shortenRun, ...early, nameRandomMessages]);
   // A role or a rule adapts to a changed run, and a name does not, so the last names come late.
   repeat([nameAllTargets, nameAllMessages, ...removals, ...settings]);
-  apply([shortenRun, shrinkDuration, roundTimes]);
+  apply([shortenRun, shrinkDuration]);
+  // The explanation reruns the result many times, so a round time is not worth more events.
+  trials.rejectsLongerRuns = trials.isCostly;
+  apply([roundTimes]);
+  trials.rejectsLongerRuns = false;
   const minimal = repeat(items);
   trials.beginExplaining();
   return { last: runFinalTrial(restoreRecovery(document, trials), trials), minimal };

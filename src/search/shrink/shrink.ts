@@ -13,6 +13,7 @@ import {
   type PropertyResult,
   type RunResult,
   type RunSubject,
+  type Scenario,
   DETECTION_TIME,
 } from '../../scenario/index.ts';
 import type { Fault } from '../../sim/index.ts';
@@ -38,7 +39,7 @@ import type { SettingDifference } from '../documents/differences.ts';
 import { toSnapshot, type Snapshot } from '../documents/snapshot.ts';
 import { listChance } from './chance/list-chance.ts';
 import { measureActiveSize, type ActiveSize } from './idle-time.ts';
-import { analyzeNecessity, type FaultNecessity } from './necessity.ts';
+import { analyzeNecessity, analyzeNeed, type FaultNecessity } from './necessity.ts';
 import { shrinkProtocol } from './shrink-protocol.ts';
 import { MAX_EVENTS, MAX_RUNS, Trials, type Trial, type TrialLimits } from './trials.ts';
 import { findNearestPassingRun, type NearestPassingRun } from './nearest-passing-run.ts';
@@ -63,6 +64,8 @@ export interface ShrinkOptions {
   readonly limits?: Partial<TrialLimits>;
   /** Also analyses each remaining fault and finds the nearest passing run. Defaults to true. */
   readonly explain?: boolean;
+  /** If runs are costly, the explanation only says whether each fault is required. @internal */
+  readonly isBrief?: boolean | undefined;
   /** Keeps the servers and the configuration of a protocol, so that the result is the same system. */
   readonly keepSystem?: boolean;
   readonly onStep?: (size: ShrinkSize, runs: number) => void;
@@ -159,9 +162,9 @@ function stopAtFailure(
   written: Subject,
   complete: RunResult,
   { property }: Failure,
-  schedule: readonly Fault[] | null,
+  run: (scenario: Scenario) => RunResult,
 ): { subject: Subject; first: RunResult } {
-  const { scenario, world, seed } = complete;
+  const { scenario, world } = complete;
   const isStoppable =
     scenario.runsToEnd === undefined &&
     !scenario.subject.selfDriven &&
@@ -170,7 +173,7 @@ function stopAtFailure(
     !Object.values(scenario.declared).includes('violated');
   if (!isStoppable) return { subject: written, first: complete };
   const subject = withDocument(written, { ...written.document, runToEnd: false });
-  return { subject, first: runScenario(compileDocument(subject), { seed, schedule }) };
+  return { subject, first: run(compileDocument(subject)) };
 }
 
 /**
@@ -179,6 +182,11 @@ function stopAtFailure(
  * @throws CampaignError if the run does not fail.
  */
 export function shrink(options: ShrinkOptions): ShrinkResult {
+  return shrinkRun(options, true);
+}
+
+/** @param defersConfirmation Whether costly runs keep their shortcuts until the result is known. */
+function shrinkRun(options: ShrinkOptions, defersConfirmation: boolean): ShrinkResult {
   const { subject: written, seed } = options;
   const planned = withPlannedFaults(written, seed, options.schedule ?? null);
   if (planned !== null) {
@@ -194,11 +202,14 @@ export function shrink(options: ShrinkOptions): ShrinkResult {
   const isExperiment = scenario.experiment !== undefined;
   const own = isExperiment ? undefined : (scenario.subject as ShrinkableSubject).createShrinker?.();
   const startMs = performance.now();
-  const complete = runScenario(scenario, {
-    seed,
-    schedule: isExperiment ? null : (options.schedule ?? null),
-    ...(own && { prepare: own.prepareOriginal }),
-  });
+  const runs = own ?? createRuns(scenario.subject);
+  const isDeferred = defersConfirmation && scenario.subject.searchSettings?.isCostly === true;
+  const runOptions = { seed, schedule: isExperiment ? null : (options.schedule ?? null) };
+  const run = (one: Scenario): RunResult =>
+    isDeferred
+      ? finishRun(runs.run(one, runOptions, () => false))
+      : runScenario(one, { ...runOptions, ...(own && { prepare: own.prepareOriginal }) });
+  const complete = run(scenario);
   const violations = listViolationsByPriority(complete);
   const wanted = options.signature ?? null;
   const failure =
@@ -208,6 +219,7 @@ export function shrink(options: ShrinkOptions): ShrinkResult {
         violations.find(({ signature, property }) =>
           [signature, property].some((name) => coversSignature(wanted, name)),
         ));
+  if (failure === undefined && isDeferred) return shrinkRun(options, false);
   if (failure === undefined)
     throw new CampaignError(
       violations.length === 0
@@ -218,7 +230,7 @@ export function shrink(options: ShrinkOptions): ShrinkResult {
     const elapsedMs = performance.now() - startMs;
     return { ...keepExperiment(written, seed, complete, failure), result: complete, elapsedMs };
   }
-  const { subject, first } = stopAtFailure(written, complete, failure, options.schedule ?? null);
+  const { subject, first } = stopAtFailure(written, complete, failure, run);
   const limits = resolveLimits(scenario.subject, options.limits);
   const whole = withExplicitFaults(subject.document, first.schedule);
   const before = measureSize(withExplicitOperations(whole, first), first);
@@ -237,14 +249,16 @@ export function shrink(options: ShrinkOptions): ShrinkResult {
       const found = collectFindings(now, now.best, before, first);
       options.onFound?.({ ...found, original, minimal: false, ...unexplained });
     },
-    own ?? createRuns(scenario.subject),
+    runs,
   );
+  trials.confirmsFailures = !isDeferred;
   const onStep = (document: ScenarioDocument): void =>
     options.onStep?.(measureSize(document, null), trials.runs);
   const { last, minimal, required } = own?.shrink(whole, trials) ?? {
     ...shrinkProtocol(subject, first, trials, { ...options, onStep }),
     required: [],
   };
+  if (isDeferred && !isReproducible(last.result)) return shrinkRun(options, false);
 
   const stoppedBy = minimal ? null : trials.stoppedBy;
   const reports = last.result.faults;
@@ -274,7 +288,7 @@ export function shrink(options: ShrinkOptions): ShrinkResult {
       ? brief
       : own !== undefined && limits.explainMs === Infinity
         ? { ...brief, explained: minimal }
-        : explain(last.document, trials, (necessity) => {
+        : explain(last.document, trials, options.isBrief === true, (necessity) => {
             options.onFound?.({ ...found, ...unexplained, necessity });
           });
   return {
@@ -285,6 +299,18 @@ export function shrink(options: ShrinkOptions): ShrinkResult {
     runs: trials.runs,
     elapsedMs: trials.elapsedMs(),
   };
+}
+
+function finishRun(steps: Generator<unknown, RunResult>): RunResult {
+  for (;;) {
+    const step = steps.next();
+    if (step.done === true) return step.value;
+  }
+}
+
+/** Repeats a run without shortcuts, as a replay does. */
+function isReproducible({ scenario, seed, hash }: RunResult): boolean {
+  return runScenario(scenario, { seed, judgeBug: false }).hash === hash;
 }
 
 /**
@@ -335,10 +361,16 @@ function keepExperiment(
 function explain(
   document: ScenarioDocument,
   trials: Trials,
+  isBrief: boolean,
   onPart: (necessity: readonly FaultNecessity[]) => void,
 ): Pick<ShrinkFindings, 'necessity' | 'twin' | 'explained' | 'stoppedBy'> {
-  const { necessity, finished } = analyzeNecessity(document, trials, onPart);
-  const twin = findNearestPassingRun(document, necessity, trials);
+  const isFull = !isBrief || !trials.isCostly;
+  const { necessity, finished } = (isFull ? analyzeNecessity : analyzeNeed)(
+    document,
+    trials,
+    onPart,
+  );
+  const twin = isFull ? findNearestPassingRun(document, necessity, trials) : null;
   const stoppedBy = trials.stoppedBy ?? trials.reachedLimit;
   const explained = finished && !trials.exhausted;
   return { necessity, twin, explained, ...(stoppedBy !== null && { stoppedBy }) };

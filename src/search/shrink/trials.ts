@@ -1,6 +1,7 @@
 import { isConsistency, withWorkMeter } from '../../checker/index.ts';
 import {
   CHECKERS_AGREE,
+  parseDurationUs,
   PROTOCOLS,
   type RunOptions,
   type RunResult,
@@ -67,6 +68,10 @@ export class Trials {
   /** The number of attempts that were abandoned at `maxCheckerStates`. */
   tooCostly = 0;
   maxCheckerStates = MAX_CHECKER_STATES;
+  /** Whether a failing run is repeated without the subject's shortcuts, which is much slower. */
+  confirmsFailures = true;
+  /** While set, a failing run is rejected if it has more events than the best one. */
+  rejectsLongerRuns = false;
   /** The latest failing trial. Passes keep only failing documents, so it is the smallest so far. */
   best: Trial;
   readonly #failure: Failure;
@@ -75,6 +80,8 @@ export class Trials {
   readonly #startMs = performance.now();
   #deadlineMs: number;
   readonly #known = new Map<string, Verdict>();
+  /** The longest duration in which each script has lacked the failure. See {@link toScriptKey}. */
+  readonly #passed = new Map<string, { readonly durationUs: number; readonly verdict: Verdict }>();
   #maxWork: number;
   readonly #compiled = new WeakMap<ScenarioDocument, Scenario | null>();
   #lastRun: number;
@@ -112,6 +119,11 @@ export class Trials {
 
   get variesOnlyFaults(): boolean {
     return this.runSubject.searchSettings?.variesOnlyFaults === true;
+  }
+
+  /** Whether each run starts processes. Passes then skip the attempts that seldom succeed. */
+  get isCostly(): boolean {
+    return this.runSubject.searchSettings?.isCostly === true;
   }
 
   get maxRuns(): number {
@@ -168,14 +180,25 @@ export class Trials {
     const key = toKey(document);
     const known = this.#known.get(key);
     if (known !== undefined) return known;
+    const scriptKey = this.isCostly ? toScriptKey(document) : null;
+    const durationUs = parseDurationUs(document.duration);
+    const passed = scriptKey === null ? undefined : this.#passed.get(scriptKey);
+    if (passed !== undefined && durationUs <= passed.durationUs) return passed.verdict;
     if (this.exhausted) return null;
     const { tooCostly } = this;
     const trial = this.run(document);
     // A later attempt may have the budget that this one lacked.
     if (trial === null && (this.isDeadlinePast() || this.tooCostly > tooCostly)) return null;
-    const fails = trial !== null && isAcceptable(trial) && this.bug.isShownBy(trial);
+    const maxEvents = this.rejectsLongerRuns ? this.best.result.events : Infinity;
+    const fails =
+      trial !== null &&
+      trial.result.events <= maxEvents &&
+      isAcceptable(trial) &&
+      this.bug.isShownBy(trial);
     const verdict = fails ? 'fails' : this.classify(trial?.result ?? null);
     this.#known.set(key, verdict);
+    if (scriptKey !== null && trial?.failure === null)
+      this.#passed.set(scriptKey, { durationUs, verdict });
     if (fails) this.keep(trial);
     return verdict;
   }
@@ -205,6 +228,7 @@ export class Trials {
   /** Discards all results, and starts again from a failing trial. */
   restart(first: Trial): void {
     this.#known.clear();
+    this.#passed.clear();
     this.best = first;
     this.#onBest(this);
   }
@@ -315,7 +339,8 @@ export class Trials {
   execute(scenario: Scenario, options: RunOptions): RunResult | null {
     const meter = { spent: 0, limit: this.#needsAllVerdicts ? Infinity : this.maxCheckerStates };
     try {
-      const isFound = (run: RunResult): boolean => this.#findFailure(run) !== undefined;
+      const isFound = (run: RunResult): boolean =>
+        this.confirmsFailures && this.#findFailure(run) !== undefined;
       const steps = this.#runs.run(scenario, { ...options, judgeBug: false }, isFound);
       for (;;) {
         const step = withWorkMeter(meter, () => steps.next());
@@ -343,4 +368,15 @@ export class Trials {
 function toKey(document: ScenarioDocument): string {
   const entries = Object.entries({ faults: [], script: [], ...document });
   return JSON.stringify(entries.sort(([a], [b]) => compareText(a, b)));
+}
+
+/**
+ * Identifies a document apart from its duration, if a shorter run is only the start of a longer
+ * one. If the longer run lacks the failure, so does the shorter.
+ */
+function toScriptKey(document: ScenarioDocument): string | null {
+  const { liveness, workload, nemesis } = document;
+  return liveness === 'none' && workload === undefined && nemesis === undefined
+    ? toKey({ ...document, duration: '' })
+    : null;
 }

@@ -68,7 +68,17 @@ describe('the summary of fuzz', () => {
       env: { SPLITBRAIN_PROGRESS: '' },
     });
     expect(stdout).not.toMatch(/exercised|skipped|goal/);
-    expect(stderr).not.toContain('found:');
+    // Without shrinking, the summary follows at once if the failure ends the campaign.
+    expect(stderr.includes('found:')).toBe(flag === '');
+  });
+
+  it.each(['', ' --bail'])('announces a failure once before it is shrunk%s', async (flag) => {
+    const line = `fuzz stuck.yaml --seeds 2 -j 0 --no-state --shrink-runs 5 --json${flag}`;
+    const { stdout, stderr } = await shop.cli(line.split(' '), {
+      env: { SPLITBRAIN_PROGRESS: '' },
+    });
+    expect(stderr.match(/^found: stuck seed \d+: .+\n {2}.+\n {2}.* replay /gm)).toHaveLength(1);
+    expect(JSON.parse(stdout)).toHaveProperty('shrunk.length', 1);
   });
 
   it('follows each failure with its shrunk form, whose command fails too', async () => {

@@ -23,6 +23,9 @@ const MIN_BUDGET_EVENTS = 3_000;
 /** It leaves most of the limit on runs to the other passes. */
 const MAX_SHARE_OF_RUNS = 0.15;
 
+/** The limit for a subject whose small runs cost nearly as much as large ones. */
+const MAX_COSTLY_RUNS = 16;
+
 /** A longer run is worth a second search. */
 const MAX_SMALL_EVENTS = 150;
 
@@ -100,7 +103,8 @@ function findSmaller(
   isSmaller: (trial: Trial) => boolean,
 ): ScenarioDocument | null {
   const maxWork = trials.work + MIN_BUDGET_EVENTS + budgetInRuns * trials.best.result.events;
-  const lastRun = trials.runs + MAX_SHARE_OF_RUNS * trials.maxRuns;
+  const maxRuns = trials.isCostly ? MAX_COSTLY_RUNS : Infinity;
+  const lastRun = trials.runs + Math.min(maxRuns, MAX_SHARE_OF_RUNS * trials.maxRuns);
   const queue = [...searches];
   for (const [turn, search] of queue.entries()) {
     const isSpent = turn >= searches.length && trials.work >= maxWork;
