@@ -142,6 +142,6 @@ export { StreamingRun } from './trace/streaming-run.ts';
 export { findMainViolation, findViolationRow } from './trace/violation-row.ts';
 export type { PlaygroundData, PlaygroundScenario } from './html/playground-data.ts';
 export { describeUnchecked } from './campaign/campaign-notes.ts';
-export { splitExplanation, type Explanation } from './explanation.ts';
+export type { Explanation } from './explanation.ts';
 export { findSubstituteFolder, isWritable, outputPath } from './output-folder.ts';
 export { isOurs } from './text/node-fields.ts';

@@ -8,7 +8,7 @@ import { findLateUs, type Action } from './actions.ts';
 import type { CodeAct } from './causal-past.ts';
 
 /** The messages of one type on one directed link. All TCP data has the type {@link TCP}. */
-export interface Channel {
+interface Channel {
   readonly from: number;
   readonly to: number;
   readonly type: string;

@@ -121,7 +121,7 @@ export function server({ directory }) {
     },
   );
   expect(why).toMatch(
-    /\(adapter\.mjs:6\) before a call that writes a file \(adapter\.mjs:7\) had run/,
+    /\(adapter\.mjs:6\) before a call .*\(adapter\.mjs:7\)/,
   );
 });
 

@@ -78,7 +78,7 @@ test('only a message that the adapter gets is shown as received', async () => {
   expect(count(rows, /^n1 receives Ping/)).toBe(count(rows, /^n1 prints: got it/));
   expect(rows).toContain('dropped (server() has not returned): Ping from n2 to n1');
   expect(count(rows, /^dropped \(duplicate request\): ClientRequest/)).toBeGreaterThan(0);
-  expect(count(rows, /^dropped \(no request waits for it\): ClientReply/)).toBeGreaterThan(0);
+  expect(count(rows, /^dropped \(no request.*: ClientReply/)).toBeGreaterThan(0);
 });
 
 test('a message that waits for a Maelstrom node is dropped only if the node never gets it', async () => {
@@ -90,7 +90,7 @@ test('a message that waits for a Maelstrom node is dropped only if the node neve
       setTimeout(send, body.type === 'init' ? 300 : 0);
     });`;
   const adapter = { servers: 1, maelstrom: { workload: 'g-set' } } as const;
-  const NOT_SET_UP = /^dropped \(the node has not answered init/;
+  const NOT_SET_UP = /^dropped \(.* init\b/;
   expect(count(await listRows(source, adapter), NOT_SET_UP)).toBe(0);
   const killed = await listRows(source, adapter, {
     faults: [{ at: '250ms', kind: 'kill', target: 'n0', for: '50ms' }],

@@ -5,15 +5,15 @@ const store = editIn('store.mjs');
 const adapter = editIn('adapter.mjs');
 const mesh = editIn('mesh.mjs');
 
-const DESIGN =
+const BASE_TEXT =
   'The servers run Raft: they elect a leader, which replicates commands and commits them. Each server appends its term and vote to the file `vote` and its entries to the file `log`, and fsyncs each record before it goes on.';
 const RAFT = {
   template: 'log',
-  design: `${DESIGN} At each start it replaces both files with a compact copy.`,
+  design: `${BASE_TEXT} At each start it replaces both files with a compact copy.`,
 };
 const COMPACTING = {
   template: 'log',
-  design: `${DESIGN} It replaces both files with a compact copy at each start, and the log also after every four records.`,
+  design: `${BASE_TEXT} It replaces both files with a compact copy at each start, and the log also after every four records.`,
   feature: [
     store('  log = [];\n', '  log = [];\n  appended = 0;\n'),
     store(
