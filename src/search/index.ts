@@ -190,4 +190,4 @@ export { WorkerKilledError, type WorkerLike } from './pool/isolated-worker.ts';
 export { describeMissedFaults } from './campaign/missed-fault-tally.ts';
 export { listEntryFiles, listIncompleteEntries, type CorpusFile } from './corpus/files.ts';
 export { createRuns, getTallies } from './campaign/campaign-subject.ts';
-export type { SearchRuns } from './campaign/search-runs.ts';
+export { finishRun, type SearchRuns } from './campaign/search-runs.ts';

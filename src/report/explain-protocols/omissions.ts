@@ -6,7 +6,7 @@ import {
   type Scenario,
   type World,
 } from '../../scenario/index.ts';
-import { createRuns, type SearchRuns } from '../../search/index.ts';
+import { createRuns, finishRun, type SearchRuns } from '../../search/index.ts';
 import { NO_NUMBERS, reverseRoute, Segment, type Message } from '../../sim/index.ts';
 import { TCP, type Transfer } from './transfers.ts';
 
@@ -94,10 +94,7 @@ export class Reruns {
     };
     let result: RunResult | null = null;
     try {
-      const steps = this.#runs.run(this.#scenario, options, () => false);
-      let step = steps.next();
-      while (step.done !== true) step = steps.next();
-      result = step.value;
+      result = finishRun(this.#runs.run(this.#scenario, options, () => false));
     } catch {
       // A changed run can reach another bug, such as an endless event. That proves nothing.
     }

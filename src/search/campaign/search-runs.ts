@@ -32,3 +32,10 @@ export interface SearchRuns {
 }
 
 export const PLAIN_RUNS: SearchRuns = { run: runInSteps };
+
+export function finishRun(steps: Generator<unknown, RunResult>): RunResult {
+  for (;;) {
+    const step = steps.next();
+    if (step.done === true) return step.value;
+  }
+}

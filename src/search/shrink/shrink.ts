@@ -45,6 +45,7 @@ import { MAX_EVENTS, MAX_RUNS, Trials, type Trial, type TrialLimits } from './tr
 import { findNearestPassingRun, type NearestPassingRun } from './nearest-passing-run.ts';
 import type { Operation } from '../../history/index.ts';
 import type { ShrinkableSubject } from './shrinker.ts';
+import { finishRun } from '../campaign/search-runs.ts';
 import { createRuns } from '../campaign/campaign-subject.ts';
 
 export interface ShrinkOptions {
@@ -299,13 +300,6 @@ function shrinkRun(options: ShrinkOptions, defersConfirmation: boolean): ShrinkR
     runs: trials.runs,
     elapsedMs: trials.elapsedMs(),
   };
-}
-
-function finishRun(steps: Generator<unknown, RunResult>): RunResult {
-  for (;;) {
-    const step = steps.next();
-    if (step.done === true) return step.value;
-  }
 }
 
 /** Repeats a run without shortcuts, as a replay does. */
