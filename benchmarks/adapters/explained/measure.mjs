@@ -38,21 +38,11 @@ function measureShrunk(folder) {
   return { faults: faults.length, operations: script?.length ?? null, events };
 }
 
-/** Each command gets a new project, so that it finds no state or cache of the other. */
-function inProject(mistake, checkout, action) {
+export function measure(mistake, checkout) {
   const folder = createProject(mistake, { checkout });
   try {
-    return action(folder);
+    return { ...run(folder, FUZZ), shrunk: measureShrunk(folder) };
   } finally {
     fs.rmSync(folder, { recursive: true });
   }
-}
-
-export function measure(mistake, checkout) {
-  const search = inProject(mistake, checkout, (folder) => run(folder, [...FUZZ, '--no-shrink']));
-  return inProject(mistake, checkout, (folder) => ({
-    ...run(folder, FUZZ),
-    cpuSecondsWithoutShrinking: search.cpuSeconds,
-    shrunk: measureShrunk(folder),
-  }));
 }
