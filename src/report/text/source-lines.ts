@@ -35,23 +35,30 @@ export class Footnotes {
     const origins = [...this.#origins.values()];
     const notes = origins.map((origin, index) => {
       const isWrapper = origins.some((other) => other !== origin && other[0] === origin[0]);
-      const quoted = isWrapper ? origin.length : 1;
-      const rest = origin.slice(quoted).map((site) => `  < ${visible(site)}`);
-      return {
-        label: `    [${index + 1}] ${visible(formatOrigin(origin.slice(0, quoted)))}`,
-        code: sources.find(({ site }) => site === origin[quoted - 1])?.text ?? '',
-        callers: rest.join(''),
-        isWrapper,
-      };
+      const label = `    [${index + 1}] ${visible(formatOrigin(origin.slice(0, 1)))}`;
+      const code = sources.find(({ site }) => site === origin[isWrapper ? origin.length - 1 : 0]);
+      const caller = origin.slice(1).map((site) => `< ${visible(site)}`);
+      return { label, code: visible(code?.text ?? ''), caller: caller.join(' '), isWrapper };
     });
     // A label with a caller is too long to align the others with.
     const labelWidth = measureWidest(
       notes.flatMap(({ label, isWrapper }) => (isWrapper ? [] : label)),
     );
-    return notes.flatMap(({ label, code, callers }) => {
-      const room = fullWidth - Math.max(labelWidth, label.length) - 2 - callers.length;
-      const shown = room < MIN_CODE_WIDTH ? '' : clip(visible(code), room, style);
-      return wrapStrictly(`${alignLeft(label, labelWidth)}  ${shown}${callers}`, width, '    ');
+    return notes.flatMap(({ label, code, caller, isWrapper }) => {
+      const findRoom = (start: string, end: string): number =>
+        fullWidth - Math.max(labelWidth, start.length) - 2 - end.length;
+      const quote = (start: string, end = ''): string => {
+        const room = findRoom(start, end);
+        if (room < MIN_CODE_WIDTH) return start + end;
+        return `${alignLeft(start, labelWidth)}  ${clip(code, room, style)}${end}`;
+      };
+      const [start, end] = isWrapper ? [`${label} ${caller}`, ''] : [label, `  ${caller}`];
+      const below = `        ${caller}`;
+      let lines = [quote(label)];
+      // Long paths move the caller to a line of its own, so that the code is still quoted.
+      if (caller !== '' && findRoom(start, end) >= MIN_CODE_WIDTH) lines = [quote(start, end)];
+      else if (caller !== '') lines = isWrapper ? [label, quote(below)] : [quote(label), below];
+      return lines.flatMap((line) => wrapStrictly(line, width, '    '));
     });
   }
 }
