@@ -15,6 +15,7 @@ import {
 } from './describe-action.ts';
 import { describeDeparture } from './describe-departure.ts';
 import { ProcessText, type Part } from './describe-process.ts';
+import { isLostConnect } from './fault-effects.ts';
 import { formatMessage } from './format-data.ts';
 import type { Selection } from './select-actions.ts';
 import { selectChanges, type Focus } from './subject.ts';
@@ -95,6 +96,8 @@ function describeParts(
   const { subject, servers } = result.scenario;
   if (trigger.kind === Kind.FAULT_START) return [{ words: describeFaultStart(trigger, result) }];
   if (trigger.kind === Kind.DROP) {
+    if (isLostConnect(action))
+      return [{ words: describeLoss(trigger, 'a connection request', result) }];
     const lost = transfers.all.findLast(({ drops }) => drops.includes(action));
     // An adapter's step of the send has the fields.
     const isTold = subject.isOpaque === true && lost !== undefined && shown.has(lost.send);
@@ -126,7 +129,12 @@ function merge(group: Group, action: Action, parts: Part[], { required }: Select
   const isSameNode = first.trigger.node === action.trigger.node;
   const isSameTime = formatSeconds(first.trigger.timeUs) === formatSeconds(action.trigger.timeUs);
   const isPlain = group.others.length === 0 && group.repeats === 1;
-  if (isPlain && isContinuation(action) && findWorkStart(action) === findWorkStart(first))
+  if (
+    isPlain &&
+    isSameTime &&
+    isContinuation(action) &&
+    findWorkStart(action) === findWorkStart(first)
+  )
     group.parts.push(...parts);
   else if (
     factText(joinWords(parts)) !== factText(joinWords(group.parts)) ||

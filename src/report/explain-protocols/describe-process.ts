@@ -34,8 +34,6 @@ export class ProcessText {
   readonly #text: TransferText;
   readonly #shown: ReadonlySet<Action>;
   readonly #quoted: readonly string[];
-  /** An fsync explains nothing in a run without a restart or a disk error. */
-  readonly #showsSyncs: boolean;
 
   /** @param quoted The values that the violation mentions. */
   constructor(
@@ -50,10 +48,6 @@ export class ProcessText {
     this.#text = text;
     this.#shown = shown;
     this.#quoted = quoted;
-    const { servers, simulation } = result.world;
-    this.#showsSyncs =
-      servers.some((id) => simulation.hosts[id]!.boots > 1) ||
-      [...shown].some(({ code }) => code.some(({ act }) => act.kind === 'failed-sync'));
   }
 
   describe(action: Action): Part[] {
@@ -104,9 +98,10 @@ export class ProcessText {
       case 'change': {
         const next = action.code[index + 1]?.act;
         const isImplied = act.change === 'create' && next?.kind === 'change' && next.bytes;
-        if (act.change === 'sync' ? !this.#showsSyncs : isImplied && next.file === act.file)
-          return [];
-        return [{ words: describeFileChange(act), batch: `${act.change} ${act.file}` }];
+        if (isImplied && next.file === act.file) return [];
+        const change = describeFileChange(act);
+        const words = next?.kind === 'open-sync' ? fact`starts to ${change}` : change;
+        return [{ words, batch: `${act.change} ${act.file}` }];
       }
       case 'send':
       case 'write':
@@ -123,6 +118,7 @@ export class ProcessText {
           { words: fact`gets ${act.code!} on its connection with ${this.#nameOf(act.peer)}` },
         ];
       case 'call':
+      case 'open-sync':
       case 'failed-sync':
       case 'loss':
         return [];

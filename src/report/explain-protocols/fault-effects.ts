@@ -1,6 +1,6 @@
 // Finds the actions in which a fault shows.
 
-import { getFaultDefinition, Kind, type Message } from '../../sim/index.ts';
+import { getFaultDefinition, Kind, Segment, type Message } from '../../sim/index.ts';
 import { findDroppingFaults, type FaultSpan, type RunSpans } from '../trace/fault-spans.ts';
 import { hasEffect, type Action } from './actions.ts';
 import type { Transfer, Transfers } from './transfers.ts';
@@ -9,8 +9,14 @@ export interface FaultEffects {
   /** The start of the fault, unless the fate of one message says it all. */
   readonly start: Action | undefined;
   readonly crashes: readonly Action[];
+  /** The first connection request that it lost. */
+  readonly connect: Action | undefined;
   /** The messages that it lost, delayed or copied, each with the action that shows that. */
   readonly messages: readonly (readonly [Transfer, Action])[];
+}
+
+export function isLostConnect({ trigger: { kind, payload } }: Action): boolean {
+  return kind === Kind.DROP && payload instanceof Segment && payload.type === 'tcp-syn';
 }
 
 function isCrash(action: Action): boolean {
@@ -35,6 +41,13 @@ export function findFaultEffects(
       targets.includes(names[action.trigger.node]!) &&
       isCrash(action),
   );
+  const isLostByIt = ({ trigger }: Action): boolean =>
+    Kind.DROP_REASONS[trigger.a] === 'node down'
+      ? takesDown &&
+        targets.includes(names[trigger.peer]!) &&
+        trigger.event >= startEvent &&
+        trigger.event <= (endEvent ?? Infinity)
+      : findDroppingFaults(spans, trigger).includes(span);
   const messages = transfers.flatMap((transfer) => {
     const { channel, sentUs, drops, receipts } = transfer;
     const { from, to } = channel;
@@ -47,9 +60,7 @@ export function findFaultEffects(
         : links.some((link) => link[0] === from && link[1] === to));
     const isHit = ({ irregular, trigger: { timeUs } }: Action): boolean =>
       isAimedAt && timeUs >= startUs && (irregular !== undefined || timeUs - sentUs > lateUs);
-    const effect =
-      receipts.find(isHit) ??
-      drops.find(({ trigger }) => findDroppingFaults(spans, trigger).includes(span));
+    const effect = receipts.find(isHit) ?? drops.find(isLostByIt);
     return effect === undefined || effect.row > actions.at(-1)!.row
       ? []
       : [[transfer, effect] as const];
@@ -58,6 +69,7 @@ export function findFaultEffects(
   return {
     start: isTold ? undefined : actions.find(({ row }) => row === startRow),
     crashes,
+    connect: actions.find((action) => isLostConnect(action) && isLostByIt(action)),
     messages,
   };
 }

@@ -51,7 +51,7 @@ export function describeLosses(files: readonly FileAct[]): Fact[] {
 function describeLoss(loss: FileLoss): Fact[] {
   const { file, before, after } = loss;
   if (after === undefined)
-    return [fact`the file ${file} is gone, because its directory entry was not synced`];
+    return [fact`the file ${file} is gone, because a change to its directory was not synced`];
   if (before === undefined) return [fact`the file ${file} is back`];
   if (isCutOff(before, after))
     return [fact`${file} loses ${formatContents(getLostBytes(loss)!)}, which was not synced`];

@@ -85,9 +85,13 @@ export function findCausalPast(
     received.filter((one) => isRelied(one) && text.format(one, 'type') !== null),
   );
   const { departure, isDeciding, cited } = findCited(result, property, past);
+  const isOpaque = scenario.subject.isOpaque === true;
   const exits = actions.filter(isExit);
   const findings = { actions, transfers, operations, faults, needs, witness, exits, unfinished };
-  const selection = selectActions({ ...findings, background, cited, answers, earlySend }, focus);
+  const selection = selectActions(
+    { ...findings, background, cited, answers, earlySend, isOpaque },
+    focus,
+  );
   const source = { result, transfers: past.allTransfers, text, focus, departure, isDeciding };
   const untested = begun.length + operations.length + received.length - needs.size;
   return {

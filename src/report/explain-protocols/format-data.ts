@@ -25,7 +25,7 @@ export function getFields(message: unknown): Fields {
   if (!isMapping(body)) return message;
   if (attempt === undefined) return body;
   // The suite checks the position in the log itself.
-  if (!('f' in body)) return omit(body, 'place');
+  if (!('f' in body)) return omit(body, 'place', 'isByAdapter');
   // The type of a request to a participant names the call, which leaves only its branch.
   if (body['f'] === 'participant') return getFields(getFields(body['value'])['branch']);
   return body['value'] === null ? omit(body, 'value') : body;

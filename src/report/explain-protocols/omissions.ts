@@ -33,6 +33,8 @@ export interface Rerun {
 const MAX_EVENTS = 100_000;
 /** Starting a node costs about as much as this many events. */
 const EVENTS_PER_START = 130;
+/** Enough for a timeout and a retry, or for an election. */
+const EXTRA_US = 1_000_000;
 
 export class Reruns {
   readonly #original: RunResult;
@@ -50,7 +52,13 @@ export class Reruns {
     // A rerun that meets the violation again has nothing more to show.
     const mayStop =
       scenario.runsToEnd === undefined && world.violations[0]?.invariant === violation.name;
-    this.#scenario = mayStop ? { ...scenario, runsToEnd: false } : scenario;
+    // A shrunk run ends right at its failure, so whatever delays that would seem to be required.
+    const isCutClose = original.virtualUs <= world.healUs && scenario.workload === null;
+    this.#scenario = {
+      ...scenario,
+      ...(mayStop && { runsToEnd: false }),
+      ...(isCutClose && { durationUs: scenario.durationUs + EXTRA_US }),
+    };
     this.#runs = createRuns(scenario.subject);
   }
 

@@ -35,6 +35,7 @@ export interface Findings {
   readonly witness: readonly number[];
   /** See {@link listAnswers}. */
   readonly answers: ReadonlySet<Action>;
+  readonly isOpaque: boolean;
   /** The crashes that no fault caused. */
   readonly exits: readonly Action[];
   readonly unfinished: readonly UnfinishedWrite[];
@@ -54,6 +55,9 @@ const MAX_UNTESTED_FAULTS = 5;
 /** Enough for one write to reach the disk through a temporary file. */
 const MAX_CONTINUATIONS = 8;
 const MAX_WRITES = 3;
+const MAX_HITS = 3;
+/** Enough for two rounds of messages between a request and its reply. */
+const MAX_ANSWER_ACTIONS = 6;
 /** Figure 8 of the Raft paper needs four leaders. */
 const MAX_ELECTIONS = 4;
 /** A type of message that recurs this often after the last fault is part of a loop. */
@@ -91,6 +95,9 @@ export function selectActions(findings: Findings, focus: Focus): Selection {
   const work = [...new Set(shownOperations)].map(byOperation);
   const requests = work.flatMap(listRequests);
   const hits = faults.flatMap(({ messages }) => messages);
+  const servers = new Set(requests.map(({ trigger }) => trigger.node));
+  const firstHits = faults.flatMap(({ messages }) => listFirstHits(messages, servers));
+  const involved = having('involved', transfers).flatMap(listEnds);
   const essential = [
     ...cited.slice(0, 1),
     ...(earlySend === undefined ? [] : [earlySend.transfer.send, earlySend.action]),
@@ -102,8 +109,14 @@ export function selectActions(findings: Findings, focus: Focus): Selection {
     ...having('required', transfers).flatMap(listEnds),
     ...required,
     ...requests,
-    ...faults.flatMap(({ messages }) => listFirstHits(messages)),
+    ...firstHits.flatMap(([{ send }, effect]) => [effect, send]),
+    ...hits.flatMap(([{ send }, effect]) =>
+      firstHits.some(([one]) => one.send === send) ? effect : [],
+    ),
+    ...faults.flatMap(({ connect }) => connect ?? []),
     ...unfinished.slice(0, 1).map(({ action }) => action),
+    // An adapter has no marks, and no single message of a quorum is required.
+    ...(findings.isOpaque ? [...findings.answers, ...involved] : []),
   ];
   const repeated = focus.last === undefined ? [...transfers, ...findings.background] : [];
   const loops = listLoops(repeated, outages, faults);
@@ -114,7 +127,7 @@ export function selectActions(findings: Findings, focus: Focus): Selection {
     ...essential.flatMap(({ cause }) => cause ?? []),
     ...listNearCauses(focus.last),
     ...restarts.flatMap((restart) => listWritesBefore(restart, actions)),
-    ...having('involved', transfers).flatMap(listEnds),
+    ...involved,
     ...listElections(actions, focus),
     ...findings.answers,
     ...loops,
@@ -141,7 +154,20 @@ export function listAnswers(
       operations.some((index) => action.operations.has(index)) &&
       hasEffect(action, ({ kind }) => kind === Kind.COMPLETE),
   );
-  return new Set(results.reverse().flatMap(listNearCauses));
+  const answers = new Set<Action>();
+  for (const result of results.reverse()) {
+    let link: Action | undefined = result;
+    const [index = -1] = result.operations;
+    for (
+      let left = MAX_ANSWER_ACTIONS;
+      left > 0 && link?.operations.has(index) === true;
+      link = link.cause
+    ) {
+      answers.add(link);
+      if (!isContinuation(link)) left -= 1;
+    }
+  }
+  return answers;
 }
 
 /** Lists a crash, unless its fault already says it, and the next start of its node. */
@@ -179,10 +205,18 @@ function listRequests(own: readonly Action[]): Action[] {
   return [...replies.filter(isOfServer).slice(-1), ...shown, ...senders];
 }
 
-/** Lists the first message of each type that a fault hit, with its sender's action. */
-function listFirstHits(messages: FaultEffects['messages']): Action[] {
-  const types = Map.groupBy(messages, ([{ channel, send }]) => `${channel.type} ${getShape(send)}`);
-  return [...types.values()].slice(0, MAX_WRITES).flatMap(([first]) => [first![1], first![0].send]);
+/** Lists the first message of each type that a fault hit. Those of `servers` have priority. */
+function listFirstHits(
+  messages: FaultEffects['messages'],
+  servers: ReadonlySet<number>,
+): FaultEffects['messages'] {
+  const isOfServers = ([{ channel }]: readonly [Transfer, Action]): number =>
+    Number(servers.has(channel.from));
+  const types = Map.groupBy(
+    messages.toSorted((a, b) => isOfServers(b) - isOfServers(a)),
+    ([{ channel, send }]) => `${channel.type} ${getShape(send)}`,
+  );
+  return [...types.values()].slice(0, MAX_HITS).map(([first]) => first!);
 }
 
 /** Commands to a server look alike, so the line that sent one tells it apart. */

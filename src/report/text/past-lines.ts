@@ -6,7 +6,7 @@ import { Footnotes } from './source-lines.ts';
 import { formatSteps, REQUIRED_MARK, WIDTH } from './step-lines.ts';
 
 /** The steps that a user's code needs to fail may exceed one screen, up to this height. */
-const MAX_REQUIRED_LINES = 70;
+const MAX_REQUIRED_LINES = 80;
 
 /** Creates the section with the departure from the correct code, or with what reruns have found. */
 export function createFindingSection({ steps, why = [] }: CausalPast, style: Style): Section {

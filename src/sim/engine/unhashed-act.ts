@@ -62,7 +62,8 @@ export type FileAct =
       readonly change: DiskChange;
       readonly bytes: Uint8Array | undefined;
     }
-  | { readonly kind: 'failed-sync' }
+  /** An `open-sync` follows the change that begins an asynchronous fsync. */
+  | { readonly kind: 'failed-sync' | 'open-sync' }
   /** An asynchronous call was requested. It has no effect until it has run. */
   | { readonly kind: 'call'; readonly name: string; hasRun: boolean }
   /** A power loss changed the file. Missing contents mean that it does not exist. */

@@ -185,6 +185,7 @@ export class MachineFiles {
     const { host, system } = this;
     const process = host.env;
     this.onSync?.();
+    this.#world.simulation.observer?.onFileAct?.(host.id, { kind: 'open-sync' });
     const covered = system.beginSync(inode, scope);
     this.#world.disks.syncVolume(host.id, (fails) => {
       system.endSync(covered, fails);

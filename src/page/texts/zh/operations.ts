@@ -94,8 +94,8 @@ export const OPERATIONS: Readonly<Record<string, string>> = {
   'truncates the file {0} to length {1}': '把文件 {0} 截断到长度 {1}',
   'writes {0} to the file {1}': '把 {0} 写入文件 {1}',
   'loses power': '断电',
-  'the file {0} is gone, because its directory entry was not synced':
-    '文件 {0} 消失了，因为它的目录项没有刷盘',
+  'the file {0} is gone, because a change to its directory was not synced':
+    '文件 {0} 消失了，因为对其目录的一次修改没有刷盘',
   'the file {0} is back': '文件 {0} 重新出现',
   '{0} loses {1}, which was not synced': '{0} 丢失了未刷盘的 {1}',
   '{0} ends with zeros in place of data that was not synced': '{0} 的末尾是零，而不是未刷盘的数据',
@@ -111,6 +111,7 @@ export const OPERATIONS: Readonly<Record<string, string>> = {
   'expires lease {0}': '让租约 {0} 过期',
   'returns {0} for transfer {1}': '对转账 {1} 返回 {0}',
   '{0}, which does not receive it': '{0}，但对方没有收到',
+  'starts to {0}': '开始 {0}',
   'On {0}': '在 {0} 上',
   'changes {0} on disk': '修改磁盘上的 {0}',
   'writes {0} to {1}': '把 {0} 写入 {1}',
