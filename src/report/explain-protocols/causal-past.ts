@@ -45,6 +45,8 @@ export interface CodeAct<Act = FileAct | SocketAct | Told | Sent> {
   readonly node: number;
   /** The user's lines, the innermost first. */
   readonly lines: readonly string[];
+  /** Set if the lines were not running, and only started the work that led here. */
+  readonly isIndirect?: boolean;
   readonly act: Act;
 }
 

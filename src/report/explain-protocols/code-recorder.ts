@@ -22,13 +22,10 @@ export function recordCode(
   // The suite and the kernel also act on their own, long after any line of the user.
   const findCaller = (): readonly string[] => simulation.lineFinder?.readStack() ?? [];
   const add = (node: number, act: CodeAct['act'], find = findLines): void => {
-    if (trace.events <= MAX_PAST_EVENTS)
-      acts.push({
-        row: trace.rows - 1,
-        node,
-        act,
-        lines: [...new Set(find())].slice(0, MAX_LINES),
-      });
+    if (trace.events > MAX_PAST_EVENTS) return;
+    const lines = [...new Set(find())].slice(0, MAX_LINES);
+    const isIndirect = act.kind === 'write' && findCaller().length === 0;
+    acts.push({ row: trace.rows - 1, node, act, lines, isIndirect });
   };
   const noLines = (): string[] => [];
   const returns = new Map<number, { readonly event: number; readonly lines: readonly string[] }>();

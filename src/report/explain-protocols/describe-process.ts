@@ -74,7 +74,7 @@ export class ProcessText {
         this.#describeAct(one, action, index).map((part) => ({
           ...part,
           row: one.row,
-          lines: one.lines,
+          lines: this.#text.listLines(one),
         })),
       ),
     ];
@@ -137,7 +137,10 @@ export class ProcessText {
     // The step of its receipt has the fields.
     const isTold = transfer.write === undefined && isOfOperation(transfer.send);
     const detail: Detail = isTold ? 'type' : copies.some(isShown) ? 'whole' : 'full';
-    const names = copies.map(({ channel }) => this.#nameOf(channel.to));
+    const receivers = Map.groupBy(copies, ({ channel }) => this.#nameOf(channel.to));
+    const names = [...receivers].map(([name, { length }]) =>
+      length === 1 ? name : `${name} (${length} times)`,
+    );
     const sends = fact`sends ${this.#text.format(transfer, detail) ?? whole} to ${names}`;
     const isUnread =
       transfer.write !== undefined && copies.every((one) => one.receipts.length === 0);

@@ -8,6 +8,7 @@ import { formatOrigin } from '../text/source-lines.ts';
 import { findWorkStart, hasEffect, type Action } from './actions.ts';
 import type { CodeAct } from './causal-past.ts';
 import type { Reruns } from './omissions.ts';
+import type { TransferText } from './transfer-text.ts';
 import type { Transfer } from './transfers.ts';
 
 export interface UnfinishedWrite {
@@ -106,10 +107,9 @@ export function findEarlySend(
   );
 }
 
-/** @param message The words for the message. */
 export function describeEarlySend(
   { write, crash, transfer }: EarlySend,
-  message: string,
+  text: TransferText,
   isRequired: boolean,
   { world: { simulation } }: RunResult,
 ): Fact {
@@ -118,7 +118,8 @@ export function describeEarlySend(
   const { channel, send, row, sentUs } = transfer;
   const [from, to] = [simulation.nameOf(channel.from), simulation.nameOf(channel.to)];
   const own = transfer.write ?? send.code.find((one) => one.row === row && one.act.kind === 'send');
-  const sent = withLines(fact`${from} sent ${message} to ${to}`, own?.lines);
+  const message = text.format(transfer, 'whole')!;
+  const sent = withLines(fact`${from} sent ${message} to ${to}`, own && text.listLines(own));
   const [sentAt, crashAt] = [formatSeconds(sentUs), formatSeconds(crash.end.timeUs)];
   const { act, lines } = write;
   const finding =

@@ -100,12 +100,7 @@ export function findCausalPast(
     faults: relevant.map(({ fault }) => fault.id),
     ...(earlySend !== undefined && {
       why: [
-        describeEarlySend(
-          earlySend,
-          text.format(earlySend.transfer, 'whole')!,
-          needs.get(earlySend.transfer) === 'required',
-          result,
-        ),
+        describeEarlySend(earlySend, text, needs.get(earlySend.transfer) === 'required', result),
       ],
     }),
     ...(untested > 0 && { untested }),

@@ -4,6 +4,7 @@ import type { RunResult } from '../../scenario/index.ts';
 import type { Call } from '../../sim/index.ts';
 import { describeRequest } from '../text/request-text.ts';
 import type { Action } from './actions.ts';
+import type { CodeAct } from './causal-past.ts';
 import { getValueFormat } from './describe-action.ts';
 import { formatMessage, formatValue, shorten, type Detail } from './format-data.ts';
 import type { Transfer, Transfers } from './transfers.ts';
@@ -37,6 +38,15 @@ export class TransferText {
 
   isDecoded({ write }: Transfer): boolean {
     return write !== undefined && this.#calls.has(write.act.connection);
+  }
+
+  /**
+   * A socket queues the writes before it has connected, and then has only the line of the connect.
+   * That line stands for a request of a known protocol, such as HTTP, but for no other write.
+   */
+  listLines({ act, lines, isIndirect }: CodeAct): readonly string[] {
+    const isKnown = 'connection' in act && this.#calls.has(act.connection);
+    return isIndirect === true && !isKnown ? [] : lines;
   }
 
   /** Returns null for routine traffic, such as a login, and for a write that another one completes. */

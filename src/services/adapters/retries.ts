@@ -1,5 +1,6 @@
 import type { Outcome } from '../../protocols/index.ts';
 import { IncarnationEnv, RandomStream } from '../../sim/index.ts';
+import { fact } from '../../util/index.ts';
 import { TIMED_OUT, type AdapterNode } from './adapter-node.ts';
 import type { ChoiceRecord } from './choices.ts';
 import type { Perform } from './contract.ts';
@@ -71,6 +72,7 @@ export function createRetryingClient(node: AdapterNode, options: RetryOptions): 
       const server = servers[turn]!;
       const origin = { server, ...(sessions !== 'roaming' && { session: refusedBy ?? server }) };
       const result = await node.within(options.attemptMs, options.attempt(server, request));
+      if (result === TIMED_OUT) node.env.tell?.(() => fact`times out on its attempt at ${server}`);
       const reply: Reply = result === TIMED_OUT ? { type: 'info', error: 'timeout' } : result;
       if (turn === home) failuresAtHome = reply.type === 'ok' ? 0 : failuresAtHome + 1;
       if (reply.type === 'ok') return { ...reply, ...origin };

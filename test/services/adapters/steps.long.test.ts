@@ -17,7 +17,7 @@ async function explain(adapter, options) {
   const past = await onNextMacrotask(() => replayStory(toFailedRun(result, { seed: '1' })));
   const texts = past.steps.map(({ text }) => factText(text));
   const find = (pattern) => past.steps[texts.findIndex((text) => pattern.test(text))];
-  return { past, find, text: texts.join('\n'), why: (past.why ?? []).map(factText).join() };
+  return { result, past, find, text: texts.join('\n'), why: (past.why ?? []).map(factText).join() };
 }
 
 const write = (at, value, server = 'n1') => ({
@@ -120,9 +120,7 @@ export function server({ directory }) {
       faults: [{ at: '101005us', kind: 'kill', target: 'n1', for: '10ms' }],
     },
   );
-  expect(why).toMatch(
-    /\(adapter\.mjs:6\) before a call .*\(adapter\.mjs:7\)/,
-  );
+  expect(why).toMatch(/\(adapter\.mjs:6\) before a call .*\(adapter\.mjs:7\)/);
 });
 
 it("shows a lost message, and neither harmless ones nor the suite's audit", async () => {
@@ -223,4 +221,26 @@ export function server({ name }) {
   expect(find(/^n1 receives \{type=Reset\} from n2/).isRequired).toBe(true);
   expect(find(/^n2 sends \{type=Reset\}/).site).toBe('adapter.mjs:9');
   expect(text).not.toContain('Hello');
+});
+
+it('gives no line for a write that waited for its connection, and accepts state()', async () => {
+  const entry = writeAdapter(`import net from 'node:net';
+export function server() {
+  net.createServer((socket) => socket.on('data', (key) => String(key) === 'read' && socket.write('5'))).listen(7000);
+  return { state: () => 1 };
+}
+export function client() {
+  const call = (server, text) => new Promise((resolve) => {
+    const socket = net.connect(7000, server).on('data', (data) => resolve(Number(data)));
+    socket.write(text);
+  });
+  return { read: ({ server }) => call(server, 'read'), write: ({ server }) => call(server, 'write'), state: () => 1 };
+}`);
+  const { find, result } = await explain(
+    { contract: 'store', entry, servers: 1 },
+    { script: [read('100ms')] },
+  );
+  expect(find(/^c1 sends `read`/).site).toBeUndefined();
+  expect(find(/^n1 receives `read`/).site).toBe('adapter.mjs:3');
+  expect(result.notes.filter(({ message }) => message.includes('state()'))).toEqual([]);
 });

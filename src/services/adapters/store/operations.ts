@@ -14,6 +14,9 @@ export interface OperationAttempt {
   readonly refuse: (reason?: string) => never;
 }
 
+/** The functions that every contract allows beside its operations. */
+const HOOKS: readonly string[] = ['receive', 'state'];
+
 class Refusal extends Error {}
 
 function refuse(reason: unknown = 'refused'): never {
@@ -74,7 +77,7 @@ export function noteUnused(
   needed: readonly string[] = [],
 ): void {
   for (const [name, member] of Object.entries(result)) {
-    if (typeof member !== 'function' || name === 'receive' || used.includes(name)) continue;
+    if (typeof member !== 'function' || HOOKS.includes(name) || used.includes(name)) continue;
     const message = `${name}() is never called. ${fix}.`;
     if (needed.includes(name)) node.markUntested(message);
     else node.note(message);

@@ -101,7 +101,10 @@ export class SuppliedAccounts {
     const request = { id: node.createId(), f: PARTICIPANT_CALL, key: null, value };
     const name = call.name[0]!.toUpperCase() + call.name.slice(1);
     const reply = await node.within(node.timeoutMs, node.transport.request(owner, request, name));
-    if (reply === TIMED_OUT) node.transport.abandon(request);
+    if (reply === TIMED_OUT) {
+      node.transport.abandon(request);
+      node.env.tell?.(() => fact`gets a timeout from ${call.name}() at ${owner}`);
+    }
     if (reply !== TIMED_OUT && reply.type === 'ok') return reply.value;
     const [code, reason] =
       reply !== TIMED_OUT && reply.type === 'fail'

@@ -66,7 +66,7 @@ export async function loadUserModule(
     if (!addProtocol(protocol, file))
       throw new ModuleError(
         path,
-        `a protocol named "${protocol.name}" already exists: rename this one`,
+        `a protocol named "${protocol.name}" already exists: give this simulation or protocol another \`name\``,
       );
   const module: UserModule = {
     file,
