@@ -26,19 +26,20 @@ describe('the first screen of a stale read', () => {
   const open = (options = {}) => browser.open(file, { firstScreen: true, height: 720, ...options });
 
   it.each([1280, 390])(
-    'has the verdict, the deciding step and the command at %i px',
+    'has the verdict, the wrong read and the command at %i px',
     async (width) => {
       const { page, errors } = await open({ width });
       const parts = [
         page.getByTestId('headline'),
-        page.locator('#deciding > .deciding-step'),
+        page.locator('#deciding > .context-step', { hasText: /serves a read.*as follower/ }),
         page.getByTestId('reproduce'),
       ];
       for (const part of parts) {
         const { y, height } = (await part.boundingBox())!;
         expect(y + height).toBeLessThanOrEqual(720);
       }
-      expect(await parts[1].textContent()).toMatch(/as follower/);
+      // There is no correct code to compare with.
+      expect(await page.locator('.deciding-step').count()).toBe(0);
       expect(await page.locator('#deciding [data-role=follower]').count()).toBeGreaterThan(0);
       expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBe(width);
       expect((await listControls(page)).length).toBeLessThanOrEqual(3);
@@ -64,7 +65,6 @@ describe('the first screen of a stale read', () => {
     await page.locator('#expand').click();
     await waitForRedraw(page);
     expect((await listControls(page)).length).toBeGreaterThan(20);
-    expect(await page.locator('#opening .deciding-step').count()).toBe(1);
     expect(await reload(/v=events/)).toBe(true);
   });
 
@@ -90,4 +90,7 @@ it('opens Figure 8 on the step in which the planted bug acts', async () => {
   expect(await page.locator('#deciding > .deciding-step').textContent()).toMatch(/commits index 2/);
   if (process.env['UPDATE_SCREENSHOTS'] !== undefined)
     await page.screenshot({ path: 'docs/guides/report.png' });
+  await page.locator('#expand').click();
+  await waitForRedraw(page);
+  expect(await page.locator('#opening .deciding-step').count()).toBe(1);
 });

@@ -37,6 +37,14 @@ describe('a TypeScript file with a user-defined protocol', () => {
     expect(replayed.stdout).toEqual(matchMessage('verified:'));
   });
 
+  it('gets the lines of its sends in the steps of a failure', () => {
+    const { stdout } = shop.spawned(['run', 'ballot.ts:forgetful', '--json', '--no-files']);
+    const lines = readFileSync(join(shop.folder, 'ballot.ts'), 'utf8').split('\n');
+    const reply = lines.findIndex((line) => line.includes('this.env.reply')) + 1;
+    const { steps } = JSON.parse(stdout).runs[0].past;
+    expect(steps).toContainEqual(expect.objectContaining({ origins: [[`ballot.ts:${reply}`]] }));
+  });
+
   it('is fuzzed on several threads, and provides its protocol to scenario files', () => {
     const fuzzed = shop.spawned([
       'fuzz',

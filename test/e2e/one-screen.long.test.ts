@@ -29,7 +29,7 @@ describe('a failure has its steps and a command in 40 rows', () => {
   ])('%s %s', async (...args) => {
     const [failure = ''] = (await shop.cli(args)).stdout.split('  last-failed is now');
     expect(countRows(failure, 100)).toBeLessThanOrEqual(40);
-    expect(failure).toMatch(/\n +\d+\.\d+ m?s {2}[^]*npx splitbrain/);
+    expect(failure).toMatch(/\n +\d+ +\d+\.\d+ s [ *][^]*npx splitbrain/);
   });
 
   it('run of services', () => {

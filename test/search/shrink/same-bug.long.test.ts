@@ -66,8 +66,9 @@ describe('a shrunk failure of a standard suite', () => {
     );
 
     const { steps } = splitExplanation(replayStory(shrunkToFailedRun(shrunk))).past!;
-    expect(steps.length).toBeLessThanOrEqual(12);
-    expect(steps.map(({ text }) => factText(text)).join('\n')).toMatch(cause);
+    // Every required message is a step, but a screen has room for only the best.
+    const best = steps.filter(({ rank }) => rank! < 12);
+    expect(best.map(({ text }) => factText(text)).join('\n')).toMatch(cause);
   });
 
   it('is the same on a slow machine', () => {
