@@ -106,6 +106,7 @@ export function selectActions(findings: Findings, focus: Focus): Selection {
     ...cited.flatMap((one) =>
       (one.trigger.kind === Kind.DELIVER ? [one, one.cause ?? []] : [one]).flat(),
     ),
+    ...(findings.isOpaque ? listExpiry(actions, cited, focus) : []),
     ...having('required', transfers).flatMap(listEnds),
     ...required,
     ...requests,
@@ -177,6 +178,16 @@ function listOutage(crash: Action, actions: readonly Action[]): Action[] {
       row > crash.row && trigger.kind === Kind.START && trigger.node === crash.trigger.node,
   );
   return [isImplied(crash) ? [] : crash, restart ?? []].flat();
+}
+
+/** No rerun can omit a timer, so the last expiry of a lock between the cited grants is added. */
+function listExpiry(actions: readonly Action[], cited: readonly Action[], focus: Focus): Action[] {
+  if (focus.subject?.kind !== 'lock') return [];
+  const firstRow = Math.min(...cited.map(({ row }) => row));
+  return actions
+    .filter(({ row, trigger }) => row > firstRow && trigger.kind === Kind.TIMER)
+    .filter((one) => one.operations.size === 0 && isNotable(one) && isAbout(one, focus))
+    .slice(-1);
 }
 
 function listEnds({ receipts, send }: Transfer): Action[] {
