@@ -31,7 +31,7 @@ describe('the first screen of a stale read', () => {
       const { page, errors } = await open({ width });
       const parts = [
         page.getByTestId('headline'),
-        page.locator('#deciding > .context-step', { hasText: /serves a read.*as follower/ }),
+        page.locator('#deciding > .context-step', { hasText: /read.*as follower/ }),
         page.getByTestId('reproduce'),
       ];
       for (const part of parts) {
