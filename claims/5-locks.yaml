@@ -301,8 +301,8 @@ sections:
             name: WatchEvent
             to: c2
             text:
-              en: c1 has deleted its znode, and only c2 is notified.
-              zh: c1 删除了自己的 znode，只有 c2 收到通知。
+              en: The holder has deleted its znode, and only c2 is notified.
+              zh: 持有者删除了自己的 znode，只有 c2 收到通知。
           - kind: mark
             name: acquired
             node: c2

@@ -54,12 +54,8 @@ export function chooseOpening(run: OpenRun): Opening | null {
   const all = [...causes, ...extras.map((event) => toStep(model, event)), verdict].sort(
     (a, b) => a.timeUs - b.timeUs,
   );
-  // A herd is reported after it has dispersed, and charts are drawn only up to their step.
-  const herd = picture?.events.find(
-    ({ kind }) => kind === 'wakeup' && violation.name === 'no-herd',
-  );
-  const first = all.find((step) => step.timeUs === herd?.timeUs) ?? verdict;
-  return { picture, steps: all, ...(picture?.kind !== 'load' && { first }) };
+  // Charts are drawn only up to their step.
+  return { picture, steps: all, ...(picture?.kind !== 'load' && { first: verdict }) };
 }
 
 function choosePicture(run: OpenRun): LivePicture | undefined {

@@ -59,6 +59,8 @@ export interface LivePicture {
   /** The name of its tab, in the reader's language. */
   readonly label: string;
   readonly events: readonly PictureEvent[];
+  /** Set if it draws only these nodes. */
+  readonly drawn?: readonly number[];
   /** Present if the picture is small enough to show several moments side by side. */
   readonly figure?: Figure;
   /** Only drawing needs a DOM. `host` keeps the content of the previous frame. */

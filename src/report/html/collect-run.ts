@@ -237,5 +237,8 @@ function findViolationRow(
 ): number {
   if (primary === undefined || primary.verdict === 'holds') return -1;
   if (isConsistency(primary) && culpritRow >= 0) return culpritRow;
-  return primary.event === null ? -1 : trace.firstRowOf(primary.event);
+  if (primary.event === null) return -1;
+  let row = Math.min(trace.firstRowOf(primary.event), trace.rows - 1);
+  while (row > 0 && trace.row(row).timeUs > (primary.occurredUs ?? Infinity)) row -= 1;
+  return trace.firstRowOf(trace.row(row).event);
 }

@@ -245,6 +245,7 @@ function reportViolation(world: World, violation: LocatedViolation): CheckResult
     ...renderViolation(anomaly, [...reasons, seen]),
     nodes: violation.nodes.map((node) => world.simulation.nameOf(node)),
     event,
+    ...(violation.occurredUs !== undefined && { occurredUs: violation.occurredUs }),
     ...(assertionSite !== undefined && { assertionSite }),
     ...(identity !== undefined && { identity }),
     ...(subject !== undefined && { subject }),

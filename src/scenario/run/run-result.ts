@@ -64,6 +64,8 @@ export interface PropertyResult {
   readonly anomaly?: Anomaly;
   /** Tells this violation from others of its property. Defaults to the anomaly's kind alone. */
   readonly identity?: { readonly kind: string; readonly place: FailurePlace };
+  /** Set if the violation happened before `event`, at which it was detected. @internal */
+  readonly occurredUs?: number;
   /** Set for a failed assertion: its lines, such as ` at line 5`, or empty. @internal */
   readonly assertionSite?: string;
   /** The run's other violations of this property, one for each identity. */

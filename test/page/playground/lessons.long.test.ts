@@ -1,4 +1,4 @@
-import { afterAll, describe, expect, it } from 'vitest';
+import { afterAll, afterEach, describe, expect, it, vi } from 'vitest';
 
 import { readChapters } from '../../../src/cli/report/read-chapters.ts';
 import {
@@ -9,7 +9,9 @@ import { findDecisiveEvents } from '../../../src/page/playground/lesson/decisive
 import { createLesson, type Lesson } from '../../../src/page/playground/lesson/lesson.ts';
 import { setLanguage } from '../../../src/page/texts/translate.ts';
 import { listClaims, type Claim } from '../../../src/search/index.ts';
+import { listCaptionMismatches } from './caption-mismatches.ts';
 import { listEnglishWords, listNames } from './english-words.ts';
+import { stubDocument } from './picture-text.ts';
 import { openBundled } from './random-actions.ts';
 
 const MAX_STEPS = 10;
@@ -29,6 +31,7 @@ function openRuns({ scenarios }: Claim): readonly OpenScenario[] {
 }
 
 afterAll(() => setLanguage('en'));
+afterEach(() => void vi.unstubAllGlobals());
 
 describe.each(CLAIMS)('claim $id', (claim) => {
   it('shows its decisive events and its reason in both languages', () => {
@@ -50,6 +53,13 @@ describe.each(CLAIMS)('claim $id', (claim) => {
     }
     if (scenarios.every(({ document }) => CORE_PROTOCOLS.includes(document.protocol)))
       expect(claim.events).toBeDefined();
+  });
+
+  it('draws what each caption names, with the same numbers', () => {
+    setLanguage('en');
+    stubDocument();
+    const scenarios = openRuns(claim);
+    expect(listCaptionMismatches(createLesson(scenarios, claim), scenarios)).toEqual([]);
   });
 
   it('is about metrics and properties that its runs have', () => {

@@ -34,6 +34,7 @@ export function createHistoryPicture({
   return {
     kind: 'history',
     label: t('History'),
+    drawn: [...new Set(operations.map(({ node }) => node))],
     events: listResultEvents(model, described.slice(-MAX_BARS)),
     draw: (host, frame) => {
       (view ??= new HistoryView(model, topic)).draw(host, frame);

@@ -2,6 +2,7 @@ import { SERIES } from '../../../protocols/index.ts';
 import { compareText } from '../../../util/index.ts';
 import type { OperationData } from '../../../report/html/report-data.ts';
 import type { LoadData } from '../../../report/load/load-data.ts';
+import type { OpenRun } from '../../app/open-run.ts';
 import type { RunModel } from '../../model/run-model.ts';
 import { MIN_QUEUE_LENGTH } from './charts.ts';
 import { findMax, formatLatency, formatRounded } from './load-format.ts';
@@ -17,6 +18,7 @@ import { listCacheEvents } from './cache-events.ts';
 import { listBinEnds } from './chart-catalogue.ts';
 import { comparesKeys } from './choose-charts.ts';
 import { listMarkEvents } from './mark-events.ts';
+import { countWaiting } from './tier-model.ts';
 import { getSuccessPercent, readPoints, type Traffic } from './traffic.ts';
 
 /** From this ratio on, the servers get visibly more requests than the clients send. */
@@ -52,8 +54,8 @@ export function listLoadEvents(
       describeWork(model, topics, timeUs),
     ).map((event) => ({ ...event, isEssential: true })),
     ...listCacheEvents(run, startUs),
-    ...findOverload(traffic, load, startUs),
-    ...listBacklogEvents(model),
+    ...findOverload(run, traffic, load, startUs),
+    ...listBacklogEvents(run),
     ...listFirstFailures(operations, endsUs),
     ...listResultEvents(model, listWithResult(operations, 'stale').slice(0, 1)),
     ...(system === undefined ? [] : listMarkEvents(model)),
@@ -158,45 +160,81 @@ function describeWork(
   );
 }
 
+/** Returns the first moment of a period at which the queue that the diagram shows is longest. */
+function findPeak(
+  { model, states }: OpenRun,
+  node: number,
+  fromUs: number,
+  toUs: number,
+): { timeUs: number; row: number; count: number } {
+  let peak = { timeUs: toUs, row: model.count, count: 0 };
+  for (let row = model.firstAt(fromUs); row < model.firstAt(toUs + 1); row += 1) {
+    if (model.data.rows.node[row] !== node) continue;
+    const count = countWaiting([states.at(node, model.lastRowOfEvent[row]!).fields]);
+    if (count > peak.count) peak = { timeUs: model.timeUs(row), row, count };
+  }
+  return peak;
+}
+
 function findOverload(
-  { model }: Traffic,
+  run: OpenRun,
+  traffic: Traffic,
   { stations, bins }: LoadData,
   startUs: number,
 ): PictureEvent[] {
   const endsUs = listBinEnds(bins);
-  const events = stations.flatMap(({ node, arrivalsPerSecond, capacityPerSecond, waiting }) => {
-    const bin = endsUs.findIndex(
-      (endUs, at) =>
-        endUs > startUs &&
-        waiting[at]! >= MIN_QUEUE_LENGTH &&
-        arrivalsPerSecond[at]! > capacityPerSecond,
-    );
-    if (bin < 0) return [];
-    const text = t(
-      '{node} gets more than the {capacity} requests per second that it can serve, so its queue grows to {count}.',
-      {
-        node: model.names[node]!,
-        capacity: formatRounded(capacityPerSecond),
-        count: waiting[bin]!,
-      },
-    );
-    return { kind: 'overload' as const, timeUs: endsUs[bin]!, text, isEssential: true };
+  const events = stations.flatMap(({ node, capacityPerSecond, waiting }) => {
+    const peak = endsUs
+      .entries()
+      .filter(([bin, endUs]) => endUs > startUs && waiting[bin]! >= MIN_QUEUE_LENGTH)
+      .map(([, endUs]) => findPeak(run, node, endUs - bins.stepUs, endUs))
+      .find(
+        ({ timeUs, count }) => count > 0 && traffic.getRate([node], timeUs) > capacityPerSecond,
+      );
+    if (peak === undefined) return [];
+    const values = {
+      node: run.model.names[node]!,
+      capacity: formatRounded(capacityPerSecond),
+      count: peak.count,
+    };
+    // The diagram adds up the queues of a tier.
+    const isAlone =
+      run.model.data.head.system?.tiers.every(
+        ({ nodes }) => nodes.length === 1 || !nodes.includes(node),
+      ) ?? true;
+    const text = isAlone
+      ? t(
+          '{node} gets more than the {capacity} requests per second that it can serve, so its queue grows to {count}.',
+          values,
+        )
+      : t(
+          '{node} gets more than the {capacity} requests per second that it can serve, so its queue grows.',
+          values,
+        );
+    return {
+      kind: 'overload' as const,
+      timeUs: peak.timeUs,
+      row: peak.row,
+      text,
+      isEssential: true,
+    };
   });
   return events.sort((a, b) => a.timeUs - b.timeUs).slice(0, 1);
 }
 
-function listBacklogEvents({ data, names }: RunModel): PictureEvent[] {
+function listBacklogEvents(run: OpenRun): PictureEvent[] {
+  const { data, names, endUs } = run.model;
   const { node = 0, points = [] } =
     data.head.series?.find(({ name }) => name === SERIES.queued)?.nodes[0] ?? {};
-  const count = findMax(points.map(([, length]) => length));
-  if (count < MIN_QUEUE_LENGTH) return [];
-  const [peakUs] = points.find(([, length]) => length === count)!;
+  if (findMax(points.map(([, length]) => length)) < MIN_QUEUE_LENGTH) return [];
+  const { timeUs: peakUs, row, count } = findPeak(run, node, 0, endUs);
   const drained = points.find(([timeUs, length]) => timeUs > peakUs && length === 0);
   const values = { node: names[node]!, count };
   return [
     {
       kind: 'backlog-peak',
       timeUs: peakUs,
+      row,
       text: t(
         'The backlog peaks: {node} holds {count} acknowledged writes for the database.',
         values,

@@ -30,7 +30,7 @@ export function readTier(
   const { load, system } = model.data.head;
   const servers = nodes.map((node) => states.at(node, row).fields);
   const blocked = callees.filter((callee) => servers.some((fields) => isBlocked(fields[callee])));
-  const waiting = sum(servers, 'queue') + sum(servers, 'waiting');
+  const waiting = countWaiting(servers);
   const hasQueue =
     role === 'queue' || load?.stations.some(({ node }) => nodes.includes(node)) === true;
   const [busy, limit] = [sum(servers, 'busy'), config.threads * nodes.length];
@@ -68,6 +68,10 @@ export function readTier(
     },
   ];
   return { blocked, gauges: gauges.filter((gauge) => gauge !== false) };
+}
+
+export function countWaiting(servers: readonly Fields[]): number {
+  return sum(servers, 'queue') + sum(servers, 'waiting');
 }
 
 function sum(servers: readonly Fields[], name: string): number {

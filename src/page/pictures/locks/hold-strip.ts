@@ -63,6 +63,7 @@ export function drawHolds(
       ? all
       : locks.featured;
   const rowPx = Math.min(MAX_ROW_PX, (area.height - AXIS_PX) / nodes.length);
+  if (rowPx < MIN_ROW_PX) return;
   const plot = {
     x: GUTTER_PX,
     y: area.y,

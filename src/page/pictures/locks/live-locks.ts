@@ -31,6 +31,7 @@ interface Service {
 
 const STATE_SHARE = 0.61;
 const MIN_STATE_PX = 255;
+const MIN_COUNTS_PX = 44;
 
 export const createLiveLocks: CreateLivePicture = ({ run, runs, subject }) => {
   const { head } = run.model.data;
@@ -59,11 +60,14 @@ export const createLiveLocks: CreateLivePicture = ({ run, runs, subject }) => {
     events: [...listLockEvents(locks), ...service.events].sort((a, b) => a.timeUs - b.timeUs),
     draw(host, frame) {
       const sketch = new Sketch(run.model, frame);
-      const statePx = Math.max(MIN_STATE_PX, frame.heightPx * STATE_SHARE);
+      const statePx = Math.min(
+        frame.heightPx - 20,
+        Math.max(MIN_STATE_PX, frame.heightPx * STATE_SHARE),
+      );
       const past = sketch.row(statePx + 12, frame.heightPx - statePx - 32);
       service.draw(sketch, statePx);
-      if (!hasRows) drawCounts(sketch, past, locks, compared);
-      else drawHolds(sketch, past, locks, compared, service.leases ?? []);
+      if (hasRows) drawHolds(sketch, past, locks, compared, service.leases ?? []);
+      else if (past.height >= MIN_COUNTS_PX) drawCounts(sketch, past, locks, compared);
       const values = { key: locks.findLock(frame.timeUs)?.key ?? '', count: locks.locks.length };
       sketch.legend(
         values.count > 1 ? [[t('showing lock {key}, one of {count}', values)], ...legend] : legend,

@@ -2,9 +2,10 @@
 
 import { isUnsafe } from './lock-activity.ts';
 import { t, translate } from '../../texts/translate.ts';
-import { splitRow, type Box, type Line, type Sketch } from '../sketch/sketch.ts';
+import { getBottom, splitRow, type Box, type Line, type Sketch } from '../sketch/sketch.ts';
 import { describeWrite } from './lock-events.ts';
 import type { ClientState, LockModel } from './lock-model.ts';
+import { listFlights } from '../../model/moment.ts';
 import type { Cursor } from '../../model/cursor.ts';
 
 export const MAX_CLIENT_PX = 270;
@@ -39,10 +40,19 @@ export function drawClient(
   const shown = locks.readShown(node, sketch.frame);
   // Only the text of a card may be about another lock, because only the text can name it.
   const state = shown.role === 'idle' ? locks.readClient(node, sketch.frame) : shown;
-  const classes = getClientColor(shown);
+  const isWriting = listFlights(sketch.model, sketch.frame).some(
+    ({ from, to, row }) =>
+      from === node && to === locks.resource && sketch.model.messageType(row) === 'ResourceWrite',
+  );
+  // A belief ends when the write leaves, but the write still rests on it.
+  const isLate = isWriting && state.hold !== undefined && state.hold.validUntilUs < state.hold.toUs;
+  const classes = isLate ? 'red' : getClientColor(shown);
+  const { x, y } = getBottom(box);
+  if (isWriting && !locks.isCrowded) sketch.arrow({ x, y }, { x, y: y + 11 }, classes);
   const token = state.role === 'holder' ? state.hold!.token : null;
   const lines: Line[] = [
-    [describeClient(state), classes],
+    [describeClient(isLate ? { ...state, role: 'holder', isMistaken: true } : state), classes],
+    ...(isWriting ? [[t('its write is on its way'), classes] as const] : []),
     ...details,
     [token === null ? '' : t('fencing token {token}', { token })],
   ];

@@ -36,7 +36,7 @@ export const createLiveTransactions: CreateLivePicture = ({ run, runs, topics, s
     draw(host, frame) {
       const sketch = new Sketch(model, frame);
       const { row } = frame;
-      const followed = transactions.follow(row);
+      const followed = transactions.follow(row, frame.actors);
       const bottom = frame.heightPx - LEGEND_PX - footerPx;
       const past = listPastSteps(model, followed.steps, row);
       const shown = fitSteps(past, Math.floor((bottom - HEAD_PX) / ROW_PX));

@@ -88,14 +88,21 @@ export class TransactionModel {
     );
   }
 
-  /** Returns the whole sequence of the requests that are shown at a row. */
-  follow(row: number): Followed {
+  /** Returns the whole sequence of the requests that are shown at a row, with the result of `actors`. */
+  follow(row: number, actors: readonly number[] = []): Followed {
     const { subjects, requests } = this;
     const chosen = this.isBusy && subjects.length === 0 ? this.#choose(row) : undefined;
-    return getOrCreate(this.#followed, chosen, () => {
+    const named = requests.find(
+      ({ operation: { node, completeRow } }) =>
+        actors.includes(node) && this.run.model.lastRowOfEvent[completeRow] === row,
+    );
+    return getOrCreate(this.#followed, named ?? chosen, () => {
       const others =
         subjects.length > 0 && requests.length > MAX_SHOWN_WITH_SUBJECT ? [] : requests;
-      const shown = chosen === undefined ? [...new Set([...others, ...subjects])] : [chosen];
+      const shown =
+        chosen === undefined
+          ? [...new Set([...others, ...subjects, ...(named ? [named] : [])])]
+          : [named ?? chosen];
       return buildFollowed(this.run, shown, this.subjectId);
     });
   }

@@ -2,6 +2,7 @@ import { t, translate } from '../../texts/translate.ts';
 import { escapeControls, h, replace } from '../../view/dom.ts';
 import { button } from '../controls/widgets.ts';
 import { getLetter } from '../lesson/conclusion.ts';
+import { choosePicture } from '../lesson/lesson.ts';
 import type { LivePicture } from '../../pictures/live-picture.ts';
 import type { Workbench } from '../workbench.ts';
 import { renderVerdict } from './verdict.ts';
@@ -16,7 +17,7 @@ export function createPanels(bench: Workbench): HTMLElement {
   // Drawing inside the observer's callback would be an error if it changed a size.
   const observer = new ResizeObserver(() => requestAnimationFrame(draw));
   bench.watch(
-    () => [bench.lesson, bench.view],
+    () => [bench.lesson, listKinds(bench)],
     () => {
       panels = bench.scenarios.map((_, index) => createPanel(bench, index));
       replace(element, ...panels.map(({ article }) => article));
@@ -56,7 +57,7 @@ export function createViewTabs(bench: Workbench): HTMLElement {
     },
   );
   bench.watch(
-    () => [bench.lesson, bench.view],
+    () => [bench.lesson, listKinds(bench)],
     () => {
       for (const [kind, tab] of tabs)
         tab.setAttribute(
@@ -78,9 +79,13 @@ interface Panel {
   readonly draw: () => void;
 }
 
-function getPicture({ lesson, view }: Workbench, index: number): LivePicture {
-  const pictures = lesson.pictures[index]!;
-  return pictures.find(({ kind }) => kind === view) ?? pictures[0]!;
+function getPicture({ lesson, view, player }: Workbench, index: number): LivePicture {
+  const chosen = lesson.pictures[index]!.find(({ kind }) => kind === view);
+  return chosen ?? choosePicture(lesson, index, player.stop);
+}
+
+function listKinds(bench: Workbench): string {
+  return bench.scenarios.map((_, index) => getPicture(bench, index).kind).join();
 }
 
 function createPanel(bench: Workbench, index: number): Panel {

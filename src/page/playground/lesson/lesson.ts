@@ -88,6 +88,16 @@ export function createLesson(scenarios: readonly OpenScenario[], claim: Claim | 
   };
 }
 
+/** Returns the picture of a run for a step. A history has no servers, which a caption may name. */
+export function choosePicture({ pictures, steps }: Lesson, run: number, stop: number): LivePicture {
+  const own = pictures[run]!;
+  const lines = steps[stop]?.lines.filter(({ runs }) => runs.includes(run)) ?? [];
+  const actors = lines.flatMap(({ nodes = [] }) => nodes).filter((node) => node >= 0);
+  const drawsActors = ({ drawn }: LivePicture): boolean =>
+    drawn === undefined || actors.every((node) => drawn.includes(node));
+  return own.find(drawsActors) ?? own[0]!;
+}
+
 function isExcerpt(scenarios: readonly OpenScenario[], claim: Claim | undefined): boolean {
   return claim?.isExcerpt === true && scenarios.every(isOriginal);
 }
@@ -201,13 +211,11 @@ function findSettledUs(scenario: OpenScenario, topics: readonly string[]): numbe
   } = scenario;
   const endUs = Math.min(durationUs - 1, model.endUs);
   if (findHorizonUs(scenario) < Infinity) return endUs;
-  const isMeasured =
-    document.workload !== undefined &&
-    topics.some((name) => findMetric(scenario, name) !== undefined);
+  const isMeasured = topics.some((name) => findMetric(scenario, name) !== undefined);
   if (listViolations(model).length > 0 && !isMeasured) return 0;
   if (document.nemesis !== undefined) return model.endUs;
   if (document.require?.states !== undefined) return endUs;
-  if (document.workload === undefined) return 0;
+  if (document.workload === undefined && !isMeasured) return 0;
   const sent = model.data.head.operations.filter(({ invokeUs }) => invokeUs! < durationUs);
   return Math.min(
     endUs,

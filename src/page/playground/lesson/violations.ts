@@ -1,7 +1,7 @@
 import { CONSISTENCIES } from '../../../checker/index.ts';
 import type { PropertyData } from '../../../report/html/report-data.ts';
 import type { RunModel } from '../../model/run-model.ts';
-import { hasHappened } from '../../model/cursor.ts';
+import { findCursorAt, hasHappened } from '../../model/cursor.ts';
 
 export interface Violation {
   /** The displayed name of the property. */
@@ -52,6 +52,7 @@ function findRow(model: RunModel, property: PropertyData): number {
     return Math.max(
       ...property.operations.map((index) => model.operation(index)?.completeRow ?? -1),
     );
+  if (property.occurredUs !== undefined) return findCursorAt(model, property.occurredUs).row;
   return property.event === null ? -1 : model.rowOfEvent(property.event);
 }
 

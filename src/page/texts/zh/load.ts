@@ -38,6 +38,8 @@ export const LOAD: Readonly<Record<string, string>> = {
     '到目前为止共计算了 {count} 次结果，读取数据库 {reads} 次。',
   'A request for a missing key costs {count} lookups on average, in the cache and the database together.':
     '每个针对不存在的键的请求，平均要在缓存和数据库中共查找 {count} 次。',
+  '{node} gets more than the {capacity} requests per second that it can serve, so its queue grows.':
+    '{node} 每秒只能处理 {capacity} 个请求，收到的却更多，队列越来越长。',
   '{node} gets more than the {capacity} requests per second that it can serve, so its queue grows to {count}.':
     '{node} 每秒只能处理 {capacity} 个请求，收到的却更多，队列增长到 {count}。',
   'The backlog peaks: {node} holds {count} acknowledged writes for the database.':

@@ -28,6 +28,7 @@ export const LOCKS: Readonly<Record<string, string>> = {
     '持有者的 znode 被删除，只唤醒 {client}。',
   'believes it holds {key}': '误以为持有锁 {key}',
   'holds lock {key}': '持有锁 {key}',
+  'its write is on its way': '写请求正在途中',
   'holds no lock': '未持有锁',
   'waits for lock {key}': '等待锁 {key}',
   'no longer holds {key}': '不再持有锁 {key}',

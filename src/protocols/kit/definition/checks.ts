@@ -170,6 +170,8 @@ export interface InvariantViolation {
   readonly subject?: ViolationSubject;
   /** `sentence` as structured data. */
   readonly anomaly?: Anomaly;
+  /** Set if it is reported later than it happened. @internal */
+  readonly occurredUs?: number | undefined;
   /** Set for a failed assertion: its lines, such as ` at line 5`, or empty. @internal */
   readonly assertionSite?: string;
   /** A run keeps one violation of an invariant for each identity. @internal */

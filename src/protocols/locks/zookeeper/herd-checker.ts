@@ -7,6 +7,7 @@ import type { LockUsage } from '../common/index.ts';
 
 /** The effect of one transaction on one queue. */
 interface QueueChange {
+  readonly zxid: number;
   readonly folder: string;
   /** The number of contenders that waited for the changed znodes. */
   waiters: number;
@@ -23,6 +24,8 @@ export class HerdChecker {
   readonly #usage: LockUsage;
   /** Keyed by zxid and queue. */
   readonly #changes = new Map<string, QueueChange>();
+  /** By zxid, when its latest notification reached a client. */
+  readonly #receivedUs = new Map<number, number>();
   #largestHerd: QueueChange | null = null;
   /** The most contenders that one change woke, without the final reads. */
   maxWakeups = 0;
@@ -46,6 +49,10 @@ export class HerdChecker {
       this.#largestHerd = change;
   }
 
+  received(zxid: number, nowUs: number): void {
+    this.#receivedUs.set(zxid, nowUs);
+  }
+
   queueEmptied(folder: string): void {
     if (this.#largestHerd?.folder === folder) this.reportLargestHerd();
   }
@@ -54,24 +61,24 @@ export class HerdChecker {
     const herd = this.#largestHerd;
     if (herd === null) return;
     this.#largestHerd = null;
-    this.#report(
-      createViolation(
-        'no-herd',
-        [],
-        aboutZnode(
-          herd.folder,
-          fact`one change under ${herd.folder} woke ${herd.wokenSessions.size} contenders instead of ${countAllowed(herd)}.`,
-        ),
-        [
-          fact`Each contender must watch only the znode that it waits for, so that a release wakes no others.`,
-        ],
+    const violation = createViolation(
+      'no-herd',
+      [],
+      aboutZnode(
+        herd.folder,
+        fact`one change under ${herd.folder} woke ${herd.wokenSessions.size} contenders instead of ${countAllowed(herd)}.`,
       ),
+      [
+        fact`Each contender must watch only the znode that it waits for, so that a release wakes no others.`,
+      ],
     );
+    this.#report(Object.assign(violation, { occurredUs: this.#receivedUs.get(herd.zxid) }));
   }
 
   #getChange(zxid: number, folder: string): QueueChange {
     const key = `${zxid} ${folder}`;
     return getOrCreate(this.#changes, key, () => ({
+      zxid,
       folder,
       waiters: 0,
       wokenSessions: new Set(),

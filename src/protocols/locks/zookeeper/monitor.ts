@@ -255,6 +255,7 @@ export class ZookeeperMonitor {
   eventReceived(client: NodeId, event: WatchEvent, lastZxid: number): void {
     this.sessions.eventReceived(client, event, lastZxid);
     this.releaseLog.eventReceived(client, event.zxid, this.#nowUs());
+    this.herds.received(event.zxid, this.#nowUs());
   }
 
   crashed(node: NodeId): void {
