@@ -2,8 +2,8 @@
 
 export const MAX_DIAGRAM_LINES = 25;
 
-/** The time and the lifelines, which precede the text of a row. */
-const ROW_START = /^ +\d+\.\d{3} s {2}[│┊├┤✗!●○][│┊─╌▶◀├┤✗!●○ ]* {2}/;
+/** The event, the time and the lifelines, which precede the text of a row. */
+const ROW_START = /^ +\d+ +\d+\.\d{3} s {2}[│┊├┤✗!●○][│┊─╌▶◀├┤✗!●○ ]* {2}/;
 const CONTINUATION_START = /^[│┊ ]+/;
 
 const removeSpaces = (text) => text.replace(/\s/g, '');

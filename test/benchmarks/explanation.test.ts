@@ -15,8 +15,8 @@ const OUTPUT = `✗ shop › failed   seed 1.p3
 
             client1   redis
             │    api  │
-   4.320 s  ├───▶│    │  POST /orders
-  14.339 s  │    ├───▶│  GET stock [1]
+  12  4.320 s  ├───▶│    │  POST /orders
+ 140 14.339 s  │    ├───▶│  GET stock [1]
             │    │    ┊    → LOADING
 
     [1] api.js:3  SOURCE
