@@ -7,7 +7,7 @@ import { listPictures } from '../pictures/list-pictures.ts';
 import type { LivePicture, PictureEvent } from '../pictures/live-picture.ts';
 import { findRowAt } from './moment.ts';
 import type { RunModel } from './run-model.ts';
-import { findViolation } from './stated-cause.ts';
+import { findViolation, listTellingSteps } from './stated-cause.ts';
 
 export interface OpeningStep {
   readonly kind: 'event' | 'fault' | 'violation';
@@ -71,7 +71,7 @@ function choosePicture(run: OpenRun): LivePicture | undefined {
 
 function listSteps(model: RunModel, picture: LivePicture | undefined): OpeningStep[] {
   const { past, bank } = model.data.head;
-  const steps = past?.steps ?? [];
+  const steps = listTellingSteps(past);
   if (steps.length > 0 || picture === undefined)
     return steps.map((step) => ({
       ...step,

@@ -25,3 +25,10 @@ export function findViolation({ properties, told: primary }: RunHead): PropertyD
 export function listPastFaults({ past, faults }: RunHead): FaultData[] {
   return faults.filter(({ id, startRow }) => startRow >= 0 && past?.faults.includes(id) === true);
 }
+
+/** Each step gets a picture, so a page has room only for the best. The terminal lists the others. */
+const MAX_PICTURED_STEPS = 12;
+
+export function listTellingSteps(past: RunHead['past']): NonNullable<RunHead['past']>['steps'] {
+  return past?.steps.filter(({ rank = 0 }) => rank < MAX_PICTURED_STEPS) ?? [];
+}

@@ -121,6 +121,7 @@ export interface PropertyData {
   readonly nodes?: readonly string[];
   readonly operations: readonly number[];
   readonly event: number | null;
+  readonly occurredUs?: number;
   readonly procedure: string;
 }
 

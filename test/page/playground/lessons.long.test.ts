@@ -55,12 +55,7 @@ describe.each(CLAIMS)('claim $id', (claim) => {
       expect(claim.events).toBeDefined();
   });
 
-  it('draws what each caption names, with the same numbers', () => {
-    setLanguage('en');
-    stubDocument();
-    const scenarios = openRuns(claim);
-    expect(listCaptionMismatches(createLesson(scenarios, claim), scenarios)).toEqual([]);
-  });
+  it('draws what each caption names, with the same numbers', () => checkCaptions(claim));
 
   it('is about metrics and properties that its runs have', () => {
     const scenarios = openRuns(claim);
@@ -74,6 +69,18 @@ describe.each(CLAIMS)('claim $id', (claim) => {
     ]).toEqual([]);
   });
 });
+
+// The gate runs only some lessons. In these, a caption once differed from its picture.
+it.each([16, 35, 46, 75, 78, 85])('the pictures of lesson %i agree with its captions', (id) => {
+  checkCaptions(CLAIMS.find((claim) => claim.id === id));
+});
+
+function checkCaptions(claim: Claim): void {
+  setLanguage('en');
+  stubDocument();
+  const scenarios = openRuns(claim);
+  expect(listCaptionMismatches(createLesson(scenarios, claim), scenarios)).toEqual([]);
+}
 
 function checkDecisiveEvents(
   { events = [] }: Claim,

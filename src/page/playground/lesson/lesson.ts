@@ -20,6 +20,7 @@ import { describeViolation } from './describe-event.ts';
 import { createChecklist, type Checklist } from './starters.ts';
 import { chooseSteps, type Step } from './steps.ts';
 import { listPassed, listViolations, type Violation } from './violations.ts';
+import { listTellingSteps } from '../../model/stated-cause.ts';
 import { findCursorAfter, findCursorAt } from '../../model/cursor.ts';
 
 const MAX_REQUIRED_METRICS = 2;
@@ -151,7 +152,7 @@ function listPastSteps(
 ): Step[] | null {
   const { past } = model.data.head;
   if (failure === undefined || past?.property !== failure.property.name) return null;
-  const events = past.steps.map(({ timeUs, row, text, nodes }) => ({
+  const events = listTellingSteps(past).map(({ timeUs, row, text, nodes }) => ({
     timeUs,
     row,
     text: translate(text),
