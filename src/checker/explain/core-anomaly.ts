@@ -55,7 +55,7 @@ export function classifyViolation(core: readonly Operation[], facts: CoreContext
         )
       : {
           kind: 'no valid order',
-          ...fact`No order of these ${core.length} operations explains all their results.`,
+          ...fact`No order of these operations explains all their results.`,
         })
   );
 }

@@ -35,7 +35,7 @@ export function describeSpecificationViolation(
       )
     : {
         kind: 'no valid order',
-        ...fact`No order of these ${core.length} operations explains all their results.`,
+        ...fact`No order of these operations explains all their results.`,
       };
 }
 

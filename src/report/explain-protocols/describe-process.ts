@@ -89,7 +89,7 @@ export class ProcessText {
     ];
   }
 
-  #describeAct({ act, row }: CodeAct, action: Action, index: number): Omit<OrderedPart, 'row'>[] {
+  #describeAct({ act }: CodeAct, action: Action, index: number): Omit<OrderedPart, 'row'>[] {
     switch (act.kind) {
       case 'told': {
         const isQuoted = this.#quoted.some((value) => act.text.parameters.includes(value));
@@ -105,7 +105,7 @@ export class ProcessText {
       }
       case 'send':
       case 'write':
-        return this.#describeSend(this.#transfers.bySend.get(act.kind === 'send' ? row : act)!);
+        return this.#describeSend(action.code, index);
       case 'read':
         return this.#describeRead(act, action).map((words) => ({ words }));
       case 'close':
@@ -125,15 +125,26 @@ export class ProcessText {
     }
   }
 
-  /** A broadcast is told once, at its first message. */
-  #describeSend(transfer: Transfer): Omit<OrderedPart, 'row'>[] {
+  #transferOf({ act, row }: CodeAct): Transfer | undefined {
+    if (act.kind === 'send') return this.#transfers.bySend.get(row);
+    return act.kind === 'write' ? this.#transfers.bySend.get(act) : undefined;
+  }
+
+  /** A broadcast is told once, at its first message. Any other call ends it, to keep the order. */
+  #describeSend(code: readonly CodeAct[], index: number): Omit<OrderedPart, 'row'>[] {
+    const transfer = this.#transferOf(code[index]!)!;
     const isShown = ({ receipts }: Transfer): boolean =>
       receipts.some((receipt) => this.#shown.has(receipt));
-    const siblings = this.#text.listSentBy(transfer.send);
     const whole = this.#text.format(transfer, 'full');
     if (whole === null) return [];
-    const copies = siblings.filter((other) => this.#text.format(other, 'full') === whole);
-    if (copies[0] !== transfer) return [];
+    const isCopy = (at: number): boolean => {
+      const other = code[at] && this.#transferOf(code[at]);
+      return other !== undefined && this.#text.format(other, 'full') === whole;
+    };
+    if (isCopy(index - 1)) return [];
+    let end = index + 1;
+    while (isCopy(end)) end++;
+    const copies = code.slice(index, end).map((one) => this.#transferOf(one)!);
     // The step of its receipt has the fields.
     const isTold = transfer.write === undefined && isOfOperation(transfer.send);
     const detail: Detail = isTold ? 'type' : copies.some(isShown) ? 'whole' : 'full';

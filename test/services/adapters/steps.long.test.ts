@@ -244,3 +244,23 @@ export function client() {
   expect(find(/^n1 receives `read`/).site).toBe('adapter.mjs:3');
   expect(result.notes.filter(({ message }) => message.includes('state()'))).toEqual([]);
 });
+
+it('tells equal messages as one broadcast only if nothing lies between them', async () => {
+  const entry = writeAdapter(`export function server({ send }) {
+  return {
+    receive() {},
+    write() {},
+    read() {
+      for (const peer of ['n2', 'n3']) send(peer, { type: 'Open' });
+      send('n2', { type: 'Close' });
+      send('n2', { type: 'Open' });
+      return 5;
+    },
+  };
+}`);
+  const { text } = await explain(
+    { contract: 'store', entry, servers: 3 },
+    { script: [read('100ms')] },
+  );
+  expect(text).toMatch(/sends Open to n2, n3; .*sends Open to n2; /);
+});

@@ -39,8 +39,8 @@ export const ANOMALIES: Readonly<Record<string, string>> = {
   'Impossible result': '不可能的结果',
   '{0}, but no order of the other operations allows that result.':
     '{0}，但其他操作无论怎样排序都得不到这个结果。',
-  'No order of these {0} operations explains all their results.':
-    '这 {0} 个操作无论怎样排序，都无法解释它们的全部结果。',
+  'No order of these operations explains all their results.':
+    '这些操作无论怎样排序，都无法解释它们的全部结果。',
   'Out of order': '顺序错误',
   'no {0} order explains these operations.': '这些操作不符合任何 {0} 顺序。',
   found: '发现',
