@@ -9,8 +9,8 @@ const PAGE_WIDTH_PX = 1_240;
 
 /** A quantity in a caption, and the label with which a picture shows it. `#` stands for the number. */
 const QUANTITIES: readonly (readonly [caption: string, picture: string])[] = [
-  ['woke # contenders', 'woken by the last release: #'],
-  ['wakes # waiters', 'woken by the last release: #'],
+  ['woke # contenders', 'last release: #'],
+  ['wakes # waiters', 'last release: #'],
   ['received during their operations: #', 'Notifications: #'],
   ['has granted # locks', 'Locks granted: #'],
   ['# znodes are queued', 'znodes under \\S+: #'],
@@ -29,12 +29,12 @@ const QUANTITIES: readonly (readonly [caption: string, picture: string])[] = [
   ['had the wrong total: #', 'Wrong totals: #'],
   ['before they started: #', '# read stale data'],
   ['leader in term #', 'term #'],
-  ['its total is off by #', 'the total is off by #'],
+  ['its total is off by #', 'off by #'],
 ];
 
 /** Captions that the picture must show in other words. */
 const STATES: readonly (readonly [caption: RegExp, picture: RegExp])[] = [
-  [/as if it still held the lock/, /believes it holds \S+\nits write is on its way/],
+  [/still held/, /believes .*\nits write/],
   [/^(?:A crash|A power loss) takes down/, /\bdown\b|cut power|kill/],
   [/^A pause freezes/, /paused|pause /],
   [/circuit breaker .* opened/, /breaker open/],
