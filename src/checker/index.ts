@@ -25,7 +25,8 @@ export {
 export { impliedBy } from './consistency/lattice/implications.ts';
 export type { ModelVerdict } from './consistency/lattice/model-verdict.ts';
 export { IncrementalChecker } from './linearizability/stream/incremental-checker.ts';
-export { findModelEntry, MODEL_TABLE, type ModelName } from './model-table.ts';
+export { formatClient } from './explain/operation-text.ts';
+export { findModelEntry, mayBeQueue, MODEL_TABLE, type ModelName } from './model-table.ts';
 export { findModel, MODELS, selectVariant } from './models/catalogue.ts';
 export { appendStore } from './models/kv-store.ts';
 export type { Call, Model } from './models/model.ts';

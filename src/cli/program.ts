@@ -27,14 +27,12 @@ import { addCampaignCommands } from './registration/campaign.ts';
 import {
   jsonOption,
   seedOption,
-  fieldOption,
-  operationOption,
-  statusOption,
   setOption,
   parsePositiveNumber,
   parseWholeNumber,
   type SetExit,
 } from './registration/options.ts';
+import { listCheckOptions } from './registration/check-options.ts';
 import { addInit } from './registration/init.ts';
 import { addReplay } from './registration/replay.ts';
 import { addReport, addUi } from './registration/report.ts';
@@ -204,67 +202,16 @@ Examples:
 
 const MODEL_ROWS = MODEL_TABLE.map(({ name, rule }) => [name, rule]);
 
-function casFailOption(): Option {
-  return new Option(
-    '--cas-fail <meaning>',
-    'what a failed compare-and-set implies; compare-if-reported assumes a mismatch only after HTTP 412, or if the error mentions "compare"',
-  ).choices(['no-effect', 'compare-failed', 'compare-if-reported']);
-}
-
 function addCheck(program: Command, setExit: SetExit): void {
-  program
+  const check = program
     .command('check')
     .description('Check a recorded history from any system for consistency.')
     .argument(
       '[history...]',
       'history files: JSON lines, Jepsen EDN or Porcupine logs, optionally gzipped',
-    )
-    .option(
-      '-c, --consistency <model...>',
-      'consistency levels from the list below, or all (default: linearizable, or serializable for transactions)',
-    )
-    .option(
-      '-m, --model <type>',
-      'a model from the list below, or a file with a user-defined specification (default: detected from the operations)',
-    )
-    .option(
-      '--format <format>',
-      'input format: auto, csv, jsonl, json, edn, jepsen-text, porcupine, porcupine-json or kv',
-      'auto',
-    )
-    .addOption(fieldOption())
-    .addOption(operationOption())
-    .addOption(statusOption())
-    .option(
-      '--initial <value>',
-      'the state before the first operation, as JSON, or unknown to take it from the first read of each key',
-    )
-    .addOption(
-      new Option(
-        '--nil-read <meaning>',
-        'whether a read of null saw the value null, or gives no information',
-      ).choices(['value', 'unknown']),
-    )
-    .addOption(casFailOption())
-    .option(
-      '--independent',
-      'treat values as [key, value] pairs (default: detected from the values)',
-    )
-    .option('--no-independent', 'treat a pair as a single value')
-    .option('--allow-negative', 'allow negative balances in the bank model')
-    .addOption(
-      new Option(
-        '--order <by>',
-        'take the real-time order from line numbers or from timestamps (default: both must give the same verdict)',
-      ).choices(['line', 'time']),
-    )
-    .option(
-      '--budget <configurations>',
-      'maximum number of search states before the result is inconclusive',
-      parseWholeNumber,
-    )
-    .option('--witness', 'print a linearization that explains every response')
-    .addOption(jsonOption())
+    );
+  for (const option of listCheckOptions()) check.addOption(option);
+  check
     .addHelpText(
       'after',
       `

@@ -56,8 +56,9 @@ export {
 } from './export/shared-scenario.ts';
 export { formatJunitXml } from './export/junit.ts';
 export { serializeRun } from './export/run-json.ts';
+export { collectBucket, collectCampaignText } from './html/campaign-data.ts';
 export { addCause } from './html/cause-data.ts';
-export { collectHistory, type HistoryVerdict } from './html/collect-history.ts';
+export { collectHistory, createEmptyRun, type HistoryQuery } from './html/collect-history.ts';
 export { collectRun } from './html/collect-run.ts';
 export { collectExperiment } from './html/experiment-data.ts';
 export { PageMissingError, renderPlayground, renderReport } from './html/render-report.ts';
@@ -65,6 +66,7 @@ export {
   REPORT_FORMAT,
   type CampaignData,
   type LiveData,
+  type Mismatch,
   type ReportData,
   type RunData,
   type ScheduleData,
@@ -77,6 +79,7 @@ export {
   formatCommand,
   formatReplayCommand,
   PACKAGE_RUNNER,
+  type CommandOptions,
   type RunSelector,
 } from './replay-command.ts';
 export {
@@ -124,6 +127,12 @@ export {
   wrapMessage,
   type Style,
 } from './text/format.ts';
+export {
+  formatHistoryVerdict,
+  getHistoryOutcome,
+  serializeHistoryVerdict,
+  type HistoryVerdict,
+} from './text/history-verdict.ts';
 export { drawLockTimeline } from './text/lock-picture.ts';
 export { listCampaignNotes } from './text/note-lines.ts';
 export { formatMetricUnit, formatProtocol, formatProtocolList } from './text/protocol-text.ts';

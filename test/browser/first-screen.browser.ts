@@ -1,8 +1,10 @@
+import { mkdirSync, symlinkSync } from 'node:fs';
+
 import type { Page } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 
-import { Browser, waitForRedraw } from './browser.ts';
-import { getFixturePath, Reports } from './reports.ts';
+import { Browser, callHook, waitForRedraw } from './browser.ts';
+import { getFixturePath, readText, Reports } from './reports.ts';
 
 const browser = new Browser();
 const reports = new Reports();
@@ -75,6 +77,41 @@ describe('the first screen of a stale read', () => {
     const { page } = await open();
     await page.keyboard.press('ArrowLeft');
     expect(await page.locator('#space-time').isVisible()).toBe(true);
+  });
+});
+
+describe("the first screen of an adapter's lost write", () => {
+  let file: string;
+  beforeAll(async () => {
+    const chapter = readText('docs/tutorial/1-lost-write.md');
+    for (const [, code, name] of chapter.matchAll(/```ts\n(\/\/ (\S+)\n[^]*?)```/g))
+      reports.workshop.write(name!, code!);
+    reports.workshop.write('package.json', '{ "type": "module" }');
+    mkdirSync(reports.workshop.path('node_modules'));
+    symlinkSync(process.cwd(), reports.workshop.path('node_modules/splitbrain'), 'junction');
+    file = await reports.write('store', ['splitbrain.sim.ts', '--seed', '1']);
+  });
+
+  it('draws the write of the headline, and a click selects it', async () => {
+    const { page } = await browser.open(file, { firstScreen: true });
+    const headline = (await page.getByTestId('headline').textContent())!;
+    const [, key, value] = /write (\w+) := (\d+)/.exec(headline)!;
+    const write = page.locator('#deciding .op-bar', { hasText: 'write' });
+    expect(await write.getAttribute('title')).toMatch(new RegExp(`write ${key} = ${value}$`));
+    const index = Number(await write.getAttribute('data-operation'));
+    await write.click();
+    await waitForRedraw(page);
+    expect(await callHook(page, 'state().operation')).toBe(index);
+    expect(await page.getByTestId('inspected').textContent()).toContain(`write ${key} ${value}`);
+  });
+
+  it('has a filter that finds the fields which a row leaves out', async () => {
+    const { page } = await browser.open(file);
+    for (const value of ['26', 'value=26']) {
+      await page.locator('#filter').fill(`kind:send ClientRequest write ${value}`);
+      await waitForRedraw(page);
+      expect(await page.locator('table.events tbody').innerText()).toContain('ClientRequest');
+    }
   });
 });
 

@@ -142,7 +142,8 @@ describe('the picture of a transaction', () => {
     const args = 'fuzz tcc-defaults --set bug=empty-rollback-refused --seeds 1 --json'.split(' ');
     const { stdout, stderr, code } = reports.workshop.spawned(args);
     expect(code, stderr).toBe(1);
-    const [{ hash, file }] = JSON.parse(stdout).shrunk;
+    const { shrunk, buckets } = JSON.parse(stdout);
+    const [{ hash, file }] = shrunk;
     const { page } = await browser.open(
       await reports.write('shrunk', [reports.workshop.write('fuzz.json', stdout)]),
     );
@@ -153,9 +154,12 @@ describe('the picture of a transaction', () => {
       .poll(() => page.getByTestId('opening').textContent())
       .toContain('CancelReply refused');
     expect(await page.locator('#claim').isVisible()).toBe(false);
-    const [command] = /(?<=npx splitbrain )shrink.*/.exec(
+    const [command] = /npx splitbrain replay.*/.exec(
       (await page.getByTestId('cli-text').textContent())!,
     )!;
-    expect((await reports.cli(command.split(' '))).stdout).toContain(file);
+    expect(command).toBe(buckets[0].reproduce);
+    expect((await reports.cli(command.split(' ').slice(2))).stdout).toContain(file);
+    await page.getByRole('tab', { name: 'Schedule' }).click();
+    await page.getByText('Shrunk scenario YAML').waitFor();
   });
 });

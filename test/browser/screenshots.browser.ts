@@ -45,7 +45,7 @@ describe('the page matches its reference screenshot:', () => {
       await check(name, await takeScreenshot(page));
     });
 
-  it('non-deterministic', async () => {
+  it('changed', async () => {
     await reports.cli(['run', 'vote-once']);
     const folder = readFileSync(reports.workshop.path('.splitbrain/runs/last'), 'utf8').trim();
     const json = JSON.parse(
@@ -55,8 +55,8 @@ describe('the page matches its reference screenshot:', () => {
       `${folder}/run.json`,
       JSON.stringify({ ...json, hash: '0123456789abcdef' }),
     );
-    const { page } = await browser.open(await reports.write('non-deterministic', ['last'], 3));
-    await check('non-deterministic', await takeScreenshot(page));
+    const { page } = await browser.open(await reports.write('changed', ['last'], 3));
+    await check('changed', await takeScreenshot(page));
   });
 });
 

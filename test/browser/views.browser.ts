@@ -128,6 +128,17 @@ describe('a campaign', () => {
     await page.locator('table.events tbody tr').first().waitFor();
     await page.getByRole('button', { name: 'Campaign' }).click();
     await page.locator('.bucket').first().waitFor();
+
+    await page.getByRole('button', { name: 'Show this failure' }).last().click();
+    await page.locator('#space-time').waitFor();
+    await page.goBack();
+    await page.locator('.bucket').first().waitFor();
+    await page.goForward();
+    await page.locator('#space-time').waitFor();
+    await page.goBack();
+    await page.setViewportSize({ width: 390, height: 800 });
+    await page.locator('.bucket').first().waitFor();
+    expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBe(390);
     expect(errors).toEqual([]);
   });
 });
@@ -159,6 +170,25 @@ liveness: none
     await page.locator('.log .output').click();
     await page.locator('.log .output[aria-current=true]').waitFor();
     expect(await page.locator('#inspector').textContent()).toContain('tick 444');
+    expect(errors).toEqual([]);
+  });
+});
+
+describe('a history without a unit of time', () => {
+  it('opens on its operations, and the arrow keys step through them', async () => {
+    const file = reports.workshop.write(
+      'stale.csv',
+      'client,op,key,value,start,end\n1,write,x,1,100,200\n1,write,x,2,300,400\n2,read,x,1,500,600\n',
+    );
+    const { page, errors } = await browser.open(await reports.write('stale', [file]));
+    expect(await page.getByRole('tab').allInnerTexts()).toEqual(['Operations 2']);
+    await page.keyboard.press('ArrowLeft');
+    await waitForRedraw(page);
+    expect(await page.locator('table.operations .current').innerText()).toMatch(
+      /#1\s+c1\s+write x 2\s+line 3: 300\s+line 3: 400/,
+    );
+    expect(await page.locator('#inspector').innerText()).toContain('#1 c1');
+    expect(await page.locator('#page').innerText()).not.toMatch(/\d\.\d+ s/);
     expect(errors).toEqual([]);
   });
 });
@@ -221,8 +251,8 @@ describe('a history of transactions', () => {
   });
 });
 
-describe('a run that is not reproducible', () => {
-  it('is reported as non-deterministic, with exit code 3', async () => {
+describe('a run that differs from its recording', () => {
+  it('is reported as changed, with exit code 3', async () => {
     await reports.cli(['run', 'vote-once']);
     const folder = readFileSync(reports.workshop.path('.splitbrain/runs/last'), 'utf8').trim();
     const record = reports.workshop.path(folder, 'run.json');
@@ -232,7 +262,7 @@ describe('a run that is not reproducible', () => {
       JSON.stringify({ ...json, hash: '0123456789abcdef' }),
     );
     const { page } = await browser.open(await reports.write('leaky', ['last'], 3));
-    expect(await page.getByTestId('badge').textContent()).toBe('! non-deterministic');
+    expect(await page.getByTestId('badge').textContent()).toBe('! changed since the recording');
     expect(await page.getByTestId('cli-text').textContent()).toContain(
       'expected trace 0123456789abcdef',
     );

@@ -3,6 +3,8 @@ import { cpSync, mkdirSync, symlinkSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { join } from 'node:path';
 
+import type { ReportData } from '../../src/report/html/report-data.ts';
+import { readReport } from '../e2e/read-report.ts';
 import { Workshop } from '../e2e/cli.ts';
 
 export const workshop = new Workshop();
@@ -43,9 +45,28 @@ export async function run(...args: string[]): Promise<Answer> {
   return { outcome, verdicts: listVerdicts(json.runs?.[0].properties ?? []) };
 }
 
+/** Returns the data of the page that `report` writes. */
+export async function writeReport(...args: string[]): Promise<ReportData> {
+  const { code, stderr } = await workshop.cli(['report', ...args, '-o', 'report.html']);
+  if (code !== 0) throw new Error(stderr);
+  return readReport(workshop.path('report.html'));
+}
+
+export async function report(...args: string[]): Promise<Answer> {
+  const { outcome, properties } = (await writeReport(...args)).runs[0]!.head;
+  return { outcome, verdicts: listVerdicts(properties) };
+}
+
+/** Reports the campaign that {@link fuzz} ran last. */
+export async function reportCampaign(): Promise<Answer> {
+  const { verdict } = (await writeReport('fuzz.json')).campaign!;
+  return { outcome: verdict === 'violated' ? 'failed' : verdict };
+}
+
 export async function fuzz(...args: string[]): Promise<Answer> {
   const options = ['--seeds', '1', '--strategy', 'random', '-j', '0', '--no-shrink'];
   const { outcome, json } = await runCommand('fuzz', ...args, ...options);
+  workshop.write('fuzz.json', JSON.stringify(json));
   const rows = Object.entries(json.tally?.verdicts ?? {}).map(([key, counts]) => ({
     name: key.slice(key.indexOf('/') + 1),
     verdict: counts.notJudged ? 'not judged' : Object.keys(counts!)[0],

@@ -5,6 +5,8 @@ import {
   addToCorpus,
   campaign,
   fuzz,
+  report,
+  reportCampaign,
   run,
   simTest,
   simulate,
@@ -62,7 +64,9 @@ function listFileEntrances(name: string, file: string): Record<string, () => Pro
   return {
     run: () => run('run', file, '--seed', '1'),
     replay: () => run('replay', 'last'),
+    report: () => report('last'),
     fuzz: () => fuzz(file),
+    'report of a campaign': reportCampaign,
     'campaign()': () => campaign(file),
     'corpus verify': verify(async () => {
       const { outcome } = await run('corpus', 'verify', '--dir', `corpus-${name}`);

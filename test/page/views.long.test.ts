@@ -3,12 +3,11 @@ import { describe, expect, it } from 'vitest';
 import { alignRuns } from '../../src/page/model/align-runs.ts';
 import { findOutages } from '../../src/page/model/outages.ts';
 import { filterRows } from '../../src/page/model/filter-rows.ts';
-import { computeMetrics, findUnavailablePeriods } from '../../src/page/model/metrics.ts';
+import { computeMetrics } from '../../src/page/model/metrics.ts';
 import { OpenRun } from '../../src/page/app/open-run.ts';
 import { nextEvent, nextViolation, findViolationRows } from '../../src/page/app/cursor-moves.ts';
 import { findViolationWindow } from '../../src/page/app/store.ts';
 import * as Kind from '../../src/sim/engine/event-kind.ts';
-import type { OperationData } from '../../src/report/html/report-data.ts';
 import { collectScenario } from './collected-run.ts';
 
 const showcase = collectScenario('raft/showcase');
@@ -147,29 +146,6 @@ describe('metrics', () => {
     expect(measured!.name).toBe('behind, ms');
     expect(measured!.nodes[0]!.name).toBe(data.head.nodes[1]!.name);
     expect(measured!.nodes[0]!.values.slice(0, 6)).toEqual([null, null, 7, 7, 7, 0]);
-  });
-
-  it('report the periods of unavailability', () => {
-    const operation = (index: number, invokeUs: number, completeUs: number): OperationData => ({
-      index,
-      process: 0,
-      node: 0,
-      f: 'read',
-      status: 'ok',
-      error: null,
-      invoke: index,
-      complete: index,
-      invokeUs,
-      completeUs,
-      invokeRow: -1,
-      completeRow: -1,
-    });
-    const steady = Array.from({ length: 50 }, (_, at) =>
-      operation(at, at * 10_000, at * 10_000 + 5_000),
-    );
-    expect(findUnavailablePeriods(steady, 500_000)).toEqual([]);
-    const waiting = [...steady, operation(50, 500_000, 900_000)];
-    expect(findUnavailablePeriods(waiting, 1_000_000)).toEqual([[500_000, 900_000]]);
   });
 });
 

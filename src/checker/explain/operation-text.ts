@@ -4,7 +4,7 @@ import { visible } from '../../util/index.ts';
 const US_PER_SECOND = 1e6;
 
 /** Returns a client's name. A numeric process is shown as `c1`. */
-export function formatClient(op: Operation): string {
+export function formatClient(op: Pick<Operation, 'process'>): string {
   return /^\d+$/.test(String(op.process)) ? `c${op.process}` : visible(String(op.process));
 }
 

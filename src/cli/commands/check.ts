@@ -11,8 +11,6 @@ import {
   type CheckOptions,
   type Consistency,
   type Model,
-  type ModelVerdict,
-  type Verdict,
 } from '../../checker/index.ts';
 import {
   HISTORY_FORMATS,
@@ -21,15 +19,22 @@ import {
   readHistory,
   type History,
   type HistoryFormat,
+  type HistoryMappings,
 } from '../../history/index.ts';
-import { withClientNames, type RunOutcome } from '../../scenario/index.ts';
-import { quoteShellArgument, readTextFile, visible } from '../../util/index.ts';
+import { withClientNames } from '../../scenario/index.ts';
+import { quoteShellArgument, readTextFile } from '../../util/index.ts';
 import { MODULE_ARGUMENT } from '../inputs/module-argument.ts';
 import { CommandError, EXIT, exitFor, formatSummary } from '../io/exit-codes.ts';
-import { print, printStderr } from '../io/output.ts';
+import { print, printLines, printStderr } from '../io/output.ts';
 import { catchSignals, hasBeenInterrupted } from '../io/signals.ts';
 import { basename, dirname, join } from 'node:path';
-import { formatVerdict } from '../../report/index.ts';
+import {
+  formatHistoryVerdict,
+  getHistoryOutcome,
+  serializeHistoryVerdict,
+  type HistoryQuery,
+  type HistoryVerdict,
+} from '../../report/index.ts';
 import { parseMappings, type MappingOptions } from '../inputs/field-option.ts';
 
 export interface CheckCommandOptions extends MappingOptions {
@@ -47,24 +52,24 @@ export interface CheckCommandOptions extends MappingOptions {
   readonly json?: boolean;
 }
 
-const FORMATS = ['auto', 'csv', ...HISTORY_FORMATS];
+const FORMATS: readonly string[] = ['auto', 'csv', ...HISTORY_FORMATS];
 
 /**
  * In `-c linearizable history.edn`, commander reads the file as another consistency level. This
  * moves it back to the files.
  */
-export function separateFiles(
+export function separateFiles<Options extends CheckCommandOptions>(
   files: readonly string[],
-  options: CheckCommandOptions,
-): { readonly files: readonly string[]; readonly options: CheckCommandOptions } {
+  options: Options,
+  missing = 'no history to check. Pass a file: splitbrain check history.jsonl',
+): { readonly files: readonly string[]; readonly options: Options } {
   const requested = options.consistency ?? [];
   const isFile = (name: string): boolean =>
     name !== 'all' &&
     findConsistency(name) === undefined &&
     (existsSync(name) || /[./\\]/.test(name));
   const found = files.length > 0 ? files : requested.filter(isFile);
-  if (found.length === 0)
-    throw new CommandError('no history to check. Pass a file: splitbrain check history.jsonl');
+  if (found.length === 0) throw new CommandError(missing);
   const consistency = files.length > 0 ? requested : requested.filter((name) => !isFile(name));
   return {
     files: found,
@@ -77,11 +82,8 @@ export async function checkFiles(
   files: readonly string[],
   options: CheckCommandOptions,
 ): Promise<number> {
-  if (!(FORMATS as readonly string[]).includes(options.format))
-    throw new CommandError(`--format ${options.format}: expected one of ${FORMATS.join(', ')}`);
-  const mappings = parseMappings(options);
-  const requested = { ...options, model: await resolveModel(options.model) };
-  const checked: { file: string; verdict: AnyVerdict }[] = [];
+  const requested = await resolveCheckOptions(options);
+  const checked: { file: string; verdict: HistoryVerdict }[] = [];
   /** The file that was being checked when a signal arrived. */
   let interruptedFile: string | null = null;
   const unreadable: { file: string; error: string }[] = [];
@@ -94,28 +96,16 @@ export async function checkFiles(
   for (const file of files) {
     if (signals.signal.aborted) break;
     try {
-      const read = readHistory(file, {
-        // One reader handles whole operations, as JSON or as CSV.
-        format:
-          options.format === 'csv' ? 'porcupine-json' : (options.format as HistoryFormat | 'auto'),
-        order: options.order,
-        independent: options.independent ?? false,
-        ...mappings,
-        signal: signals.signal,
-      });
+      const read = readHistoryFile(file, requested, signals.signal);
       const found = await Promise.race([read, interrupted]);
       if (found === null) break;
-      const { history, notes } = found;
       if (await hasBeenInterrupted(signals.signal)) break;
-      const known: ModelVerdict[] = [];
-      const verdicts = signals.hold(() =>
-        checkHistory(asInItsRun(history, file), requested, known),
-      );
+      const known: HistoryVerdict[] = [];
+      const verdicts = signals.hold(() => checkHistory(found, requested, known));
       if (verdicts === null) interruptedFile = file;
-      for (const checkedVerdict of verdicts?.value ?? known) {
-        const verdict = withNotes(checkedVerdict, notes);
+      for (const verdict of verdicts?.value ?? known) {
         checked.push({ file, verdict });
-        if (options.json !== true) printVerdict(file, verdict);
+        if (options.json !== true) printLines(formatHistoryVerdict(file, verdict));
       }
       if (verdicts === null) break;
     } catch (error) {
@@ -129,17 +119,14 @@ export async function checkFiles(
   const wasInterrupted = signals.signal.aborted;
   if (options.json === true) {
     const results = [
-      ...checked.map(({ file, verdict }) => ({ file, ...verdictToJson(verdict) })),
+      ...checked.map(({ file, verdict }) => serializeHistoryVerdict(file, verdict)),
       ...unreadable,
     ];
-    const whole = wasInterrupted ? { interrupted: true, results } : { results };
-    print(JSON.stringify(results.length === 1 && !wasInterrupted ? results[0] : whole, null, 2));
+    print(formatCheckJson(results, wasInterrupted));
   }
   const outcomes = checked
-    // With `all`, levels that do not apply to this history are ignored. A level requested by name
-    // must be checked.
-    .filter(({ verdict }) => verdict.verdict !== 'not judged' || !isAll(options))
-    .map(({ verdict }) => toOutcome(verdict));
+    .filter(({ verdict }) => affectsOutcome(verdict, options))
+    .map(({ verdict }) => getHistoryOutcome(verdict));
   if (options.json !== true && checked.length + unreadable.length > 1)
     print(
       `${formatSummary(outcomes)}${unreadable.length > 0 ? `, ${unreadable.length} unreadable` : ''}`,
@@ -158,14 +145,37 @@ export async function checkFiles(
   return outcomes.length > 0 ? exitFor(outcomes) : EXIT.inconclusive;
 }
 
-/** Uses the run's client names, so that `check` and `run` describe a history in the same way. */
-function asInItsRun(history: History, file: string): History {
+export function formatCheckJson(results: readonly object[], interrupted = false): string {
+  const whole = interrupted ? { interrupted, results } : { results };
+  return JSON.stringify(results.length === 1 && !interrupted ? results[0] : whole, null, 2);
+}
+
+export interface HistoryFile {
+  readonly history: History;
+  /** The assumptions of the parser. */
+  readonly notes: readonly string[];
+}
+
+export async function readHistoryFile(
+  file: string,
+  { format, order, independent = false, mappings }: ResolvedCheckOptions,
+  signal?: AbortSignal,
+): Promise<HistoryFile> {
+  const { history, notes } = await readHistory(file, {
+    // One reader handles whole operations, as JSON or as CSV.
+    format: format === 'csv' ? 'porcupine-json' : (format as HistoryFormat | 'auto'),
+    order,
+    independent,
+    ...mappings,
+    ...(signal && { signal }),
+  });
+  // With the run's client names, `check` and `run` describe a history in the same way.
   const clients = readClientNames(file) ?? [];
-  return clients.length === 0 ? history : withClientNames(history, clients);
+  return { history: clients.length === 0 ? history : withClientNames(history, clients), notes };
 }
 
 /** Puts the parser's assumptions first in the evidence, because the verdict depends on them. */
-function withNotes(verdict: AnyVerdict, notes: readonly string[]): AnyVerdict {
+function withNotes(verdict: HistoryVerdict, notes: readonly string[]): HistoryVerdict {
   if (notes.length === 0) return verdict;
   return Object.assign({}, verdict, {
     evidence: [...new Set([...notes, ...(verdict.evidence ?? [])])],
@@ -177,11 +187,12 @@ function isFileError(error: unknown): error is HistoryError {
   return error instanceof HistoryError && error.file !== undefined;
 }
 
-type AnyVerdict = Verdict | ModelVerdict;
-
-function toOutcome({ verdict, vacuous }: AnyVerdict): RunOutcome {
-  if (verdict === 'holds') return vacuous === undefined ? 'passed' : 'inconclusive';
-  return verdict === 'violated' ? 'failed' : 'inconclusive';
+/** With `all`, levels that do not apply are ignored. A level requested by name must be checked. */
+export function affectsOutcome(
+  { verdict }: HistoryVerdict,
+  options: Pick<CheckCommandOptions, 'consistency'>,
+): boolean {
+  return verdict !== 'not judged' || !isAll(options);
 }
 
 function isAll(options: Pick<CheckCommandOptions, 'consistency'>): boolean {
@@ -200,27 +211,49 @@ async function resolveModel(argument: string | undefined): Promise<string | Mode
   return loadSpecification(file, name);
 }
 
-type ResolvedOptions = Omit<CheckCommandOptions, 'model'> & {
-  readonly model: string | Model | undefined;
+type ResolvedCheckOptions = Omit<CheckCommandOptions, 'model'> & {
+  readonly mappings: HistoryMappings;
+  /** The options of the checker that say what the operations mean. */
+  readonly query: HistoryQuery;
 };
+
+export async function resolveCheckOptions(
+  options: CheckCommandOptions,
+): Promise<ResolvedCheckOptions> {
+  const { format, independent, initial, nilRead, casFail } = options;
+  if (!FORMATS.includes(format))
+    throw new CommandError(`--format ${format}: expected one of ${FORMATS.join(', ')}`);
+  const mappings = parseMappings(options);
+  const model = await resolveModel(options.model);
+  const query = {
+    ...(model === undefined ? {} : { model }),
+    ...(independent === undefined ? {} : { independent }),
+    ...(initial === undefined ? {} : parseInitial(initial)),
+    ...(nilRead === undefined ? {} : { nilRead }),
+    ...(casFail === undefined ? {} : { casFail }),
+  };
+  return { ...options, mappings, query };
+}
 
 /**
  * Runs the model's default check, or the requested consistency levels. Each level's verdict is
  * added to `known` when it is ready, so that it survives an interrupt.
  */
-function checkHistory(
+export function checkHistory(
+  { history, notes }: HistoryFile,
+  options: ResolvedCheckOptions,
+  known: HistoryVerdict[] = [],
+): HistoryVerdict[] {
+  const onVerdict = (verdict: HistoryVerdict): number => known.push(withNotes(verdict, notes));
+  return runCheckers(history, options, onVerdict).map((verdict) => withNotes(verdict, notes));
+}
+
+function runCheckers(
   history: History,
-  options: ResolvedOptions,
-  known: ModelVerdict[],
-): readonly AnyVerdict[] {
-  const { model, consistency, independent, allowNegative } = options;
-  const requested = {
-    ...(model === undefined ? {} : { model }),
-    ...(independent === undefined ? {} : { independent }),
-    ...(options.initial === undefined ? {} : parseInitial(options.initial)),
-    ...(options.nilRead === undefined ? {} : { nilRead: options.nilRead }),
-    ...(options.casFail === undefined ? {} : { casFail: options.casFail }),
-  };
+  options: ResolvedCheckOptions,
+  onVerdict: (verdict: HistoryVerdict) => void,
+): readonly HistoryVerdict[] {
+  const { query: requested, consistency, allowNegative } = options;
   const budgets: Partial<ReturnType<typeof scaleBudgets>> =
     options.budget === undefined ? {} : scaleBudgets(options.budget);
   const only = consistency?.flatMap(parseConsistency);
@@ -247,7 +280,6 @@ function checkHistory(
     throw new CommandError(
       '--witness prints a linearization of a data type; remove it, or use it with --consistency linearizable alone',
     );
-  const onVerdict = (verdict: ModelVerdict): number => known.push(verdict);
   return checkAll(history, { ...requested, ...budgets, only, onVerdict }).verdicts;
 }
 
@@ -271,40 +303,6 @@ function parseInitial(text: string): Pick<CheckOptions, 'initial' | 'unknownInit
       `--initial ${text}: expected unknown, or JSON such as 0, null or ${quoteShellArgument('"text"')}`,
     );
   }
-}
-
-function printVerdict(file: string, verdict: AnyVerdict): void {
-  // A workload model checks its own invariants, so it has no consistency level to print.
-  const level = verdict.consistency === 'invariant' ? '' : `${verdict.consistency} `;
-  const { vacuous } = verdict;
-  const value = getVerdictValue(verdict);
-  const label = value === 'not judged' ? 'not checked' : formatVerdict(value);
-  print(`${file}: ${level}${verdict.model}: ${label}`);
-  if (vacuous !== undefined) print(`  ${vacuous}`);
-  if (verdict.verdict === 'not judged') {
-    print(`  ${'reason' in verdict ? (verdict.reason ?? '') : ''}`);
-    return;
-  }
-  const notes = 'notes' in verdict ? (verdict.notes ?? []) : [];
-  for (const line of verdict.evidence ?? []) print(`  ${visible(line)}`);
-  print(`  ${verdict.operations} operations, checked by ${verdict.procedure}`);
-  for (const note of notes) print(`  ${visible(note)}`);
-  if (verdict.verdict !== 'holds') {
-    print('');
-    for (const line of verdict.explanation.split('\n')) print(`  ${visible(line)}`.trimEnd());
-    print('');
-  }
-  if ('certificate' in verdict && verdict.certificate?.kind === 'order')
-    for (const order of verdict.certificate.orders)
-      print(`  witness: ${order.map((index) => `#${index}`).join(' ')}`);
-}
-
-const getVerdictValue = ({ verdict, vacuous }: AnyVerdict): string =>
-  vacuous === undefined ? verdict : 'vacuous';
-
-function verdictToJson(verdict: AnyVerdict): Record<string, unknown> {
-  const fields = Object.entries(verdict).filter(([field]) => field !== 'zone');
-  return { ...Object.fromEntries(fields), verdict: getVerdictValue(verdict) };
 }
 
 /** Returns the client names for a run folder's `history.jsonl`, or undefined for any other file. */

@@ -21,27 +21,43 @@ import { print, printStderr } from '../io/output.ts';
 import { rejectResultFile, detectResultKind } from '../inputs/result-file.ts';
 import { resolveRunFolder } from '../runs/run-folder.ts';
 import { openInBrowser, writePage } from '../report/page-files.ts';
-import { parseMappings, type MappingOptions } from '../inputs/field-option.ts';
+import { selectCheckOptions } from '../registration/check-options.ts';
+import { separateFiles, type CheckCommandOptions } from './check.ts';
 import { HTML_REPORT } from '../io/output-kinds.ts';
 import { checkOutput } from '../../util/index.ts';
+
+export type ReportCommandOptions = ReportOptions & CheckCommandOptions;
 
 /**
  * Implements `splitbrain report`, which writes one HTML file for a run, two runs, a campaign or a
  * history. Returns the exit code.
  */
-export async function report(args: readonly string[], options: ReportOptions): Promise<number> {
-  const parts = await buildReport(args, options);
+export async function report(
+  args: readonly string[],
+  given: ReportCommandOptions,
+): Promise<number> {
+  const { files, options } = separateFiles(
+    args,
+    given,
+    'no run to report. Pass one: splitbrain report last-failed',
+  );
+  const parts = await buildReport(files, options);
   const file = options.out ?? parts.file;
   const html = renderParts(parts);
   writePage(file, HTML_REPORT, html);
-  print(`Report  ${file}  (${formatSize(html.length)})`);
-  print(`        ${pathToFileURL(resolve(file)).href}`);
+  if (parts.json !== undefined) print(parts.json);
+  const tell = parts.json === undefined ? print : printStderr;
+  tell(`Report  ${file}  (${formatSize(html.length)})`);
+  tell(`        ${pathToFileURL(resolve(file)).href}`);
   if (options.open === true) await openInBrowser(resolve(file));
   for (const line of parts.warnings) printStderr(line);
   return parts.nondeterministic ? EXIT.nondeterministic : EXIT.ok;
 }
 
-async function buildReport(args: readonly string[], options: ReportOptions): Promise<ReportParts> {
+async function buildReport(
+  args: readonly string[],
+  options: ReportCommandOptions,
+): Promise<ReportParts> {
   if (args.length > 2)
     throw new CommandError(`got ${args.length} runs: expected one, or two to compare`);
   const [first, second] = args as [string, string | undefined];
@@ -50,7 +66,7 @@ async function buildReport(args: readonly string[], options: ReportOptions): Pro
     if (options.live === true || options.shrink === true || options.set !== undefined)
       throw new CommandError('--live, --set and --shrink apply only to the report of a single run');
     rejectRunFlags(options, 'two runs', ['swarm']);
-    rejectFields(options);
+    rejectCheckFlags(options);
     return buildComparisonReport(first, second, options);
   }
   if (isFile(first) && resolveCodeFile(first) === null) {
@@ -61,7 +77,7 @@ async function buildReport(args: readonly string[], options: ReportOptions): Pro
     const kind = detectResultKind(first);
     if (kind === 'campaign') {
       rejectRunFlags(options, 'a campaign');
-      rejectFields(options);
+      rejectCheckFlags(options);
       const file = options.out ?? checkPath(getCampaignReportPath(first));
       return { ...buildCampaignReport(first), file };
     }
@@ -69,10 +85,10 @@ async function buildReport(args: readonly string[], options: ReportOptions): Pro
     if (kind === null && !/\.ya?ml$/i.test(first)) {
       rejectRunFlags(options, 'a history');
       const file = options.out ?? checkPath(`${first}.html`);
-      return { ...(await buildHistoryReport(first, parseMappings(options))), file };
+      return { ...(await buildHistoryReport(first, options)), file };
     }
   }
-  rejectFields(options);
+  rejectCheckFlags(options);
   return buildRunReport(first, options);
 }
 
@@ -142,7 +158,7 @@ function formatSize(bytes: number): string {
     : `${(bytes / 1_000_000).toFixed(1)} MB`;
 }
 
-function rejectFields(options: MappingOptions): void {
-  const flag = (['field', 'op', 'status'] as const).find((name) => options[name] !== undefined);
+function rejectCheckFlags(options: CheckCommandOptions): void {
+  const [flag] = Object.keys(selectCheckOptions(options));
   if (flag !== undefined) throw new CommandError(`--${flag} applies only to a history file`);
 }

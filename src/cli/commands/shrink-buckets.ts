@@ -82,7 +82,8 @@ export async function shrinkBucket(
   // `merge` restores the file from this text, because only the JSON may leave this machine.
   const text = readTextFile(file);
   const story = await explainInBackground(background, shrunk);
-  const shared = { failure: bucket, scenario: shareScenario(file, text) };
+  const { sentence } = shrunk.experiment?.violation ?? shrunk.failure;
+  const shared = { failure: bucket, sentence, scenario: shareScenario(file, text) };
   return {
     shrunk,
     file,

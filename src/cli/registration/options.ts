@@ -99,31 +99,6 @@ export function parsePercentage(text: string): number {
   return value;
 }
 
-export function fieldOption(): Option {
-  return new Option(
-    '--field <name=role>',
-    'give a field (such as user or http.code) or a column of a history a role: client, op, key, value, input, output, status, error, start, end, time or ignore (repeatable)',
-  ).argParser(addPair);
-}
-
-export function operationOption(): Option {
-  return new Option(
-    '--op <name=operation>',
-    'rename an operation of a history, as in put-item=add (repeatable)',
-  ).argParser(addPair);
-}
-
-export function statusOption(): Option {
-  return new Option(
-    '--status <value=outcome>',
-    'read a value of the status field of a history as ok, fail or info (repeatable)',
-  ).argParser(addPair);
-}
-
-function addPair(pair: string, earlier: readonly string[] | undefined): string[] {
-  return [...(earlier ?? []), pair];
-}
-
 export function originalOption(): Option {
   return new Option('--original', 'show a failure as it was found, even if it has been shrunk');
 }

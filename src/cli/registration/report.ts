@@ -1,12 +1,10 @@
 import { Option, type Command } from 'commander';
 
+import type { ReportCommandOptions } from '../commands/report.ts';
 import type { UiOptions } from '../commands/ui.ts';
-import type { ReportOptions } from '../report/run-report.ts';
 import { onNextMacrotask } from '../../sim/index.ts';
+import { listCheckOptions } from './check-options.ts';
 import {
-  fieldOption,
-  operationOption,
-  statusOption,
   parseWholeNumber,
   originalOption,
   seedOption,
@@ -17,20 +15,17 @@ import {
 } from './options.ts';
 
 export function addReport(program: Command, setExit: SetExit): void {
-  program
+  const command = program
     .command('report')
     .description('Write a self-contained HTML report of a run.')
     .argument(
-      '<run...>',
+      '[run...]',
       'last, last-failed, a run folder, a scenario, a history file, or the output of `fuzz --json`; two runs are compared side by side',
     )
     .addOption(seedOption())
     .addOption(setOption())
     .addOption(swarmOption())
     .addOption(strategyOption())
-    .addOption(fieldOption())
-    .addOption(operationOption())
-    .addOption(statusOption())
     .option('-o, --out <file>', 'output file (default: in the run folder or .splitbrain/reports/)')
     .option(
       '--live',
@@ -38,7 +33,10 @@ export function addReport(program: Command, setExit: SetExit): void {
     )
     .option('--shrink', 'also find the smallest failing fault schedule (takes up to a minute)')
     .addOption(originalOption())
-    .option('--open', 'open the report in a browser')
+    .option('--open', 'open the report in a browser');
+  for (const option of listCheckOptions())
+    command.addOption(option.helpGroup('Options for a history, as in `check`:'));
+  command
     .addHelpText(
       'after',
       `
@@ -50,7 +48,7 @@ Examples:
   $ splitbrain fuzz default-faults --seeds 200 --json > fuzz.json; splitbrain report fuzz.json
   $ splitbrain report jepsen.edn                               # a history from another system`,
     )
-    .action(async (runs: string[], options: ReportOptions) => {
+    .action(async (runs: string[], options: ReportCommandOptions) => {
       const { report } = await import('../commands/report.ts');
       setExit(await onNextMacrotask(() => report(runs, options)));
     });

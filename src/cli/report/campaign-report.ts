@@ -1,12 +1,16 @@
 import {
-  DEFAULT_PLAN,
-  generateDocument,
+  getStrategy,
   hasScenarioPerSeed,
-  isSuite,
+  hasSmallRuns,
+  mergeShards,
+  parseShardResult,
+  SeedRunner,
   writeScenario,
   type Omission,
   isSameFailure,
   type Bucket,
+  type CampaignEvaluation,
+  type CampaignResult,
   type ScenarioDocument,
   type StoredFailure,
   type Tally,
@@ -14,12 +18,12 @@ import {
 import {
   packageVersion,
   addCause,
-  describeRemovedStrategy,
-  describeSkipped,
+  collectBucket,
+  collectCampaignText,
+  createEmptyRun,
   formatCommand,
-  listCampaignNotes,
-  recordOrigin,
   selectGeneration,
+  shareDocument,
   shareScenario,
   type CampaignData,
   type RunData,
@@ -32,6 +36,7 @@ import {
   type SubjectSource,
 } from '../inputs/recorded-code.ts';
 import { CommandError } from '../io/exit-codes.ts';
+import { readText } from '../inputs/find-scenarios.ts';
 import { readFuzzResult } from '../inputs/result-file.ts';
 import {
   describeEnvironmentChange,
@@ -46,6 +51,8 @@ import { traceRun, type ReportParts } from './run-report.ts';
 const MAX_EMBEDDED_RUNS = 12;
 /** Time limit for finding the cause of each failure. */
 const MAX_RERUN_MS = 5_000;
+/** A run with a known failure is no example of a pass, so a few more are tried. */
+const MAX_EXAMPLE_TRIES = 5n;
 
 interface ShrunkEntry extends StoredFailure {
   readonly seed: string;
@@ -58,16 +65,16 @@ interface ShrunkEntry extends StoredFailure {
   readonly document: ScenarioDocument | null;
 }
 
+type Counts = CampaignEvaluation['counts'];
+
 /** The fields of the `splitbrain fuzz --json` output that the report uses. */
-interface FuzzFile {
+interface FuzzFile extends Counts {
   readonly splitbrain: string;
   readonly verdict: string;
   readonly reasons: readonly string[];
   readonly notRun: readonly Omission[];
   readonly seeds: number;
-  readonly passed: number;
-  readonly failed: number;
-  readonly inconclusive: number;
+  readonly seedRange: string;
   readonly swarm: boolean;
   readonly removedStrategy?: string;
   readonly subjects: readonly (SubjectSource & { readonly document: ScenarioDocument })[];
@@ -91,9 +98,9 @@ export function buildCampaignReport(file: string): Omit<ReportParts, 'file'> {
   );
   if (missing.length > 0)
     throw new CommandError(describeMissingCode(file, 'campaign', missing.map(getSubjectCodeFile)));
+  const result = mergeShards([{ file, result: parseShardResult(readText(file), file) }]);
   const runs: RunData[] = [];
   const buckets = fuzz.buckets.map((bucket): CampaignData['buckets'][number] => {
-    const { signature, scenario, seed, count, reproduce, assertionSite } = bucket;
     const shrunk = fuzz.shrunk?.find((one) => isSameFailure(one, bucket) && one.document !== null);
     // An experiment is not changed by shrinking, and has its description in place of faults.
     const { sentence, injected } =
@@ -101,38 +108,26 @@ export function buildCampaignReport(file: string): Omit<ReportParts, 'file'> {
     const traced = runs.length < MAX_EMBEDDED_RUNS ? traceBucket(fuzz, bucket, shrunk) : null;
     if (traced?.data !== undefined) runs.push(traced.data);
     return {
-      signature,
-      ...(assertionSite !== undefined && { assertionSite }),
-      scenario,
-      seed,
-      count,
+      ...collectBucket(result, bucket),
       sentence,
       ...(injected === undefined ? {} : { injected }),
-      reproduce,
+      reproduce: bucket.reproduce,
       ...(shrunk !== undefined && { shrunkFile: shrunk.file }),
       run: traced?.data === undefined ? null : runs.length - 1,
       note: traced?.note ?? `only the first ${MAX_EMBEDDED_RUNS} failures are embedded as runs`,
     };
   });
-  // If nothing failed, show a passing run.
-  if (runs.length === 0) runs.push(traceFirstRun(fuzz));
-  const { coverage, tally, removedStrategy } = fuzz;
+  const example = buckets.length === 0 ? traceExample(fuzz, result) : null;
+  const { coverage, tally, reasons, notRun } = fuzz;
   return {
     data: {
       title: `campaign: ${fuzz.failed > 0 ? `${fuzz.failed} of ${fuzz.seeds} failed` : fuzz.verdict} - splitbrain`,
-      runs,
+      // The page needs a run, even if it has no link to one.
+      runs: runs.length > 0 ? runs : [example ?? createEmptyRun()],
       campaign: {
-        text: [
-          ...fuzz.reasons,
-          ...describeSkipped(fuzz.notRun),
-          ...(removedStrategy === undefined ? [] : [describeRemovedStrategy(removedStrategy)]),
-          ...listCampaignNotes(tally).map((note) => `Note: ${note}`),
-        ],
-        seeds: fuzz.seeds,
-        passed: fuzz.passed,
-        failed: fuzz.failed,
-        inconclusive: fuzz.inconclusive,
+        ...collectCampaignText(result, { reasons, counts: fuzz, omissions: notRun }),
         verdict: fuzz.verdict,
+        hasExample: example !== null,
         buckets,
         faults: Object.entries(coverage.faults).map(([kind, one]) => [
           kind,
@@ -158,19 +153,30 @@ export function buildCampaignReport(file: string): Omit<ReportParts, 'file'> {
   };
 }
 
-function traceFirstRun(fuzz: FuzzFile): RunData {
-  const subject = fuzz.subjects[0];
-  if (subject === undefined)
-    throw new CommandError('the campaign ran no scenario, so there is nothing to report');
-  const { file, document, recorded } = subject;
-  const seed = document.seed ?? '1';
-  if (recorded.set !== undefined)
-    recordOrigin(file, { file: recorded.word, overrides: recorded.set });
-  // `replay` generates the scenario of a suite, so the printed command would give another run.
-  const generated = isSuite(document)
-    ? generateDocument({ file, document, protocols: PROTOCOLS }, seed, DEFAULT_PLAN)
-    : document;
-  return traceRun(openSubject({ file, document: generated }, seed)).data;
+/** Repeats one of the first runs of the campaign. Returns null if none can be named, or all fail. */
+function traceExample(fuzz: FuzzFile, campaign: CampaignResult): RunData | null {
+  const { subjects, plan, selection, tally } = campaign;
+  const [subject] = subjects;
+  const [, first, last] = /^(\d+)\.\.(\d*)/.exec(fuzz.seedRange) ?? [];
+  if (subject === undefined || first === undefined || selection !== undefined) return null;
+  // These numbers stand for batches of small runs, or for the runs of another release.
+  const isBatched = getStrategy(plan.strategy).smallRuns === 'enumerates' && hasSmallRuns(subject);
+  if (isBatched || plan.removedStrategy !== undefined) return null;
+  const source = fuzz.subjects[0]!;
+  const file = relocateScenarioFile(source.file, source.document.protocol);
+  const runner = new SeedRunner({ ...subject, file }, plan);
+  const runCount = BigInt(tally.scenarios?.[subject.document.name]?.runs ?? tally.runs);
+  for (let offset = 0n; offset < MAX_EXAMPLE_TRIES && offset < runCount; offset += 1n) {
+    const number = BigInt(first) + offset;
+    const seed = last !== '' && number > BigInt(last!) ? null : runner.nameRun(String(number));
+    if (seed === null) return null;
+    const isGenerated = hasScenarioPerSeed(fuzz, source.document, seed);
+    const document = isGenerated ? runner.getDocument(seed) : source.document;
+    const selector = selectRecorded(fuzz, source, seed);
+    const { data } = traceRun(openSubject({ ...source, document }, seed), { selector });
+    if (data.head.outcome !== 'failed') return data;
+  }
+  return null;
 }
 
 function openSubject(
@@ -215,16 +221,8 @@ function traceBucket(
   const run = selectRecorded(fuzz, subject, bucket.seed);
   const { data, result } = traceRun(opened, {
     property: bucket.property,
-    // The shrunk file exists only where the campaign ran.
-    ...(shrunk === undefined
-      ? {
-          reproduce: bucket.reproduce,
-          shrinkCommand: formatCommand('report', run, { shrink: true }),
-        }
-      : {
-          reproduce: formatCommand('shrink', run, { signature: bucket.signature }),
-          shrinkCommand: '',
-        }),
+    reproduce: bucket.reproduce,
+    shrinkCommand: shrunk === undefined ? formatCommand('report', run, { shrink: true }) : '',
   });
   if (result.hash !== hash) {
     const traces = `the trace is now ${result.hash.slice(0, 8)}, but was ${hash.slice(0, 8)}`;
@@ -235,10 +233,11 @@ function traceBucket(
     return { note: change === null ? `the code has changed: ${traces}` : `${traces}. ${change}` };
   }
   const { head, ...rest } = addCause(data, result, { maxMs: MAX_RERUN_MS });
-  const schedule = {
-    ...head.schedule,
-    ...(typeof shrunk?.text === 'string' && { shared: shareScenario(shrunk.file, shrunk.text) }),
-  };
+  const shared =
+    typeof shrunk?.text === 'string'
+      ? shareScenario(shrunk.file, shrunk.text)
+      : shrunk && shareDocument(document);
+  const schedule = { ...head.schedule, ...(shared && { shared }) };
   return { data: { ...rest, head: { ...head, schedule } }, note: '' };
 }
 

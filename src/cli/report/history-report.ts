@@ -1,51 +1,50 @@
 import { basename } from 'node:path';
 
 import {
-  check,
-  checkAll,
-  chooseModel,
-  findWorkload,
-  readValues,
-  type Verdict,
-} from '../../checker/index.ts';
-import { readHistory, type History, type HistoryMappings } from '../../history/index.ts';
-import { collectHistory, sharedPath, type HistoryVerdict } from '../../report/index.ts';
-import { toCheckResult } from '../../scenario/index.ts';
-import { CommandError } from '../io/exit-codes.ts';
+  collectHistory,
+  formatCommand,
+  serializeHistoryVerdict,
+  sharedPath,
+} from '../../report/index.ts';
+import {
+  affectsOutcome,
+  checkHistory,
+  formatCheckJson,
+  readHistoryFile,
+  resolveCheckOptions,
+  type CheckCommandOptions,
+} from '../commands/check.ts';
+import { resolveCodeFile } from '../inputs/module-argument.ts';
+import { selectCheckOptions } from '../registration/check-options.ts';
 import type { ReportParts } from './run-report.ts';
 
-/**
- * Builds the report of an external history, which has operations and transactions but no messages.
- */
+/** Builds the report of an external history, from the verdicts that `check` prints. */
 export async function buildHistoryReport(
   file: string,
-  mappings: HistoryMappings = {},
+  options: CheckCommandOptions,
 ): Promise<Omit<ReportParts, 'file'>> {
-  const { history } = readValues((await readHistory(file, mappings)).history);
-  if (history.length === 0)
-    throw new CommandError(`${file}: the history has no operations, so there is nothing to report`);
+  const resolved = await resolveCheckOptions(options);
+  const read = await readHistoryFile(file, resolved);
+  const verdicts = checkHistory(read, resolved);
+  const path = sharedPath(file);
+  const code = resolveCodeFile(options.model ?? '');
+  const model =
+    code === null ? options.model : sharedPath(code) + options.model!.slice(code.length);
+  const flags = selectCheckOptions({ ...options, model, json: undefined });
+  const run = collectHistory(read.history, {
+    name: basename(file),
+    path,
+    query: resolved.query,
+    verdicts,
+    deciding: verdicts.filter((verdict) => affectsOutcome(verdict, options)),
+    reproduce: formatCommand('check', { target: path }, flags),
+  });
   return {
-    data: {
-      title: `${basename(file)} - splitbrain`,
-      runs: [collectHistory(history, basename(file), checkHistory(history), sharedPath(file))],
-    },
+    data: { title: `${basename(file)} - splitbrain`, runs: [run] },
+    ...(options.json === true && {
+      json: formatCheckJson(verdicts.map((verdict) => serializeHistoryVerdict(file, verdict))),
+    }),
     nondeterministic: false,
     warnings: [],
   };
-}
-
-function checkHistory(history: History): HistoryVerdict {
-  const choice = chooseModel(history);
-  if (choice !== undefined && findWorkload(choice.model) !== undefined) {
-    return { ...withReasons(check(history)), model: null };
-  }
-  const { model, verdicts } = checkAll(history, { only: ['linearizable', 'serializable'] });
-  const primary = verdicts.find(({ verdict }) => verdict !== 'not judged') ?? verdicts[0]!;
-  if (primary.consistency !== 'linearizable' || primary.verdict === 'not judged')
-    return { ...primary, model: null };
-  return { ...withReasons(check(history, { model })), model };
-}
-
-function withReasons(verdict: Verdict): Omit<HistoryVerdict, 'model'> {
-  return { ...verdict, because: toCheckResult(verdict).because ?? [] };
 }

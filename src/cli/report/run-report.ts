@@ -20,9 +20,11 @@ import {
   type SharedScenario,
   SourceLocationRecorder,
   type LiveData,
+  type Mismatch,
   type ReportData,
   type RowLocations,
   type RunData,
+  type RunSelector,
 } from '../../report/index.ts';
 import {
   getOutcome,
@@ -34,7 +36,7 @@ import {
 import { readSubject } from '../../search/index.ts';
 import { firstDivergence } from '../../sim/index.ts';
 import { Background } from '../background/background.ts';
-import { describeHashMismatch } from '../runs/hash-mismatch.ts';
+import { explainHashMismatch } from '../runs/hash-mismatch.ts';
 import { openRun, type OpenedRun } from '../runs/open-run.ts';
 import { selectRun } from '../runs/select-run.ts';
 import { findLinkedRun, preferShrunkRun } from '../runs/shrunk-runs.ts';
@@ -52,6 +54,8 @@ export interface ReportParts {
   /** The default output path. */
   readonly file: string;
   readonly nondeterministic: boolean;
+  /** The output of `--json`. */
+  readonly json?: string;
   /** Messages to print on stderr. */
   readonly warnings: readonly string[];
 }
@@ -74,7 +78,9 @@ interface ExtraDetails {
   readonly property?: string;
   readonly reproduce?: string;
   readonly shrinkCommand?: string;
-  readonly nondeterminism?: readonly string[];
+  /** The arguments that name the run, if its scenario was not opened from them. */
+  readonly selector?: RunSelector;
+  readonly mismatch?: Mismatch;
 }
 
 interface ProbedRun {
@@ -107,10 +113,10 @@ function collectReportData(
     getOutcome(result.properties) !== 'inconclusive' &&
     result.properties.some(({ verdict }) => verdict === 'violated');
   const data = collectRun(result, probe, {
-    reproduce: formatReplayCommand(selectRun(opened, sharedPath), result.hash),
+    reproduce: formatReplayCommand(extra.selector ?? selectRun(opened, sharedPath), result.hash),
     places,
-    story: extra.nondeterminism === undefined ? findStory(result, extra.property) : null,
-    experiment: extra.nondeterminism === undefined ? collectExperiment(result) : null,
+    story: extra.mismatch === undefined ? findStory(result, extra.property) : null,
+    experiment: extra.mismatch === undefined ? collectExperiment(result) : null,
     shrinkCommand: failed ? shrinkCommand(opened) : '',
     ...extra,
   });
@@ -165,7 +171,7 @@ export async function buildRunReport(arg: string, options: ReportOptions): Promi
   const shrunk = options.shrink === true ? await shrinkSchedule(opened) : null;
   const difference = findDifference(first, secondHash);
   const reported =
-    difference === null ? first : traceRun(opened, { nondeterminism: difference.text });
+    difference === null ? first : traceRun(opened, { mismatch: difference.mismatch });
   // Finding the cause relies on reruns, which prove nothing if the run is non-deterministic.
   const { head } = difference === null ? addCause(reported.data, reported.result) : reported.data;
   const shared = shareShrunkScenario(opened, first.result.hash);
@@ -174,6 +180,8 @@ export async function buildRunReport(arg: string, options: ReportOptions): Promi
     head: { ...head, schedule: { ...head.schedule, shrunk, ...(shared && { shared }) } },
   };
   const { scenario, seed, folder } = named;
+  // The recorded run can no longer be drawn, so its report must not be replaced.
+  const suffix = difference !== null && opened.hash !== null ? '-rerun' : '';
   const isLive = options.live === true && runsInBrowser(opened);
   return {
     data: {
@@ -186,12 +194,12 @@ export async function buildRunReport(arg: string, options: ReportOptions): Promi
       folder === null || !isWritable(folder)
         ? outputPath(
             'reports',
-            `${toSafeFileName(scenario.name)}-${toSafeFileName(seed)}${options.live === true ? '-live' : ''}.html`,
+            `${toSafeFileName(scenario.name)}-${toSafeFileName(seed)}${options.live === true ? '-live' : ''}${suffix}.html`,
           )
-        : join(folder, 'report.html'),
+        : join(folder, `report${suffix}.html`),
     nondeterministic: difference !== null,
     warnings: [
-      ...(difference?.text ?? []),
+      ...(difference === null ? [] : [difference.mismatch.text]),
       ...(options.live === true && !isLive ? [NOT_LIVE] : []),
     ],
   };
@@ -214,7 +222,7 @@ function needsSecondRun({ hash, keptOnlyIn }: OpenedRun): boolean {
 }
 
 interface Difference {
-  readonly text: readonly string[];
+  readonly mismatch: Mismatch;
   readonly divergence: ReportData['divergence'];
   readonly others: readonly RunData[];
 }
@@ -226,11 +234,7 @@ interface Difference {
 function findDifference({ opened, result }: TracedRun, known: string | null): Difference | null {
   if (opened.hash !== null) {
     if (opened.hash === result.hash) return null;
-    return {
-      text: [describeHashMismatch(opened, result)],
-      divergence: null,
-      others: [],
-    };
+    return { mismatch: explainHashMismatch(opened, result), divergence: null, others: [] };
   }
   if (!needsSecondRun(opened)) return null;
   const { seed, schedule, scenario } = opened;
@@ -239,12 +243,10 @@ function findDifference({ opened, result }: TracedRun, known: string | null): Di
   const again = traceRun(opened);
   const found = firstDivergence(result.trace, again.result.trace);
   const location = found === null ? '' : `, first at event ${found.event}`;
-  const text = [
-    `! NON-DETERMINISTIC  run 1 and run 2 of the same seed differ${location}: ${result.hash} and ${secondHash}.`,
-  ];
+  const text = `! NON-DETERMINISTIC  run 1 and run 2 of the same seed differ${location}: ${result.hash} and ${secondHash}.`;
   return {
-    text,
-    divergence: found === null ? null : findDivergenceData(result, again.result, text),
+    mismatch: { kind: 'nondeterministic', text },
+    divergence: found === null ? null : findDivergenceData(result, again.result, [text]),
     others: [again.data],
   };
 }
@@ -291,9 +293,6 @@ export interface ReportOptions {
   readonly swarm?: boolean;
   readonly seed?: string;
   readonly set?: readonly string[];
-  readonly field?: readonly string[];
-  readonly op?: readonly string[];
-  readonly status?: readonly string[];
   readonly out?: string;
   readonly live?: boolean;
   readonly original?: boolean;

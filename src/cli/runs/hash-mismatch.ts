@@ -1,4 +1,4 @@
-import { formatCommand, packageVersion, projectPath } from '../../report/index.ts';
+import { formatCommand, packageVersion, projectPath, type Mismatch } from '../../report/index.ts';
 import { getUsedHostVariables } from '../../sim/index.ts';
 import {
   describeEnvironmentChange,
@@ -16,19 +16,29 @@ import { quoteShellArgument } from '../../util/index.ts';
  * agree, the code has changed, and otherwise the run is non-deterministic. `divergence` is a
  * sentence on where the rerun and the recording diverge.
  */
-export function describeHashMismatch(
+export function explainHashMismatch(
   opened: OpenedRun,
   { hash }: Pick<RunResult, 'hash'>,
   divergence = '',
-): string {
+): Mismatch {
   const { scenario, seed, schedule } = opened;
   const again = runScenario(scenario, { seed, schedule });
   const run =
     `${scenario.name} seed ${seed}: expected trace ${String(opened.hash)}, got ${hash}: ` +
     `this is not the recorded run.${divergence === '' ? '' : ` ${divergence}`}`;
   return again.hash === hash
-    ? `! CHANGED SINCE THE RECORDING  ${run} ${describeLikelyChange(opened, again)} Use \`splitbrain run\` to record it again.`
-    : `! NON-DETERMINISTIC  ${run} A second run gave ${again.hash}. ${suggestDiffCommand(opened)}`;
+    ? {
+        kind: 'changed',
+        text: `! CHANGED SINCE THE RECORDING  ${run} ${describeLikelyChange(opened, again)} Use \`splitbrain run\` to record it again.`,
+      }
+    : {
+        kind: 'nondeterministic',
+        text: `! NON-DETERMINISTIC  ${run} A second run gave ${again.hash}. ${suggestDiffCommand(opened)}`,
+      };
+}
+
+export function describeHashMismatch(...args: Parameters<typeof explainHashMismatch>): string {
+  return explainHashMismatch(...args).text;
 }
 
 /** Names the command that runs the seed twice and shows where the two runs diverge. */

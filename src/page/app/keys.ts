@@ -35,6 +35,12 @@ const step =
     if (row >= 0) store.moveTo(row);
   };
 
+/** A standalone history has no events, so it steps through its operations. */
+function stepEvent(store: Store, direction: 1 | -1): void {
+  if (store.current.model.count === 0) store.moveToOperation(store.state.operation + direction);
+  else step((run, row) => nextEvent(run, row, direction))(store);
+}
+
 const zoom =
   (factor: number) =>
   (store: Store): void => {
@@ -58,13 +64,17 @@ export const KEYS: readonly Key[] = [
     keys: ['ArrowRight'],
     label: '→',
     description: 'next event',
-    act: step((run, row) => nextEvent(run, row, 1)),
+    act: (store) => {
+      stepEvent(store, 1);
+    },
   },
   {
     keys: ['ArrowLeft'],
     label: '←',
     description: 'previous event',
-    act: step((run, row) => nextEvent(run, row, -1)),
+    act: (store) => {
+      stepEvent(store, -1);
+    },
   },
   {
     keys: ['Shift+ArrowRight'],
@@ -226,6 +236,7 @@ export const KEYS: readonly Key[] = [
 
 /** Switches to the next axis mode and keeps the same time range in view. */
 export function cycleAxis(store: Store): void {
+  if (store.current.model.count === 0) return;
   const modes = ['time', 'folded', 'rank'] as const;
   const { axis, from, to } = store.state;
   const mode = modes[(modes.indexOf(axis) + 1) % modes.length]!;
@@ -255,9 +266,10 @@ export function listenToKeys(store: Store, actions: KeyActions): void {
     if (target.closest('[data-handles-keys]') !== null && event.key.startsWith('Arrow')) return;
     const name = event.shiftKey && event.key.startsWith('Arrow') ? `Shift+${event.key}` : event.key;
     const key = KEYS.find(({ keys }) => keys.includes(name));
-    if (key === undefined) return;
+    const needsDetails = !FIRST_SCREEN_KEYS.includes(name);
+    if (key === undefined || (needsDetails && store.state.tab === 'campaign')) return;
     event.preventDefault();
-    if (!FIRST_SCREEN_KEYS.includes(name)) store.expand();
+    if (needsDetails) store.expand();
     key.act(store, actions);
   });
 }

@@ -34,15 +34,17 @@ import { Store } from './store.ts';
 import { Theme } from './theme.ts';
 
 const FLASH_MS = 4_000;
+/** A standalone history has nothing for these. */
+const RUN_TABS: readonly Tab[] = ['events', 'state', 'schedule'];
 
 /** Shows a report, and keeps its view state in the URL. */
 export function startPage(report: ReportData, openPlayground?: () => void): Store {
   document.title = report.title;
   const store = new Store(report.runs, location.hash);
-  syncWithHash(store);
   if (report.divergence !== null && !location.hash.includes('v='))
     store.set({ tab: 'compare', isExpanded: true });
   if (report.campaign !== null && !location.hash.includes('v=')) store.set({ tab: 'campaign' });
+  syncWithHash(store);
   mountFirstScreen(store, (text) => void copyText(text));
   mountViews(report, store, new Theme(), openPlayground);
   byId('loading').remove();
@@ -111,6 +113,8 @@ function listEmptyTabs({ divergence, runs }: ReportData): Tab[] {
     // The campaign is a page of its own, to which the header leads.
     'campaign',
     ...(runs.some(({ rows }) => rows.kind.includes(PRINT)) ? [] : (['logs'] as const)),
+    ...(runs.every(({ head }) => head.protocol === '') ? RUN_TABS : []),
+    ...(runs.some(({ head }) => head.eventLabels) ? (['metrics'] as const) : []),
     ...(transactional ? [] : (['transactions'] as const)),
   ];
 }
@@ -118,14 +122,17 @@ function listEmptyTabs({ divergence, runs }: ReportData): Tab[] {
 const HASH_MS = 150;
 
 /**
- * Mirrors the view state in the URL hash without adding history entries, and follows hash changes
- * that the user makes.
+ * Mirrors the view state in the URL hash, and follows hash changes that the user makes. Only a move
+ * between a campaign and its runs adds a history entry.
  */
 function syncWithHash(store: Store): void {
   let timer: ReturnType<typeof setTimeout> | undefined;
-  let lastHash = location.hash;
-  store.listen(() => {
+  let lastHash = store.hash();
+  history.replaceState(null, '', lastHash);
+  store.listen(({ tab }) => {
     clearTimeout(timer);
+    if (lastHash.includes('v=campaign') !== (tab === 'campaign'))
+      history.pushState(null, '', (lastHash = store.hash()));
     timer = setTimeout(() => {
       lastHash = store.hash();
       history.replaceState(null, '', lastHash);

@@ -84,8 +84,18 @@ export class Store {
   moveTo(row: number, operation = -1): void {
     const { model } = this.current;
     if (row < 0 || row >= model.count) return;
-    const { from, to, axis } = this.#state;
-    const at = this.current.axis(axis).ofRow(row);
+    const found = operation >= 0 ? operation : model.operationOfRow[row]!;
+    this.#select(row, found, this.current.axis(this.#state.axis).ofRow(row));
+  }
+
+  /** Selects an operation of a standalone history, which has no rows. */
+  moveToOperation(index: number): void {
+    const operation = this.current.model.operation(index);
+    if (operation !== undefined) this.#select(-1, index, operation.invokeUs ?? operation.invoke);
+  }
+
+  #select(cursor: number, operation: number, at: number): void {
+    const { from, to } = this.#state;
     const margin = (to - from) * 0.08;
     const shift =
       at < from + margin
@@ -93,8 +103,7 @@ export class Store {
         : at > to - margin
           ? at - to + (to - from) * 0.3
           : 0;
-    const found = operation >= 0 ? operation : model.operationOfRow[row]!;
-    this.set({ cursor: row, operation: found, from: from + shift, to: to + shift });
+    this.set({ cursor, operation, from: from + shift, to: to + shift });
   }
 
   hash(): string {
@@ -132,6 +141,7 @@ export class Store {
     const [from, to] =
       findExperimentWindow(model) ??
       (row < 0 ? [0, axis.end] : findViolationWindow(model, row, model.endUs));
+    const firstTab = head.isUnderLoad === true && row < 0 ? 'metrics' : 'events';
     return {
       run,
       isExpanded: false,
@@ -140,7 +150,7 @@ export class Store {
       from,
       to,
       axis: 'time',
-      tab: head.isUnderLoad === true && row < 0 ? 'metrics' : 'events',
+      tab: head.protocol === '' ? 'operations' : firstTab,
       repeats: false,
       unfolded: false,
       hidden: new Set(),

@@ -54,6 +54,9 @@ function computeTicks(scene: Scene): { readonly at: number; readonly text: strin
       ? [state.from, state.to]
       : [axis.timeAt(state.from), axis.timeAt(state.to)];
   const ticks = findRoundTicks(from, to, count);
+  const { eventLabels } = scene.model.data.head;
+  if (eventLabels !== undefined)
+    return ticks.map((tick) => ({ at: x(tick), text: eventLabels[tick] ?? '' }));
   const step = (ticks[1] ?? 1) - (ticks[0] ?? 0);
   return ticks.map((tick) =>
     axis.mode === 'rank'

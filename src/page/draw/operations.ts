@@ -211,8 +211,8 @@ function labelOrder(scene: Scene, labels: LabelLayer, { order }: OrderData): voi
     const operation = model.operation(index)!;
     const lane = getLane(scene, operation.node);
     if (lane?.fold !== null) continue;
-    const start =
-      operation.invokeRow >= 0 ? rowX(scene, operation.invokeRow) : scene.x(operation.invoke);
+    const { invokeRow, invokeUs, invoke } = operation;
+    const start = invokeRow >= 0 ? rowX(scene, invokeRow) : scene.x(invokeUs ?? invoke);
     const x = Math.max(last + 0.01, start + 4);
     last = x;
     if (x >= left && x <= left + width)

@@ -20,11 +20,17 @@ export function filterRows(model: RunModel, filter: string): Int32Array {
     const name = Kind.KIND_NAMES[kind[row]!] ?? '';
     if (!kinds.every((one) => name.startsWith(one))) continue;
     if (!nodes.every((one) => node[row] === one || peer[row] === one)) continue;
-    if (texts.length > 0) {
-      const description = model.describe(row).toLowerCase();
-      if (!texts.every((text) => description.includes(text) || name.includes(text))) continue;
-    }
-    found.push(row);
+    const matches = (text: string): boolean =>
+      name.includes(text) ||
+      model.describe(row).toLowerCase().includes(text) ||
+      describeInFull(model, row).includes(text);
+    if (texts.every(matches)) found.push(row);
   }
   return Int32Array.from(found);
+}
+
+/** The steps write a nested field as `value=26`, so that form must match too. */
+function describeInFull(model: RunModel, row: number): string {
+  const text = model.describe(row, true).toLowerCase();
+  return `${text} ${text.replaceAll(/"(\w+)":"?/g, '$1=')}`;
 }

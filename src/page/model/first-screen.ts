@@ -4,6 +4,7 @@ import type { OpenRun } from '../app/open-run.ts';
 import { listPictures } from '../pictures/list-pictures.ts';
 import type { LivePicture } from '../pictures/live-picture.ts';
 import { chooseOpening, type OpeningStep } from './opening.ts';
+import { findViolation } from './stated-cause.ts';
 
 /** Without a deciding step, this many steps before the violation give the context. */
 const MAX_CONTEXT_STEPS = 3;
@@ -38,7 +39,9 @@ export function chooseFirstScreen(run: OpenRun): FirstScreen | null {
     return { ...shown, picture: opening.picture, pictured };
   }
   // The state of the nodes is unknown, so the picture is of the operations that the clients saw.
-  const pictures = listPictures({ run, runs: [run], topics: [] });
+  // It must open on the level of the headline, because a weaker one has another counterexample.
+  const topics = [findViolation(run.model.data.head)?.name ?? ''];
+  const pictures = listPictures({ run, runs: [run], topics });
   const picture = pictures.find(({ kind }) => kind === 'history');
   // Without any picture, the text of the run is shown, which has the other steps.
   const own = picture === undefined && deciding === undefined ? [] : shown.steps;

@@ -15,18 +15,20 @@ export interface Headline {
   readonly summary: string;
 }
 
+const MISMATCHES = {
+  nondeterministic: { badge: 'non-deterministic', summary: 'Two runs of this seed differ.' },
+  changed: {
+    badge: 'changed since the recording',
+    summary: 'This run differs from the recorded one. The page shows the new run.',
+  },
+};
+
 /** Builds the status badge and the one-sentence summary at the top of the report. */
 export function buildHeadline(head: RunHead): Headline {
   const reported = head.properties[head.told];
   const message = reported === undefined ? '' : describeResult(reported, head);
-  if (head.outcome === 'nondeterministic')
-    return {
-      status: 'broken',
-      sign: '!',
-      badge: 'non-deterministic',
-      summary:
-        'This run differs from the recorded one: the code or scenario has changed, or it is non-deterministic.',
-    };
+  if (head.outcome === 'nondeterministic' || head.outcome === 'changed')
+    return { status: 'unknown', sign: '!', ...MISMATCHES[head.outcome] };
   if (head.outcome === 'failed')
     return { status: 'broken', sign: '✗', badge: 'violated', summary: message };
   if (head.outcome === 'inconclusive') {

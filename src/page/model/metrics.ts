@@ -30,8 +30,6 @@ export interface Metrics {
   readonly inFlight: readonly number[];
   /** Number of nodes in each leading role, such as leader or lock holder. */
   readonly leadingRoles: readonly { readonly role: string; readonly values: readonly number[] }[];
-  /** Periods in which requests were pending and none succeeded, in microseconds. */
-  readonly unavailable: readonly (readonly [fromUs: number, toUs: number])[];
 }
 
 type SideRequests = Readonly<Record<RequestOutcome, number[]>>;
@@ -103,7 +101,6 @@ export function computeMetrics(model: RunModel): Metrics {
     smaller: binSideRequests(operations, 'smaller', bins),
     series: (model.data.head.series ?? []).map((one) => binByNode(one, bins, model.names)),
     ...computeGauges(model, bins),
-    unavailable: findUnavailablePeriods(operations, model.endUs),
   };
 }
 
@@ -187,43 +184,4 @@ function computeGauges(
     roleOf[states.node[change]!] = tone === 'lead' ? role : '';
   }
   return { inFlight, leadingRoles };
-}
-
-/**
- * Finds unusually long periods without a successful operation. Each lasts from the first pending
- * request to the next success.
- */
-export function findUnavailablePeriods(
-  operations: readonly OperationData[],
-  endUs: number,
-): (readonly [number, number])[] {
-  const successes = operations
-    .filter(({ status, completeUs }) => status === 'ok' && completeUs !== null)
-    .map(({ completeUs }) => completeUs!)
-    .sort((a, b) => a - b);
-  const gaps: (readonly [number, number])[] = [];
-  const usual = computeMedianGap(successes);
-  const requests = operations
-    .filter(({ invokeUs }) => invokeUs !== null)
-    .sort((a, b) => a.invokeUs! - b.invokeUs!);
-  let next = 0;
-  let waitsUntil = -Infinity;
-  for (let at = -1; at < successes.length; at += 1) {
-    const fromUs = successes[at] ?? 0;
-    const toUs = successes[at + 1] ?? endUs;
-    for (; next < requests.length && requests[next]!.invokeUs! <= fromUs; next += 1)
-      waitsUntil = Math.max(waitsUntil, requests[next]!.completeUs ?? Infinity);
-    const start = waitsUntil > fromUs ? fromUs : (requests[next]?.invokeUs ?? Infinity);
-    if (start >= toUs) continue;
-    if (toUs - start > usual * 8 && toUs - start > endUs / 100) gaps.push([start, toUs]);
-  }
-  return gaps;
-}
-
-function computeMedianGap(sorted: readonly number[]): number {
-  const gaps = sorted
-    .slice(1)
-    .map((us, index) => us - sorted[index]!)
-    .sort((a, b) => a - b);
-  return gaps[Math.floor(gaps.length / 2)] ?? 0;
 }

@@ -143,8 +143,9 @@ export class RunModel {
   }
 
   /** Describes a row with the same text as `splitbrain show`. */
-  describe(index: number): string {
+  describe(index: number, whole = false): string {
     return describeRow(this.row(index), this.names, {
+      whole,
       namesNodes: this.data.head.namesNodes === true,
     }).trim();
   }

@@ -39,7 +39,7 @@ export interface Frame extends Cursor {
   readonly widthPx: number;
   readonly heightPx: number;
   readonly selectedNode: number | null;
-  readonly select: (node: number, flight?: Flight) => void;
+  readonly select: (node: number, flight?: Flight, row?: number) => void;
   readonly seek: (timeUs: number) => void;
 }
 

@@ -2,7 +2,7 @@ import type { CampaignData, ReportData } from '../../report/html/report-data.ts'
 import type { Store } from '../app/store.ts';
 import { describeTotalEffect } from '../../report/text/describe-fault.ts';
 import { formatCount } from '../../report/text/format.ts';
-import { formatFailureName, formatVerdict } from '../../report/text/verdict-text.ts';
+import { formatVerdict } from '../../report/text/verdict-text.ts';
 import { byId, clip, h, replace, escapeControls } from './dom.ts';
 
 const MAX_TEXT_LENGTH = 400;
@@ -18,34 +18,18 @@ export function mountCampaign(
 ): void {
   const element = byId('panel-campaign');
   const { campaign } = report;
-  if (campaign === null) {
-    replace(
-      element,
-      h(
-        'p',
-        { class: 'empty' },
-        'This report shows a single run. ',
-        h('code', {}, 'splitbrain fuzz <scenario> --json > fuzz.json; splitbrain report fuzz.json'),
-        ' writes a campaign report.',
-      ),
-    );
-    return;
-  }
+  if (campaign === null) return;
   element.setAttribute('role', 'main');
   store.listen(({ tab }, before) => {
     byId('page').classList.toggle('campaign', tab === 'campaign');
     if ((tab === 'campaign') !== (before.tab === 'campaign')) scrollTo(0, 0);
   });
-  const { buckets, seeds, passed, failed, inconclusive } = campaign;
+  const { buckets, totals, lists } = campaign;
   const failures = formatCount(buckets.length, 'distinct failure');
   replace(
     element,
     h('h1', {}, buckets.length > 0 ? failures : `Campaign: ${formatVerdict(campaign.verdict)}`),
-    h(
-      'p',
-      { class: 'totals', 'data-testid': 'totals' },
-      `${formatCount(seeds, 'run')}: ${passed} passed, ${failed} failed, ${inconclusive} inconclusive`,
-    ),
+    h('p', { class: 'totals', 'data-testid': 'totals' }, totals),
     ...campaign.divergences.map((line) => h('p', { class: 'bad' }, escapeControls(line))),
     buckets.length > 0 &&
       h(
@@ -53,8 +37,9 @@ export function mountCampaign(
         { class: 'buckets' },
         ...buckets.map((bucket) => renderBucket(report, bucket, store, copy)),
       ),
+    lists.length > 0 && h('pre', {}, escapeControls(lists.join('\n'))),
     ...campaign.text.map((line) => h('p', {}, ...renderQuoted(line))),
-    buckets.every(({ run }) => run === null) && renderOpenButton(store, 0, 'Show a run'),
+    campaign.hasExample && renderOpenButton(store, 0, 'Show a run'),
     h('h2', { class: 'statistics' }, 'What the runs covered'),
     h(
       'div',
@@ -94,14 +79,13 @@ export function mountCampaign(
 }
 
 function renderBucket(
-  { runs, campaign }: ReportData,
+  { runs }: ReportData,
   bucket: CampaignData['buckets'][number],
   store: Store,
   copy: (text: string) => void,
 ): HTMLElement {
-  const { run, signature, sentence, scenario, seed, count, injected, reproduce } = bucket;
+  const { run, name, sentence, scenario, seed, share, injected, reproduce } = bucket;
   const story = run === null ? undefined : runs[run]?.head.story;
-  const name = formatFailureName(signature, bucket);
   const headline = story?.headline.split(/\r?\n/)[0] ?? name;
   const reasons = story === undefined || story.why.length === 0 ? [sentence] : story.why;
   return h(
@@ -111,10 +95,11 @@ function renderBucket(
       'div',
       { class: 'title' },
       h('h2', {}, `✗ ${escapeControls(clip(headline, MAX_TEXT_LENGTH))}`),
-      h('span', { class: 'share' }, `${count} of ${formatCount(campaign!.seeds, 'run')}`),
+      h('span', { class: 'share' }, share),
       run !== null && renderOpenButton(store, run, 'Show this failure'),
     ),
     h('p', {}, ...renderQuoted(reasons.map((reason) => clip(reason, MAX_TEXT_LENGTH)).join(' '))),
+    ...bucket.details.map((line) => h('p', {}, escapeControls(line))),
     bucket.shrunkFile !== undefined &&
       h('p', {}, ...renderQuoted(`The smallest failing run is in \`${bucket.shrunkFile}\`.`)),
     injected !== undefined &&
@@ -176,7 +161,7 @@ function renderNumberTable(
   if (rows.length === 0) return null;
   return h(
     'section',
-    {},
+    { tabindex: 0, 'aria-label': title },
     h('h3', {}, title),
     h(
       'table',

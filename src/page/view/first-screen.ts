@@ -69,8 +69,8 @@ function drawPicture(
     widthPx: host.clientWidth,
     heightPx: PICTURE_HEIGHT_PX,
     selectedNode: null,
-    select: (node) => {
-      showRow(model.data.rows.node.lastIndexOf(node, cursor.row));
+    select: (node, _flight, row) => {
+      showRow(row ?? model.data.rows.node.lastIndexOf(node, cursor.row));
     },
     seek: (toUs) => {
       showRow(findRowAt(model, toUs));

@@ -42,7 +42,8 @@ export function mountHeader(
           ),
       h('span', { class: `badge ${status}`, 'data-testid': 'badge' }, `${sign} ${badge}`),
       h('span', { class: 'scenario' }, escapeControls(head.scenario)),
-      h('span', { class: 'fact' }, 'seed ', h('code', {}, escapeControls(head.seed))),
+      head.seed !== '' &&
+        h('span', { class: 'fact' }, 'seed ', h('code', {}, escapeControls(head.seed))),
       head.hash === ''
         ? null
         : h(

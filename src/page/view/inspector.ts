@@ -27,6 +27,8 @@ function renderLongText(text: string): HTMLElement {
   return element;
 }
 
+const NO_SELECTION =
+  'No event is selected. Click one, or press → to go to the first notable event.';
 const MAX_EFFECTS = 6;
 /** A longer list of needed faults starts collapsed. */
 const MAX_OPEN_CAUSES = 3;
@@ -44,11 +46,7 @@ export function mountInspector(store: Store): void {
     if (row < 0 || row >= model.count) {
       replace(
         element,
-        h(
-          'p',
-          { class: 'empty' },
-          'No event is selected. Click one, or press → to go to the first notable event.',
-        ),
+        renderOperation(model, store.state.operation) ?? h('p', { class: 'empty' }, NO_SELECTION),
         ...renderChecks(model),
       );
       return;
@@ -58,7 +56,7 @@ export function mountInspector(store: Store): void {
       element,
       h('h2', { 'data-testid': 'inspected' }, isolateText(model.describe(row))),
       renderDetails(model, row),
-      renderOperation(store, row),
+      renderOperation(model, model.operationOfRow[row]!),
       renderCauses(store, row),
       renderEffects(store, row),
       node < 0
@@ -78,7 +76,8 @@ export function mountInspector(store: Store): void {
   };
   let shown: unknown = null;
   store.listen((state, before) => {
-    if (state.cursor === before.cursor && store.current === shown) return;
+    const isSame = state.cursor === before.cursor && state.operation === before.operation;
+    if (isSame && store.current === shown) return;
     shown = store.current;
     render();
   });
@@ -138,9 +137,8 @@ function renderDetails(model: RunModel, row: number): HTMLElement {
   );
 }
 
-function renderOperation(store: Store, row: number): HTMLElement | null {
-  const { model } = store.current;
-  const operation = model.operation(model.operationOfRow[row]!);
+function renderOperation(model: RunModel, index: number): HTMLElement | null {
+  const operation = model.operation(index);
   if (operation === undefined) return null;
   const isCulprit = model.data.head.culprit === operation.index;
   return h(

@@ -98,21 +98,11 @@ export class MetricsPanel {
     const metrics = computeMetrics(model);
     this.#metrics = metrics;
     const box = h('div', { class: 'charts' });
-    const seconds = metrics.unavailable.reduce((sum, [from, to]) => sum + to - from, 0) / 1_000_000;
+    const { text = [], outages = [] } = model.data.head.impact ?? {};
     replace(
       byId('panel-metrics'),
-      h(
-        'p',
-        { 'data-testid': 'unavailable' },
-        metrics.unavailable.length === 0
-          ? 'No unavailability: clients never waited unusually long for a successful operation.'
-          : `Unavailable ${metrics.unavailable.length === 1 ? 'once' : `${metrics.unavailable.length} times`}, ${seconds.toFixed(3)} s in total (gray bars under the charts): ${metrics.unavailable
-              .slice(0, 4)
-              .map(
-                ([from, to]) => `${(from / 1_000_000).toFixed(3)}–${(to / 1_000_000).toFixed(3)} s`,
-              )
-              .join(', ')}.`,
-      ),
+      ...text.map((line) => h('p', { class: 'impact' }, line)),
+      outages.length > 0 && h('p', {}, 'The gray bars under the charts are outages.'),
       this.#rangeNote,
       box,
     );
@@ -293,7 +283,7 @@ export class MetricsPanel {
     }
     ctx.globalAlpha = 0.7;
     ctx.fillStyle = palette.faint;
-    for (const [fromUs, toUs] of this.#metrics?.unavailable ?? [])
+    for (const [fromUs, toUs] of this.#store.current.model.data.head.impact?.outages ?? [])
       ctx.fillRect(at(fromUs), bbox.top + bbox.height - 5, Math.max(1, at(toUs) - at(fromUs)), 5);
     ctx.restore();
   }

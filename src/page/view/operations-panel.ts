@@ -1,4 +1,5 @@
 import type { OperationData, RunHead } from '../../report/html/report-data.ts';
+import { formatSeconds } from '../../report/text/format.ts';
 import type { Store } from '../app/store.ts';
 import { formatOutcome, formatRequest } from '../../history/index.ts';
 import {
@@ -224,8 +225,9 @@ function selectAroundCulprit(
 
 function renderOperationRow(store: Store, operation: OperationData, role: string): HTMLElement {
   const { model } = store.current;
-  const seconds = (us: number | null): string =>
-    us === null ? '–' : `${(us / 1_000_000).toFixed(3)} s`;
+  const { invokeUs, invoke, completeUs, complete } = operation;
+  const time = (us: number | null, position: number): string =>
+    us === null ? (model.data.head.eventLabels?.[position] ?? '–') : formatSeconds(us);
   const row = operation.completeRow >= 0 ? operation.completeRow : operation.invokeRow;
   return h(
     'tr',
@@ -234,14 +236,14 @@ function renderOperationRow(store: Store, operation: OperationData, role: string
       'data-operation': operation.index,
       onclick: () => {
         if (row >= 0) store.moveTo(row, operation.index);
-        else store.set({ operation: operation.index });
+        else store.moveToOperation(operation.index);
       },
     },
     h('td', { class: 'number' }, `${role === 'culprit' ? '✗ ' : ''}#${operation.index}`),
     h('td', {}, escapeControls(model.names[operation.node] ?? String(operation.process))),
     h('td', {}, isolateText(clipAndCount(formatRequest(operation), MAX_TEXT_LENGTH))),
-    h('td', { class: 'number' }, seconds(operation.invokeUs)),
-    h('td', { class: 'number' }, operation.complete === null ? '…' : seconds(operation.completeUs)),
+    h('td', { class: 'number' }, time(invokeUs, invoke)),
+    h('td', { class: 'number' }, complete === null ? '…' : time(completeUs, complete)),
     h('td', {}, isolateText(clipAndCount(formatOutcome(operation), MAX_TEXT_LENGTH))),
   );
 }

@@ -118,6 +118,7 @@ export class PlaybackToolbar {
     this.#slider.max = String(Math.max(1, model.data.head.events));
     this.#slider.min = '1';
     this.#slider.disabled = model.count === 0;
+    byId('transport').classList.toggle('zoom-only', model.count === 0);
     this.#repeats.hidden = !this.#store.current.hasRepeats;
     this.#repeats.textContent = repeats ? 'hide repeats' : 'show repeats';
     this.#axis.textContent = {
@@ -127,10 +128,7 @@ export class PlaybackToolbar {
     }[axis];
     if (cursor < 0) {
       this.#slider.value = '1';
-      this.#position.textContent =
-        model.count === 0
-          ? 'no events'
-          : `${formatCount(model.data.head.events, 'event')}, none selected`;
+      this.#position.textContent = `${formatCount(model.data.head.events, 'event')}, none selected`;
       return;
     }
     this.#slider.value = String(event[cursor]!);
@@ -165,6 +163,7 @@ function createZoomButton(text: string, title: string, key: string, store: Store
   return h(
     'button',
     {
+      class: 'zoom',
       title,
       'aria-label': title,
       onclick: () => {

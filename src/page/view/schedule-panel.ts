@@ -1,3 +1,4 @@
+import type { ScheduleData } from '../../report/html/report-data.ts';
 import type { Store } from '../app/store.ts';
 import { byId, h, replace, escapeControls } from './dom.ts';
 
@@ -10,7 +11,7 @@ export function mountSchedule(store: Store, copy: (text: string) => void): void 
     renderedRun = store.current;
     const { model } = store.current;
     const { schedule, faults } = model.data.head;
-    const { shrunk, shared } = schedule;
+    const shrunk = renderShrunk(schedule, copy);
     replace(
       element,
       h(
@@ -25,83 +26,59 @@ export function mountSchedule(store: Store, copy: (text: string) => void): void 
             : renderFaultTable(store),
           schedule.yaml === '' ? null : renderSnippet('Scenario YAML', schedule.yaml, copy),
         ),
-        h(
-          'section',
-          {},
-          h('h3', {}, 'Shrunk schedule'),
-          shrunk === null && shared !== undefined
-            ? h(
-                'div',
-                {},
-                h(
-                  'p',
-                  {},
-                  'Save this as ',
-                  h('code', {}, shared.file),
-                  ' in your project, and run ',
-                  h('code', {}, shared.command),
-                  '.',
-                ),
-                renderSnippet('Shrunk scenario YAML', shared.text, copy),
-              )
-            : shrunk === null
-              ? h(
-                  'p',
-                  {},
-                  schedule.command === ''
-                    ? 'Nothing failed, so there is nothing to shrink.'
-                    : 'The schedule was not shrunk. ',
-                  schedule.command === '' ? '' : h('code', {}, schedule.command),
-                  schedule.command === ''
-                    ? ''
-                    : ' finds the smallest schedule that still fails, and shows which faults are required.',
-                )
-              : h(
-                  'div',
-                  {},
-                  h(
-                    'p',
-                    {},
-                    shrunk.sizes,
-                    shrunk.minimal
-                      ? ''
-                      : ' Shrinking ran out of budget, so a smaller schedule may exist.',
-                  ),
-                  h(
-                    'table',
-                    { class: 'necessity' },
-                    h(
-                      'thead',
-                      {},
-                      h(
-                        'tr',
-                        {},
-                        ...['fault', 'required', 'evidence and timing tolerance'].map((name) =>
-                          h('th', { scope: 'col' }, name),
-                        ),
-                      ),
-                    ),
-                    h(
-                      'tbody',
-                      {},
-                      ...shrunk.faults.map(({ text, needed, necessity }) =>
-                        h(
-                          'tr',
-                          {},
-                          h('td', {}, escapeControls(text)),
-                          h('td', {}, needed ? '● required' : '○ not proven'),
-                          h('td', {}, necessity),
-                        ),
-                      ),
-                    ),
-                  ),
-                  ...shrunk.twin.map((line) => h('p', { class: 'twin' }, escapeControls(line))),
-                  renderSnippet('Shrunk scenario YAML', shrunk.yaml, copy),
-                ),
-        ),
+        shrunk.length > 0 && h('section', {}, h('h3', {}, 'Shrunk schedule'), ...shrunk),
       ),
     );
   });
+}
+
+function renderShrunk(
+  { shrunk, shared, command }: ScheduleData,
+  copy: (text: string) => void,
+): HTMLElement[] {
+  const code = (text: string): HTMLElement => h('code', {}, text);
+  if (shrunk === null && shared !== undefined)
+    return [
+      h(
+        'p',
+        {},
+        'Save this as ',
+        code(shared.file),
+        ' in your project, and run ',
+        code(shared.command),
+        '.',
+      ),
+      renderSnippet('Shrunk scenario YAML', shared.text, copy),
+    ];
+  if (shrunk === null) {
+    const effect =
+      ' finds the smallest schedule that still fails, and shows which faults are required.';
+    return command === '' ? [] : [h('p', {}, code(command), effect)];
+  }
+  const limit = shrunk.minimal
+    ? ''
+    : ' Shrinking ran out of budget, so a smaller schedule may exist.';
+  const titles = ['fault', 'required', 'evidence and timing tolerance'];
+  const rows = shrunk.faults.map(({ text, needed, necessity }) =>
+    h(
+      'tr',
+      {},
+      h('td', {}, escapeControls(text)),
+      h('td', {}, needed ? '● required' : '○ not proven'),
+      h('td', {}, necessity),
+    ),
+  );
+  return [
+    h('p', {}, shrunk.sizes, limit),
+    h(
+      'table',
+      { class: 'necessity' },
+      h('thead', {}, h('tr', {}, ...titles.map((name) => h('th', { scope: 'col' }, name)))),
+      h('tbody', {}, ...rows),
+    ),
+    ...shrunk.twin.map((line) => h('p', { class: 'twin' }, escapeControls(line))),
+    renderSnippet('Shrunk scenario YAML', shrunk.yaml, copy),
+  ];
 }
 
 function renderFaultTable(store: Store): HTMLElement {

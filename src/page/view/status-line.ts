@@ -1,3 +1,4 @@
+import { formatCount } from '../../report/text/format.ts';
 import type { FrameStats } from '../draw/draw-scene.ts';
 import type { Scene } from '../draw/scene.ts';
 import { byId } from './dom.ts';
@@ -14,12 +15,15 @@ export function updateStatusLine(
   const { head } = model.data;
   const seconds = (position: number): string =>
     (Math.max(0, axis.timeAt(position)) / 1_000_000).toFixed(3);
-  const parts = [
-    `showing ${seconds(state.from)} s to ${seconds(state.to)} s of ${(head.virtualUs / 1_000_000).toFixed(3)} s: ${events} of ${head.events} events`,
-    bundled
-      ? `messages ${merged ? 'and operations ' : ''}are bundled (zoom in for details)`
-      : `${messages} messages`,
-  ];
+  const parts =
+    head.protocol === ''
+      ? [formatCount(head.operations.length, 'operation')]
+      : [
+          `showing ${seconds(state.from)} s to ${seconds(state.to)} s of ${(head.virtualUs / 1_000_000).toFixed(3)} s: ${events} of ${head.events} events`,
+          bundled
+            ? `messages ${merged ? 'and operations ' : ''}are bundled (zoom in for details)`
+            : `${messages} messages`,
+        ];
   if (scene.repeated !== null)
     parts.push('repeated messages are counted below the lanes (press m to show them)');
   const folded = scene.layout.lanes.flatMap(({ fold }) => fold?.nodes ?? []);

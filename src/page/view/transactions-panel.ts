@@ -48,7 +48,7 @@ export function mountTransactions(store: Store): void {
               h(
                 'td',
                 {},
-                `${verdict === 'holds' ? '✓' : verdict === 'violated' ? '✗' : '?'} ${verdict === 'not judged' ? 'not checked' : formatVerdict(verdict)}`,
+                `${verdict === 'holds' ? '✓' : verdict === 'violated' ? '✗' : '?'} ${formatVerdict(verdict)}`,
               ),
               h('td', {}, escapeControls(summary)),
             ),

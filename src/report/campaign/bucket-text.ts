@@ -55,15 +55,11 @@ export function listBucketSections(
   style: Style,
   isVerbose: boolean,
 ): Section[] {
-  const { tally, subjects } = result;
-  const head = `${getVerdictSign(style, 'violated')} ${bucket.scenario}: ${formatFailureName(formatSignature(bucket), bucket)}`;
-  // The prefix of numbered nodes, as in n1 and c1, is not a place.
-  const isPrefix = bucket.place.service?.length === 1;
-  const place = formatPlace(isPrefix ? omit(bucket.place, 'service') : bucket.place);
-  const runs = subjects.length === 1 ? tally.runs : countRuns(tally, bucket.scenario);
-  const facts = `${bucket.count} of ${runs} runs   shortest: seed ${bucket.seed}, trace ${bucket.hash.slice(0, 8)}`;
-  const label = (name: string, text = ''): string[] =>
-    text === '' ? [] : wrapAfterLabel(name, visible(text), getTextWidth(style));
+  const { name, place, share } = describeBucket(result, bucket);
+  const head = `${getVerdictSign(style, 'violated')} ${bucket.scenario}: ${name}`;
+  const facts = `${share}   shortest: seed ${bucket.seed}, trace ${bucket.hash.slice(0, 8)}`;
+  const label = (title: string, text = ''): string[] =>
+    text === '' ? [] : wrapAfterLabel(title, visible(text), getTextWidth(style));
   const { sentence, injected, assumptions = [], states = [] } = bucket;
   return [
     createSection('headline', [paint(style, 'red', head), paint(style, 'dim', `  ${facts}`)]),
@@ -95,8 +91,22 @@ export function listBucketSections(
   ];
 }
 
+export function describeBucket(
+  { tally, subjects }: CampaignResult,
+  bucket: Bucket,
+): Record<'name' | 'place' | 'share', string> {
+  // The prefix of numbered nodes, as in n1 and c1, is not a place.
+  const isPrefix = bucket.place.service?.length === 1;
+  const runs = subjects.length === 1 ? tally.runs : countRuns(tally, bucket.scenario);
+  return {
+    name: formatFailureName(formatSignature(bucket), bucket),
+    place: formatPlace(isPrefix ? omit(bucket.place, 'service') : bucket.place),
+    share: `${bucket.count} of ${runs} runs`,
+  };
+}
+
 /** The line is never wrapped, so that it can be pasted. */
-function offerAcceptance({ acceptance }: Bucket, indent: string): string[] {
+export function offerAcceptance({ acceptance }: Bucket, indent: string): string[] {
   return acceptance === undefined
     ? []
     : [`${indent}If this is intended, add  ${visible(formatAcceptedDifferences(acceptance))}`];
@@ -110,7 +120,7 @@ function withoutAcceptance(shrunk: ShrunkRun): ShrunkRun {
   return { ...shrunk, experiment: { ...shrunk.experiment, violation: { ...violation, reasons } } };
 }
 
-function relateToKnown({ plan: { known = [] } }: CampaignResult, bucket: Bucket): string[] {
+export function relateToKnown({ plan: { known = [] } }: CampaignResult, bucket: Bucket): string[] {
   if (bucket.afterKnown !== undefined)
     return [
       `  The run also has the known failure of ${bucket.afterKnown}, which may have caused this.`,

@@ -145,7 +145,7 @@ export function formatCampaignSummary(
 /** `2 passed, 0 failed, 0 inconclusive, 3 shards not run`. */
 export function formatOutcomeCounts(
   { tally }: CampaignResult,
-  { counts, omissions }: CampaignEvaluation,
+  { counts, omissions }: Pick<CampaignEvaluation, 'counts' | 'omissions'>,
 ): string {
   const parts = [
     `${counts.passed} passed, ${counts.failed} failed, ${counts.inconclusive} inconclusive`,

@@ -73,21 +73,28 @@ function formatScenario(
   const { tally, header, elapsedMs } = result;
   const { name, runs, protocol, properties } = scenario;
   const buckets = listNewFailures(tally).filter((bucket) => bucket.scenario === name);
-  const formatShrunk = (bucket: Bucket): string => {
-    const found = shrunk.find(({ failure }) => isSameFailure(failure, bucket));
-    return found === undefined ? '' : `\n\n${formatSharedScenario(found.scenario)}`;
+  const findShrunk = (bucket: Bucket): SharedFailure | undefined =>
+    shrunk.find(({ failure }) => isSameFailure(failure, bucket));
+  const getSentence = (bucket: Bucket): string => findShrunk(bucket)?.sentence ?? bucket.sentence;
+  const formatBucket = (bucket: Bucket): string => {
+    const found = findShrunk(bucket);
+    return [
+      `${formatSignature(bucket)}: ${bucket.count} runs`,
+      [getSentence(bucket), formatPlace(bucket.place)].join('\n').trim(),
+      `shortest: seed ${bucket.seed}, trace ${bucket.hash}`,
+      `Reproduce   ${formatBucketCommand(result, bucket, sharedPath)}`,
+      ...(found === undefined ? [] : ['', formatSharedScenario(found.scenario)]),
+    ].join('\n');
   };
-  const cases = properties.map((property): TestCase => ({
-    ...property,
-    name: buckets.find((bucket) => bucket.property === property.name)?.checked ?? property.name,
-    details: buckets
-      .filter((bucket) => bucket.property === property.name)
-      .map(
-        (bucket) =>
-          `${formatSignature(bucket)}: ${bucket.count} runs\n${[bucket.sentence, formatPlace(bucket.place)].join('\n').trim()}\nshortest: seed ${bucket.seed}, trace ${bucket.hash}\nReproduce   ${formatBucketCommand(result, bucket, sharedPath)}${formatShrunk(bucket)}`,
-      )
-      .join('\n\n'),
-  }));
+  const cases = properties.map((property): TestCase => {
+    const own = buckets.filter((bucket) => bucket.property === property.name);
+    return {
+      ...property,
+      name: own[0]?.checked ?? property.name,
+      ...(own[0] && { reason: getSentence(own[0]) }),
+      details: own.map(formatBucket).join('\n\n'),
+    };
+  });
   const facts = Object.entries({ seeds: header.seeds, runs: String(runs), protocol }).map(
     ([key, value]) => `      <property name="${key}" value="${attribute(value)}"/>`,
   );

@@ -21,6 +21,8 @@ export interface SharedScenario {
 /** The shrunk scenario of one failure of a campaign. */
 export interface SharedFailure {
   readonly failure: StoredFailure;
+  /** The violation in the shrunk run, if the terminal quotes that run. */
+  readonly sentence?: string;
   readonly scenario: SharedScenario;
 }
 

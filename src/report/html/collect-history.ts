@@ -1,59 +1,148 @@
-import { assignLanes, type History } from '../../history/index.ts';
+import {
+  findModel,
+  formatClient,
+  mayBeQueue,
+  readValues,
+  type CheckAllOptions,
+} from '../../checker/index.ts';
+import { assignLanes, NEVER, type History } from '../../history/index.ts';
 import { isStoreModel } from '../../scenario/index.ts';
-import { PLAIN, getVerdictSign, wrap } from '../text/format.ts';
-import { formatOperations } from '../text/operation-lines.ts';
-import { formatCommand } from '../replay-command.ts';
-import { formatVerdict } from '../text/verdict-text.ts';
+import {
+  formatHistoryVerdict,
+  getHistoryLabel,
+  getHistoryOutcome,
+  type HistoryVerdict,
+} from '../text/history-verdict.ts';
+import { factText, omit } from '../../util/index.ts';
 import { collectOperations } from './operation-data.ts';
 import { collectOrders, listOmissions, collectModel } from './order-data.ts';
-import type { NodeData, RunData } from './report-data.ts';
+import type { NodeData, PropertyData, RunData } from './report-data.ts';
 import { collectTransactions } from './transaction-data.ts';
 import { createValueList } from './value-list.ts';
 
-/** The result of checking a history. */
-export interface HistoryVerdict {
-  /** The sequential model that the operations were checked against, or null for transactions. */
-  readonly model: string | null;
-  readonly consistency: string;
-  readonly verdict: 'holds' | 'violated' | 'inconclusive' | 'not judged';
-  readonly core: readonly number[];
-  readonly summary: string;
-  readonly because: readonly string[];
-  readonly procedure: string;
-}
+/** The options of the checker that say what the operations mean. */
+export type HistoryQuery = Pick<
+  CheckAllOptions,
+  'model' | 'independent' | 'initial' | 'unknownInitial' | 'nilRead' | 'casFail'
+>;
 
-const WIDTH = 100;
-const MAX_OPERATIONS = 8;
+/** The pairs of a history that has been read must not be divided again. */
+const AS_READ = { independent: false };
+
+/** The result of `check` for one file. */
+interface CheckedHistory {
+  readonly name: string;
+  readonly path: string;
+  readonly query: HistoryQuery;
+  readonly verdicts: readonly HistoryVerdict[];
+  /** Those of the verdicts that affect the outcome. */
+  readonly deciding: readonly HistoryVerdict[];
+  readonly reproduce: string;
+}
 
 /**
  * Builds report data for a standalone history. Each process becomes a lane, and there are no
  * messages.
  */
-export function collectHistory(
-  history: History,
-  name: string,
-  result: HistoryVerdict,
-  path: string = name,
-): RunData {
+export function collectHistory(recorded: History, checked: CheckedHistory): RunData {
+  const { name, path, query, verdicts, deciding, reproduce } = checked;
+  const history = applyQuery(recorded, query);
+  const main =
+    deciding.find((one) => getHistoryOutcome(one) === 'failed') ??
+    deciding.find((one) => getHistoryOutcome(one) === 'inconclusive') ??
+    deciding[0] ??
+    verdicts[0]!;
+  const outcome = getHistoryOutcome(main);
+  // The page can replay neither a user's model nor an inferred initial state.
+  const isReplayable = typeof query.model !== 'object' && query.unknownInitial !== true;
+  const model = isReplayable && findModel(main.model) !== undefined ? main.model : null;
+  // An order would claim what the check has left open.
+  const ordered = main.consistency === 'linearizable' && outcome !== 'inconclusive' ? model : null;
   const { nodes, nodeOf } = layOutClients(history);
   const operations = collectOperations(
     history,
     null,
     (_, index) => nodeOf[index]!,
     new Map(),
-    isStoreModel(result.model),
+    isStoreModel(model),
   );
-  const { model, core } = result;
-  const { orders, culprit } = collectOrders(history, model, core);
+  const times = operations.flatMap(({ invokeUs, completeUs }) => completeUs ?? invokeUs ?? []);
+  const eventLabels = times.length === 0 ? labelEvents(history) : undefined;
+  const empty = createEmptyRun();
+  return {
+    ...empty,
+    head: {
+      ...empty.head,
+      scenario: name,
+      outcome,
+      // Without times, the diagram places operations by the positions of their events.
+      virtualUs: eventLabels?.length ?? times.reduce((last, us) => Math.max(last, us), 0),
+      ...(eventLabels && { eventLabels }),
+      nodes,
+      text: verdicts.flatMap((verdict) => formatHistoryVerdict(path, verdict)),
+      reproduce,
+      properties: verdicts.map(toProperty),
+      told: outcome === 'passed' ? -1 : verdicts.indexOf(main),
+      ...collectOrders(history, ordered, main.core, AS_READ),
+      operations,
+      model: collectModel(history, model),
+      transactions: isReplayable
+        ? collectTransactions(history, { ...query, ...AS_READ }, verdicts)
+        : null,
+      left: listOmissions(history, ordered),
+    },
+  };
+}
+
+/** Returns the history as the checker reads it. */
+function applyQuery(recorded: History, query: HistoryQuery): History {
+  const { model, independent } = query;
+  const isAsRecorded = typeof model === 'object' && independent === undefined;
+  const read = isAsRecorded
+    ? recorded
+    : readValues(recorded, independent, !mayBeQueue(model)).history;
+  return read.withDialect(omit(query, 'model', 'independent', 'unknownInitial'));
+}
+
+function toProperty(result: HistoryVerdict): PropertyData {
+  const { consistency, model, vacuous, summary, reasons = [], core, procedure } = result;
+  const label = getHistoryLabel(result);
+  const context = 'context' in result ? result.context : [];
+  return {
+    name: consistency === 'invariant' ? model : consistency,
+    verdict: label === 'not judged' ? 'inconclusive' : label,
+    ...(result.verdict === 'not judged' && { notJudged: result.reason ?? '' }),
+    declared: 'holds',
+    sentence: vacuous === undefined ? summary : `${vacuous}.`,
+    because: reasons.map((reason) => factText(reason)),
+    operations: [...core, ...context].sort((a, b) => a - b),
+    event: null,
+    procedure,
+  };
+}
+
+/** Names each invocation and completion by its line, and by its time as the file has it. */
+function labelEvents({ columns }: History): string[] {
+  const { invoke, complete, invokeLine, completeLine, writtenTimes } = columns;
+  const labels: string[] = [];
+  const add = (position: number, line: number, time: unknown): void => {
+    const place = line > 0 ? `line ${line}` : `event ${position}`;
+    if (position !== NEVER)
+      labels[position] = writtenTimes === undefined ? place : `${place}: ${String(time)}`;
+  };
+  for (const [index, position] of invoke.entries()) {
+    add(position, invokeLine[index]!, writtenTimes?.[2 * index]);
+    add(complete[index]!, completeLine[index]!, writtenTimes?.[2 * index + 1]);
+  }
+  return Array.from(labels, (label: string | undefined) => label ?? '');
+}
+
+/** Returns a run in which nothing happened. */
+export function createEmptyRun(): RunData {
   const none = createValueList([]);
-  const times = operations.flatMap(({ completeUs }) => (completeUs === null ? [] : [completeUs]));
-  // Without times, the diagram places operations by the positions of their events.
-  const virtualUs =
-    times.length === 0 ? 2 * history.length : times.reduce((last, us) => Math.max(last, us), 0);
-  const verdict = result.verdict === 'not judged' ? 'inconclusive' : result.verdict;
   return {
     head: {
-      scenario: name,
+      scenario: '',
       title: '',
       claim: '',
       source: '',
@@ -61,39 +150,28 @@ export function collectHistory(
       bug: null,
       seed: '',
       hash: '',
-      outcome: verdict === 'holds' ? 'passed' : verdict === 'violated' ? 'failed' : 'inconclusive',
+      outcome: 'inconclusive',
       events: 0,
-      virtualUs,
+      virtualUs: 0,
       healUs: null,
-      nodes,
-      text: formatHistorySummary(history, name, result, core),
-      reproduce: formatCommand('check', { target: path }, { model: model ?? undefined }),
-      properties: [
-        {
-          name: result.consistency,
-          verdict,
-          declared: 'holds',
-          sentence: result.summary,
-          because: result.because,
-          operations: core,
-          event: null,
-          procedure: result.procedure,
-        },
-      ],
-      told: verdict === 'holds' ? -1 : 0,
-      culprit,
+      nodes: [],
+      text: [],
+      reproduce: '',
+      properties: [],
+      told: -1,
+      culprit: null,
       violationRow: -1,
       faults: [],
-      operations,
+      operations: [],
       clocks: [],
-      model: collectModel(history, model),
-      orders,
-      transactions: collectTransactions(history),
+      model: null,
+      orders: [],
+      transactions: null,
       schedule: { yaml: '', shrunk: null, command: '' },
       messages: { sent: 0, delivered: 0, lost: 0 },
       looks: [],
       places: [],
-      left: listOmissions(history, model),
+      left: [],
       rowsInRun: 0,
     },
     rows: {
@@ -131,28 +209,8 @@ function layOutClients({ columns }: History): { nodes: NodeData[]; nodeOf: Int32
   const nodes: NodeData[] = [];
   const firstNodes = processes.map((name, p) => {
     for (let lane = 0; lane < widths[p]!; lane++)
-      nodes.push({ name: String(name), kind: 'client' });
+      nodes.push({ name: formatClient({ process: name }), kind: 'client' });
     return nodes.length - widths[p]!;
   });
   return { nodes, nodeOf: process.map((p, index) => firstNodes[p]! + lanes[index]!) };
-}
-
-function formatHistorySummary(
-  history: History,
-  name: string,
-  { verdict, consistency, summary, because }: HistoryVerdict,
-  core: readonly number[],
-): string[] {
-  const head = `${getVerdictSign(PLAIN, verdict)} ${name} › ${consistency} ${verdict === 'not judged' ? 'not checked' : formatVerdict(verdict)}   ${history.length} operations`;
-  if (verdict === 'holds') return [head];
-  const shown = core.slice(0, MAX_OPERATIONS).map((index) => history.operation(index));
-  const rows = shown.length === 0 ? [] : ['', ...formatOperations(shown, [])];
-  return [
-    head,
-    '',
-    ...wrap(`  ${summary}`, WIDTH, '  '),
-    ...rows,
-    '',
-    ...because.flatMap((line) => wrap(`- ${line}`, WIDTH - 4, '  ').map((part) => `    ${part}`)),
-  ];
 }

@@ -11,6 +11,7 @@ import {
   listMetricDefinitions,
   listPartitionedRequests,
   listRecordingNodes,
+  measureClientImpact,
   NO_HUNG_REQUESTS,
   toFaultEntry,
   withClientNames,
@@ -20,6 +21,7 @@ import {
 } from '../../scenario/index.ts';
 import { writeScenario } from '../../search/index.ts';
 import { collectLoad } from '../load/load-data.ts';
+import { formatImpact } from '../text/impact-lines.ts';
 import { isOurs } from '../text/node-fields.ts';
 import { findCausalPast } from '../explain-protocols/find-past.ts';
 import { formatRunForFile, selectReportedProperties } from '../text/run-text.ts';
@@ -30,6 +32,7 @@ import type {
   ExperimentData,
   LockData,
   MetricData,
+  Mismatch,
   NodeData,
   OperationData,
   OverrunData,
@@ -52,10 +55,8 @@ export interface CollectOptions {
   readonly experiment?: ExperimentData | null;
   /** The command that shrinks the fault schedule. */
   readonly shrinkCommand?: string;
-  /**
-   * Lines that explain why the run was not reproducible. They take precedence over every verdict.
-   */
-  readonly nondeterminism?: readonly string[];
+  /** It takes precedence over every verdict. */
+  readonly mismatch?: Mismatch;
 }
 
 /**
@@ -99,13 +100,13 @@ export function collectRun(result: RunResult, probe: RunProbe, options: CollectO
     bug: scenario.bug,
     seed: result.seed,
     hash: result.hash,
-    outcome: options.nondeterminism === undefined ? getOutcome(properties) : 'nondeterministic',
+    outcome: options.mismatch?.kind ?? getOutcome(properties),
     events: result.events,
     virtualUs: result.virtualUs,
     healUs: result.virtualUs >= result.world.healUs ? result.world.healUs : null,
     nodes,
     text: [
-      ...(options.nondeterminism ?? []),
+      ...(options.mismatch === undefined ? [] : [options.mismatch.text]),
       ...formatRunForFile(result, options.reproduce, story),
     ],
     reproduce: options.reproduce,
@@ -127,6 +128,7 @@ export function collectRun(result: RunResult, probe: RunProbe, options: CollectO
     faults: collectFaults(result),
     primaries: getPrimaryTimeline(result) ?? undefined,
     operations,
+    impact: collectImpact(result),
     clocks: probe.clocks,
     ...(probe.electionTimers.length > 0 && { electionTimers: probe.electionTimers }),
     model: collectModel(result.history, getModel(scenario.subject)),
@@ -156,6 +158,14 @@ export function collectRun(result: RunResult, probe: RunProbe, options: CollectO
     system: probe.tiers?.collect(),
   };
   return { head, rows, payloads, states: probe.states() };
+}
+
+function collectImpact(result: RunResult): NonNullable<RunHead['impact']> {
+  const { faults = [], withoutFault = [] } = measureClientImpact(result) ?? {};
+  const outages = [...faults.flatMap(({ clients }) => clients), ...withoutFault]
+    .filter((one) => one.status === 'unavailable')
+    .map(({ startUs, durationUs }) => [startUs, startUs + durationUs] as const);
+  return { text: formatImpact(result, false, Infinity).map((line) => line.trim()), outages };
 }
 
 function findBank({ scenario: { config, subject } }: RunResult): RunHead['bank'] {

@@ -1,4 +1,4 @@
-import { check, MODELS, type Model } from '../../checker/index.ts';
+import { check, MODELS, type CheckOptions, type Model } from '../../checker/index.ts';
 import {
   ABSENT,
   canonicalJson,
@@ -39,13 +39,18 @@ export function collectOrders(
   history: History,
   model: string | Model | null,
   core: readonly number[],
+  options: Pick<CheckOptions, 'independent'> = {},
 ): HistoryOrders {
   const culprit = core.length === 0 ? null : findLastCompleted(history, core);
   if (model === null || history.length === 0 || history.length > MAX_ORDERED_OPERATIONS)
     return { orders: [], culprit };
   const selected = culprit === null ? listIndexes(history) : listBeforeCulprit(history, culprit);
   if (selected.length === 0) return { orders: [], culprit };
-  const verdict = check(selectOperations(history, selected, culprit), { model, witness: true });
+  const verdict = check(selectOperations(history, selected, culprit), {
+    ...options,
+    model,
+    witness: true,
+  });
   const { certificate } = verdict;
   if (certificate?.kind !== 'order') return { orders: [], culprit };
   const orders = certificate.orders

@@ -266,7 +266,7 @@ export interface ScheduleData {
   } | null;
   /** The scenario file of this run, if it is a shrunk one. */
   readonly shared?: SharedScenario;
-  /** The command that shrinks the schedule. */
+  /** The command that shrinks the schedule, or '' if there is none. */
   readonly command: string;
 }
 
@@ -330,6 +330,12 @@ export interface ExperimentData {
   readonly disturbedEvent: number | null;
 }
 
+/** Why a run differs from its recording, or from a second run of its seed. */
+export interface Mismatch {
+  readonly kind: 'changed' | 'nondeterministic';
+  readonly text: string;
+}
+
 export interface RunHead {
   readonly scenario: string;
   readonly title: string;
@@ -347,7 +353,7 @@ export interface RunHead {
   readonly playground?: ScenarioDocument;
   readonly seed: string;
   readonly hash: string;
-  readonly outcome: RunOutcome | 'nondeterministic';
+  readonly outcome: RunOutcome | Mismatch['kind'];
   readonly events: number;
   readonly virtualUs: number;
   /** The time at which the fault phase ended, or null if the run ended earlier. */
@@ -380,6 +386,13 @@ export interface RunHead {
   /** Present if the run has a replicated server. */
   readonly primaries?: PrimaryTimeline | undefined;
   readonly operations: readonly OperationData[];
+  /** For a history whose times have no unit, the line and time of each position in the order. */
+  readonly eventLabels?: readonly string[];
+  /** The terminal's lines on how the faults affected the clients, and the outages that it found. */
+  readonly impact?: {
+    readonly text: readonly string[];
+    readonly outages: readonly (readonly [fromUs: number, toUs: number])[];
+  };
   readonly clocks: readonly ClockPoint[];
   /** For each node, the changes of its election timer. Only the playground records them. */
   readonly electionTimers?: readonly (readonly TimerPoint[])[] | undefined;
@@ -427,18 +440,23 @@ interface DivergenceData {
 }
 
 export interface CampaignData {
+  /** The reasons for the verdict, and the notes. */
   readonly text: readonly string[];
-  readonly seeds: number;
-  readonly passed: number;
-  readonly failed: number;
-  readonly inconclusive: number;
+  /** The terminal's lists of known failures and further violations. */
+  readonly lists: readonly string[];
+  /** The terminal's closing line. */
+  readonly totals: string;
   readonly verdict: string;
+  /** Whether the first of the report's runs is a run of the campaign that did not fail. */
+  readonly hasExample: boolean;
   readonly buckets: readonly {
-    readonly signature: string;
-    readonly assertionSite?: string;
+    readonly name: string;
     readonly scenario: string;
     readonly seed: string;
-    readonly count: number;
+    /** Such as `3 of 20 runs`. */
+    readonly share: string;
+    /** Its place, its relation to known failures, and the setting that accepts it. */
+    readonly details: readonly string[];
     readonly sentence: string;
     /** The faults that a planned run injected. */
     readonly injected?: string;

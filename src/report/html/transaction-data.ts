@@ -6,14 +6,21 @@ import {
   factText,
   ISOLATION_LEVELS,
   IsolationChecker,
+  type CheckAllOptions,
 } from '../../checker/index.ts';
 import type { History } from '../../history/index.ts';
+import { getHistoryLabel, type HistoryVerdict } from '../text/history-verdict.ts';
 import type { CycleData, TransactionsData } from './report-data.ts';
 
 /**
  * Returns the isolation verdicts and dependency cycles, or null if the history has no transactions.
+ * @param known The verdicts that the command has reported, which are not checked again.
  */
-export function collectTransactions(history: History): TransactionsData | null {
+export function collectTransactions(
+  history: History,
+  options: CheckAllOptions = {},
+  known: readonly HistoryVerdict[] = [],
+): TransactionsData | null {
   const { functions } = history.columns;
   if (history.length === 0 || !functions.every((f) => f === 'txn' || f === '')) return null;
   const analysis = analyseTransactions(history);
@@ -39,13 +46,13 @@ export function collectTransactions(history: History): TransactionsData | null {
       })),
     };
   });
-  const report = checkAll(history, { only: [...ISOLATION_LEVELS] });
+  const only = ISOLATION_LEVELS.filter((level) => known.every((one) => one.consistency !== level));
+  const verdicts = [...known, ...checkAll(history, { ...options, only }).verdicts];
   return {
-    levels: report.verdicts.map(({ consistency, verdict, summary }) => ({
-      name: consistency,
-      verdict,
-      summary,
-    })),
+    levels: ISOLATION_LEVELS.map((name) => {
+      const result = verdicts.find(({ consistency }) => consistency === name)!;
+      return { name, verdict: getHistoryLabel(result), summary: result.vacuous ?? result.summary };
+    }),
     cycles,
     others: dependencies.anomalies.map((direct) => {
       const { sentence, because } = addTitle(direct);

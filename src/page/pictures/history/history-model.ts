@@ -23,6 +23,7 @@ export function readHistoryState(
   checker: PrefixVerdicts,
   cursor: Cursor,
   actors: readonly number[] = [],
+  chosen?: Level,
 ): HistoryState {
   const verdicts = new Map(LEVELS.map((level) => [level, checker.at(level, cursor)]));
   const weakestViolated = LEVELS.findLast((level) => verdicts.get(level)!.verdict === 'violated');
@@ -38,11 +39,12 @@ export function readHistoryState(
     return { ...state, shown: [...shown].slice(0, MAX_BARS) };
   }
   // The captions describe the counterexample of the run, which need not be the earliest one.
-  const reported = findReportedCore(head, weakestViolated);
+  const level = chosen && verdicts.get(chosen)!.verdict === 'violated' ? chosen : weakestViolated;
+  const reported = findReportedCore(head, level);
   const hasHappened =
     reported.length > 0 &&
     reported.every((index) => (operations[index]?.completeUs ?? null) !== null);
-  const core = hasHappened ? reported : verdicts.get(weakestViolated)!.core;
+  const core = hasHappened ? reported : verdicts.get(level)!.core;
   return { ...state, shown: addWriters(core, operations).slice(-MAX_BARS) };
 }
 

@@ -43,7 +43,8 @@ export class HistoryView {
       frame,
       [started, this.#checker.countAt(frame), this.#chosen, this.#order],
       (root) => {
-        this.#fill(root, readHistoryState(head, this.#checker, frame, frame.actors), frame);
+        const level = this.#chosen ?? this.#topic;
+        this.#fill(root, readHistoryState(head, this.#checker, frame, frame.actors, level), frame);
       },
     );
   }

@@ -146,7 +146,8 @@ function drawBar(
   frame: Frame,
   { order = [], isCycle = false, rejected, pick }: BarOptions,
 ): HTMLElement {
-  const { index, node } = operation;
+  const { index, node, invokeRow, completeRow } = operation;
+  const row = completeRow < 0 ? invokeRow : completeRow;
   const place = order.indexOf(index);
   return h(
     'button',
@@ -157,7 +158,7 @@ function drawBar(
       'data-operation': index,
       'data-focus': `operation ${index}`,
       onclick: () => {
-        if (pick === undefined) frame.select(node);
+        if (pick === undefined) frame.select(node, undefined, row);
         else pick(index);
       },
     },

@@ -30,8 +30,6 @@ export const STATUS: Readonly<Record<string, string>> = {
   'no message is delayed beyond its assumed lifetime': '消息的延迟不会超过假定的最长存活时间',
   'clocks run at about the true rate': '时钟的速率大致准确',
   'a disk keeps what was synced': '磁盘不会丢失已刷盘的数据',
-  'This run differs from the recorded one: the code or scenario has changed, or it is non-deterministic.':
-    '本次运行与记录不符：代码或场景已更改，或者运行不具有确定性。',
   'not exercised': '未触发',
   'expected failure': '预期的失败',
   '{property} was expected to fail, but passed in this run.':
