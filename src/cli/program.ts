@@ -29,7 +29,6 @@ import {
   seedOption,
   setOption,
   parsePositiveNumber,
-  parseWholeNumber,
   type SetExit,
 } from './registration/options.ts';
 import { listCheckOptions } from './registration/check-options.ts';

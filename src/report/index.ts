@@ -1,11 +1,7 @@
 // Terminal text, exports and the HTML report.
 
 export { serializeCampaign } from './campaign/campaign-json.ts';
-export {
-  describeRemovedStrategy,
-  describeReplacedWorkers,
-  describeSkipped,
-} from './campaign/campaign-notes.ts';
+export { describeReplacedWorkers } from './campaign/campaign-notes.ts';
 export { formatProgressDisplay, formatProgressLine } from './campaign/campaign-progress.ts';
 export {
   listBucketSections,
@@ -134,7 +130,6 @@ export {
   type HistoryVerdict,
 } from './text/history-verdict.ts';
 export { drawLockTimeline } from './text/lock-picture.ts';
-export { listCampaignNotes } from './text/note-lines.ts';
 export { formatMetricUnit, formatProtocol, formatProtocolList } from './text/protocol-text.ts';
 export { formatRun, listRunSections } from './text/run-text.ts';
 export { createCommands, createSection, formatScreen, type Section } from './text/screen.ts';

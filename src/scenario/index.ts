@@ -1,6 +1,6 @@
 // The scenario spec, its compiler, one run and its checks.
 
-export { createProperty, toCheckResult } from './checks/check-result.ts';
+export { createProperty } from './checks/check-result.ts';
 export { checkNodes, evaluate } from './runner/evaluate.ts';
 export { ASSERTION_SITE, describeLines, locateAssertion } from './checks/failed-assertion.ts';
 export { UNTESTED_HISTORY } from './checks/history-checks.ts';

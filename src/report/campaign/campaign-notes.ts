@@ -34,7 +34,7 @@ export function listCampaignCaveats({
   ];
 }
 
-export function describeRemovedStrategy(name: string): string {
+function describeRemovedStrategy(name: string): string {
   return `The strategy ${name} was removed, so commands with --strategy ${name} need the release that ran these seeds. Their shrunk scenarios and run folders still replay.`;
 }
 
