@@ -114,7 +114,7 @@ export {
   matchPartialName,
   type ScenarioEntry,
 } from './documents/scenario-names.ts';
-export { keepClientsIdle, writeScenario, type ScenarioNotes } from './documents/write-scenario.ts';
+export { writeScenario, type ScenarioNotes } from './documents/write-scenario.ts';
 export { listYamlFiles, PROJECT_SCENARIOS } from './documents/yaml-files.ts';
 export { describeBounds, parseBounds } from './explore/bounds.ts';
 export { buildCounterexample } from './explore/counterexample.ts';
@@ -167,7 +167,8 @@ export {
 } from './shrink/shrink.ts';
 export { MAX_RUNS, type TrialLimits } from './shrink/trials.ts';
 export { ScenarioSearch, type Searchable } from './keywords/search-scenarios.ts';
-export { findBrokenAssumption, findFailure, shrinkFoundFailure } from './mutants/find-failure.ts';
+export { findFailure } from './campaign/default-search.ts';
+export { listTimerLimits } from './documents/ordinary-timeouts.ts';
 export { isSuite, withoutSuiteTag } from './documents/suite.ts';
 export { listUnchecked } from './campaign/skip-tally.ts';
 export {
@@ -178,7 +179,6 @@ export {
   type EventSelector,
 } from './claims/claim.ts';
 export { searchClaims } from './claims/search-claims.ts';
-export { listAssumptions } from './mutants/assumptions.ts';
 export {
   listIncompleteSearches,
   listSmallRunCoverage,

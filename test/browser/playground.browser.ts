@@ -3,6 +3,7 @@ import { createRequire } from 'node:module';
 import { join } from 'node:path';
 import { deflateRawSync } from 'node:zlib';
 
+import type { Locator } from 'playwright-core';
 import { afterAll, afterEach, beforeAll, describe, expect, it } from 'vitest';
 
 import { Browser, callHook, type PageOptions } from './browser.ts';
@@ -245,8 +246,90 @@ describe('a reader of the playground', () => {
     await reader.field('Planted bug').selectOption('empty-rollback-refused');
     await reader.settle();
     await reader.press('Find a failure');
-    expect(await reader.read('status')).toMatch(/: [12]\./);
+    expect(await reader.read('status')).toMatch(/shrinking: [0-2]\. Tried tcc/);
     expect(await saveAndReplay()).not.toEqual([]);
+  });
+
+  it('cannot change a run during a search, and sees its failure alone until Undo', async () => {
+    await open('#run=tcc-cancel-all-branches&run=tcc-seed-cancel-only-succeeded&at=0', {
+      reducedMotion: true,
+    });
+    const { page } = reader;
+    const claim = await reader.read('claim');
+    await reader.press('Take over');
+    await page.getByRole('button', { name: 'Find a failure' }).click();
+    await expect.poll(() => reader.read('status'), { timeout: 60_000 }).toContain('assumptions');
+    const enabled = page.locator('#controls :is(button, select, input):enabled:visible');
+    expect(await enabled.allInnerTexts()).toEqual(['Stop searching']);
+    expect(await page.getByRole('button', { name: 'Run longer' }).isDisabled()).toBe(true);
+    await reader.press('Stop searching');
+    await reader.field('Selected run').selectOption('B');
+    await reader.press('Find a failure');
+    expect(await page.getByTestId('picture').count()).toBe(1);
+    expect(await reader.read('claim')).not.toBe(claim);
+    await reader.press('Undo');
+    expect([await page.getByTestId('picture').count(), await reader.read('claim')]).toEqual([
+      2,
+      claim,
+    ]);
+  });
+
+  it('sees the arrows of a presentation end at their node', async () => {
+    await open('#run=2pc-happy-cost&step=4', { width: 1920, height: 1080 });
+    await reader.press('Messages');
+    await reader.press('Present');
+    const card = await reader.page.locator('.stage [data-node=n1]').boundingBox();
+    const wire = await reader.page
+      .locator('.stage .wire')
+      .first()
+      .evaluate((path: SVGPathElement) => path.getBoundingClientRect().toJSON());
+    expect(Math.abs(wire.left - card.x - card.width)).toBeLessThan(4);
+    expect(Math.abs(wire.bottom - card.y - card.height / 2)).toBeLessThan(8);
+  });
+
+  it.for([
+    { width: 1366, height: 650 },
+    { width: 390, height: 664 },
+  ])("sees the starter's stale read, its fix and the messages at $width pixels", async (size) => {
+    await open('#run=playground-raft', { ...size, reducedMotion: true });
+    const isOnTop = (locator: Locator): Promise<boolean> =>
+      locator.evaluate((element) => {
+        const { x, y, width, height } = element.getBoundingClientRect();
+        const hit = document.elementFromPoint(x + width / 2, y + height / 2);
+        return hit?.closest('.live-picture, #top') === element.closest('.live-picture, #top');
+      });
+    const { page } = reader;
+    for (const name of ['Next', 'Do it', 'Next', 'Do it', 'Next', 'Do it', 'Next'])
+      await reader.press(name);
+    expect(
+      await isOnTop(
+        page
+          .getByTestId('picture')
+          .getByText(/✗ read x/)
+          .last(),
+      ),
+    ).toBe(true);
+    if (size.width < 900) await reader.press('Take over');
+    await reader.field('reads').selectOption('readIndex');
+    await reader.settle();
+    expect(await reader.read('caption')).toContain('The fix works');
+    await page.mouse.wheel(0, 500);
+    await Promise.all([page.waitForEvent('download'), reader.press('Save file')]);
+    expect(await isOnTop(page.getByTestId('status'))).toBe(true);
+    await reader.field('Operation').selectOption('cas');
+    await reader.field('Value').fill('1');
+    await reader.press('Send');
+    expect(await isOnTop(page.getByTestId('error'))).toBe(true);
+  });
+
+  it('gets errors and confirmations in Chinese', async () => {
+    await open('#run=playground-2pc&lang=zh', { reducedMotion: true });
+    await reader.field('值').fill('{"to":"y"}');
+    await reader.press('发送');
+    expect(await reader.read('error')).toContain('缺少 amount');
+    await reader.page.context().grantPermissions(['clipboard-read', 'clipboard-write']);
+    await reader.press('复制链接');
+    expect(await reader.page.locator('#flash').textContent()).toBe('已复制');
   });
 
   it('searches the guide in Chinese, and opens a pair side by side', async () => {

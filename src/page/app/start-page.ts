@@ -5,6 +5,7 @@
 
 import { PRINT } from '../../sim/index.ts';
 import type { ReportData } from '../../report/html/report-data.ts';
+import { t } from '../texts/translate.ts';
 import { mountPicture } from '../view/opening.ts';
 import { mountCampaign } from '../view/campaign-panel.ts';
 import { mountCompare } from '../view/compare-panel.ts';
@@ -153,8 +154,8 @@ export async function copyText(text: string): Promise<void> {
   const status = byId('live');
   try {
     await navigator.clipboard.writeText(text);
-    status.textContent = 'copied';
-    flash('copied');
+    status.textContent = t('copied');
+    flash(status.textContent);
   } catch {
     flash(text);
   }

@@ -1,5 +1,5 @@
 import type { FaultEntry } from '../../scenario/index.ts';
-import type { ScenarioDocument } from '../../search/index.ts';
+import type { OpenScenario } from './engine/open-scenario.ts';
 
 /** Whether an action added this fault. The id tells, because it survives in files and links. */
 export function isReaderFault({ id = '' }: { readonly id?: string | undefined }): boolean {
@@ -13,13 +13,7 @@ function isOpenEnded(fault: FaultEntry): boolean {
 }
 
 /** Returns the last time before the simulator would end a fault of the reader, or Infinity. */
-export function findHorizonUs({
-  document,
-  durationUs,
-}: {
-  readonly document: ScenarioDocument;
-  readonly durationUs: number;
-}): number {
+export function findHorizonUs({ document, durationUs }: OpenScenario): number {
   return document.edited === true && document.faults?.some(isOpenEnded) === true
     ? durationUs - 1
     : Infinity;

@@ -65,6 +65,11 @@ export interface Setting {
   readonly choices: ReadonlyMap<string, ScenarioDocument>;
 }
 
+export function listDefaults(protocol: string): Record<string, Value | undefined> {
+  const settings = Object.entries(SWITCHES[protocol]?.config ?? {});
+  return Object.fromEntries(settings.map(([name, [standard]]) => [name, standard]));
+}
+
 export function listSettings(document: ScenarioDocument, servers: readonly string[]): Setting[] {
   const {
     config,

@@ -11,6 +11,7 @@ import { formatDataLink, formatLessonParts, formatRunLink, parseLink } from './l
 import type { Flight } from '../model/moment.ts';
 import type { LivePicture } from '../pictures/live-picture.ts';
 import { Player, prefersReducedMotion } from './player.ts';
+import { listDefaults } from './settings.ts';
 import type { Cursor } from '../model/cursor.ts';
 
 const EXTENSION_US = 5_000_000;
@@ -18,8 +19,7 @@ const EXTENSION_US = 5_000_000;
 /** The state before one action. A run is repeated, because keeping it would cost memory. */
 interface Undo {
   readonly label: string;
-  readonly index: number;
-  readonly source: Source;
+  readonly sources: readonly Source[];
   readonly timeUs: number;
 }
 
@@ -133,14 +133,7 @@ export class Workbench {
 
   open(hash: string): void {
     this.#engine.cancel();
-    Object.assign(this, {
-      task: null,
-      active: 0,
-      node: 0,
-      history: [],
-      view: null,
-      hasReport: false,
-    });
+    Object.assign(this, { task: null, node: 0, history: [], view: null, hasReport: false });
     this.#perform('run', async () => {
       this.#show([], 0);
       const { sources, atUs, claim, step } = await parseLink(
@@ -149,8 +142,7 @@ export class Workbench {
         this.#data.chapters,
       );
       const start = hash === '' ? this.#data.start?.map((document) => ({ document })) : undefined;
-      const scenarios: OpenScenario[] = [];
-      for (const source of start ?? sources) scenarios.push(await this.#engine.run(source));
+      const scenarios = await this.#run(start ?? sources);
       if (scenarios.length === 0) return;
       this.#claim = this.#findClaim(scenarios, claim)?.id;
       this.hasControls = false;
@@ -168,7 +160,7 @@ export class Workbench {
       const { scenario } = this;
       this.player.pause();
       const edit = change(new Edit(scenario, timeUs));
-      await this.#replace(this.active, label, edit.document, edit.doneUs);
+      await this.#replace(label, this.#withActive(edit.document), edit.doneUs);
       if (timeUs >= scenario.durationUs)
         this.status = t(
           'The fault phase had ended. It now lasts longer, and the recovery phase follows it.',
@@ -182,16 +174,22 @@ export class Workbench {
 
   /** Changes a setting that applies to the whole run, such as the seed. */
   configure(label: string, document: ScenarioDocument): void {
-    this.#perform('run', () => this.#replace(this.active, label, document, this.player.timeUs));
+    this.#perform('run', async () => {
+      const { timeUs } = this.player;
+      const wasDone = timeUs >= (this.lesson.checklist?.doneUs.at(-1) ?? Infinity);
+      await this.#replace(label, this.#withActive(document), timeUs);
+      // The setting may have moved the starter's last step.
+      if (wasDone) this.player.goTo(this.lesson.steps.length - 1);
+    });
   }
 
   undo(): void {
     const last = this.history.at(-1);
     if (last === undefined) return;
     this.#perform('run', async () => {
-      const scenario = await this.#engine.run(last.source);
+      const scenarios = await this.#run(last.sources);
       this.history = this.history.slice(0, -1);
-      this.#show(this.scenarios.with(last.index, scenario), last.timeUs);
+      this.#show(scenarios, last.timeUs);
       await this.#updateAddress();
     });
   }
@@ -200,23 +198,18 @@ export class Workbench {
   toggleSearch(): void {
     if (this.task?.kind === 'search') this.#engine.cancel();
     this.#perform('search', async () => {
-      const {
-        active,
-        scenario: { document },
-      } = this;
-      const bundled = this.#data.scenarios
-        .filter(
-          ({ protocol, isOwn }) =>
-            protocol === document.protocol && document.bug !== undefined && !isOwn,
-        )
-        .map(({ text }) => text);
-      const found = await this.#engine.call('search', { document, bundled }, (progress) => {
+      const { document } = this.scenario;
+      const { protocol } = document;
+      const bundled = this.#data.scenarios.filter((one) => one.protocol === protocol && !one.isOwn);
+      const input = { document, bundled, fixed: listDefaults(protocol) };
+      const found = await this.#engine.call('search', input, (progress) => {
         this.status = translate(progress);
         this.#notify();
       });
       this.status = translate(found.summary);
       if (found.document === undefined) return;
-      await this.#replace(active, t('Find a failure'), found.document, 0);
+      // The failure is another run than the lesson's, so it opens alone.
+      await this.#replace(t('Find a failure'), [{ document: found.document }], 0);
       if (!prefersReducedMotion()) this.player.play();
     });
   }
@@ -224,13 +217,9 @@ export class Workbench {
   share(deliver: (url: string) => Promise<void>): void {
     this.#perform('run', async () => {
       // A bundled lesson is linked by name, which keeps its written captions.
-      const names = this.scenarios.flatMap(({ source }) =>
-        'name' in source && this.#claim !== undefined ? source.name : [],
-      );
-      const hash =
-        names.length === this.scenarios.length
-          ? `${formatRunLink(names)}&at=${Math.floor(this.player.timeUs)}`
-          : await this.#formatDataLink();
+      const named = this.#claim === undefined ? null : this.#formatRunLink();
+      const at = `&at=${Math.floor(this.player.timeUs)}`;
+      const hash = named === null ? await this.#formatDataLink() : named + at;
       const step = this.player.isAtStop ? `&step=${this.player.stop + 1}` : '';
       await deliver(new URL(hash + step + formatLessonParts(this.#claim), location.href).href);
     });
@@ -250,21 +239,26 @@ export class Workbench {
     });
   }
 
-  async #replace(
-    index: number,
-    label: string,
-    document: ScenarioDocument,
-    toUs: number,
-  ): Promise<void> {
-    const undo = {
-      label,
-      index,
-      source: this.scenarios[index]!.source,
-      timeUs: this.player.timeUs,
-    };
-    const scenario = await this.#engine.run({ document });
+  #withActive(document: ScenarioDocument): Source[] {
+    return this.scenarios.map(({ source }) => source).with(this.active, { document });
+  }
+
+  /** Runs the scenarios that are not open yet. */
+  async #run(sources: readonly Source[]): Promise<OpenScenario[]> {
+    const scenarios: OpenScenario[] = [];
+    for (const source of sources)
+      scenarios.push(
+        this.scenarios.find((open) => open.source === source) ?? (await this.#engine.run(source)),
+      );
+    return scenarios;
+  }
+
+  async #replace(label: string, sources: readonly Source[], toUs: number): Promise<void> {
+    const { timeUs } = this.player;
+    const undo = { label, sources: this.scenarios.map(({ source }) => source), timeUs };
+    const scenarios = await this.#run(sources);
     this.history = [...this.history, undo];
-    this.#show(this.scenarios.with(index, scenario), toUs);
+    this.#show(scenarios, toUs);
     await this.#updateAddress();
   }
 
@@ -277,6 +271,7 @@ export class Workbench {
 
   #show(scenarios: readonly OpenScenario[], timeUs: number): void {
     Object.assign(this, { scenarios, flight: null });
+    if (this.active >= scenarios.length) this.active = 0;
     if (scenarios[this.active]?.run.model.names[this.node] === undefined) this.node = 0;
     if (scenarios.length > 0) {
       this.lesson = createLesson(scenarios, this.#findClaim(scenarios, this.#claim));
@@ -287,19 +282,20 @@ export class Workbench {
     this.player.seek(timeUs);
   }
 
+  #formatRunLink(): string | null {
+    const names = this.scenarios.flatMap(({ source }) => ('name' in source ? source.name : []));
+    return names.length === this.scenarios.length ? formatRunLink(names) : null;
+  }
+
   #formatDataLink(): Promise<string> {
-    return formatDataLink(
-      this.scenarios.map(({ document }) => document),
-      this.player.timeUs,
-    );
+    const documents = this.scenarios.map(({ document }) => document);
+    return formatDataLink(documents, this.player.timeUs);
   }
 
   /** Keeps the reader's actions across a reload. */
   async #updateAddress(): Promise<void> {
     const { scenarios } = this;
-    const names = scenarios.flatMap(({ source }) => ('name' in source ? [source.name] : []));
-    const hash =
-      names.length === scenarios.length ? formatRunLink(names) : await this.#formatDataLink();
+    const hash = this.#formatRunLink() ?? (await this.#formatDataLink());
     if (scenarios === this.scenarios)
       history.replaceState(null, '', hash + formatLessonParts(this.#claim));
   }

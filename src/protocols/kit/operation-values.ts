@@ -1,4 +1,5 @@
-import type { ValueProblem } from './protocol.ts';
+import { fact, factText, phrase, type Fact } from '../../util/index.ts';
+import type { OperationProblem, ValueProblem } from './protocol.ts';
 
 /** The problem with an operation's value, or null if the value is valid. */
 export type ValueValidation = ValueProblem | null;
@@ -22,16 +23,19 @@ export function validateStoreValue(f: string, _key: string, value: unknown): Val
   }
   if (f === 'append' && typeof value !== 'string') {
     const text = typeof value === 'number' ? String(value) : 'a';
-    const problem = describeWrongValue(f, value, 'text', `value: '${text}'`);
+    const problem = describeWrongValue(f, value, phrase('text'), `value: '${text}'`);
     // Appending a non-string scalar has no effect, so it is only a warning. An object is an error.
     return typeof value === 'object' && value !== null ? problem : { ...problem, ignored: true };
   }
   if (f === 'add' && !Number.isSafeInteger(value))
-    return describeWrongValue(f, value, 'an integer', 'value: -1');
+    return describeWrongValue(f, value, phrase('an integer'), 'value: -1');
   if (f === 'cas' && !(Array.isArray(value) && value.length >= 2))
-    return describeWrongValue(f, value, '[expected, new]', 'value: [1, 2]');
+    return describeWrongValue(f, value, phrase('[expected, new]'), 'value: [1, 2]');
   if (f === 'cas' && (value as unknown[]).length > 2)
-    return { ...describeWrongValue(f, value, '[expected, new]', 'value: [1, 2]'), ignored: true };
+    return {
+      ...describeWrongValue(f, value, phrase('[expected, new]'), 'value: [1, 2]'),
+      ignored: true,
+    };
   return null;
 }
 
@@ -41,12 +45,16 @@ export const READ_DESCRIPTION =
 export function describeWrongValue(
   f: string,
   value: unknown,
-  wants: string,
+  wants: Fact | string,
   example: string,
 ): ValueProblem {
   const reason =
     value === null || value === undefined
-      ? `${f} needs a value: ${wants}`
-      : `${f} takes ${wants}, not ${JSON.stringify(value)}`;
-  return { path: [], reason, fix: `write ${example}` };
+      ? fact`${f} needs a value: ${wants}`
+      : fact`${f} takes ${wants}, not ${JSON.stringify(value)}`;
+  return { path: [], reason: factText(reason), fix: `write ${example}`, text: reason };
+}
+
+export function describeProblem(reason: Fact, fix: Fact): OperationProblem {
+  return { reason: factText(reason), fix: factText(fix), text: fact`${reason}: ${fix}` };
 }

@@ -33,7 +33,7 @@ export interface SearchRuns {
 
 export const PLAIN_RUNS: SearchRuns = { run: runInSteps };
 
-export function finishRun(steps: Generator<unknown, RunResult>): RunResult {
+export function finishRun<Result>(steps: Generator<unknown, Result>): Result {
   for (;;) {
     const step = steps.next();
     if (step.done === true) return step.value;

@@ -43,6 +43,21 @@ export function listBatches(last: number, shard: Shard | null): SeedList {
   };
 }
 
+/** Runs the sample that follows a seed, up to the first run that `isFound`. Returns null if it has no runs. */
+export function* runSample(
+  runner: SeedRunner,
+  seed: string,
+  isFound: (report: RunReport) => boolean,
+): Generator<unknown, { found: RunReport | undefined; progress: SmallRunProgress } | null> {
+  if (runner.search.smallRuns.scripts.length === 0) return null;
+  const found: RunReport[] = [];
+  const progress = yield* runBatch(runner, runner.search.drawSample(seed, false), (report) => {
+    if (isFound(report)) found.push(report);
+    return found.length === 0;
+  });
+  return { found: found[0], progress };
+}
+
 /** @param onReport Returns false to end the batch, which then does not count as finished. */
 export function* runBatch(
   runner: SeedRunner,

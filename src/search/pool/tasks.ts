@@ -34,7 +34,7 @@ import {
 } from '../campaign/tally.ts';
 import { CampaignError } from '../campaign/seeds.ts';
 import { isKnown } from '../campaign/known-failure.ts';
-import { isFollowedBySample, runBatch } from '../campaign/small-run-batches.ts';
+import { isFollowedBySample, runBatch, runSample } from '../campaign/small-run-batches.ts';
 import { mergeSmallRuns } from '../campaign/small-run-tally.ts';
 import { getStrategy } from '../strategies/catalogue.ts';
 import type { Batch } from '../systematic/search.ts';
@@ -321,16 +321,10 @@ export class TaskPerformer {
     seed: string,
     tally: Tally,
   ): Generator<unknown, RunReport | undefined> {
-    if (runner.search.smallRuns.scripts.length === 0) return undefined;
-    const batch = runner.search.drawSample(seed, false);
-    const { name } = batch.parent.base.document;
-    const found: RunReport[] = [];
-    const progress = yield* runBatch(runner, batch, (report) => {
-      if (needsAttention(name, report, runner)) found.push(report);
-      return found.length === 0;
-    });
-    mergeSmallRuns(tally, { smallRuns: { [name]: progress } });
-    return found[0];
+    const { name } = runner.subject.document;
+    const sample = yield* runSample(runner, seed, (report) => needsAttention(name, report, runner));
+    if (sample !== null) mergeSmallRuns(tally, { smallRuns: { [name]: sample.progress } });
+    return sample?.found;
   }
 }
 

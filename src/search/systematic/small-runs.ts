@@ -1,8 +1,7 @@
 // The runs into which the search injects faults: a scenario's script, or the small runs of its
 // protocol with their settings.
 
-import { isDeepStrictEqual } from 'node:util';
-
+import { isSameJson } from '../../history/index.ts';
 import { ConfigError, type ConfigInput, type SmallRun } from '../../protocols/index.ts';
 import {
   EXPECTATIONS_MET,
@@ -163,12 +162,12 @@ export class SmallRuns {
     const needed = script?.config ?? {};
     // Another timeout changes only the length of a small run, not what it is about.
     const contradicts = ([key, value]: [string, unknown]): boolean =>
-      key in needed && !isDeepStrictEqual(needed[key], value) && !DURATION.test(String(value));
+      key in needed && !isSameJson(needed[key], value) && !DURATION.test(String(value));
     if (kept.some(contradicts)) return null;
     const chosen = new Map([...Object.entries(needed), ...kept]);
     for (const [group, value] of values.entries())
       for (const [key, setting] of Object.entries(this.#groups[group]![value!] ?? {})) {
-        if (chosen.has(key) && !isDeepStrictEqual(chosen.get(key), setting)) return null;
+        if (chosen.has(key) && !isSameJson(chosen.get(key), setting)) return null;
         chosen.set(key, setting);
       }
     const config = { ...own, ...Object.fromEntries(chosen) };

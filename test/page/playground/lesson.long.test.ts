@@ -30,6 +30,35 @@ test.for(['playground-raft', 'playground-redlock', 'playground-2pc'])(
   },
 );
 
+/** Does the tasks of the Raft starter, with `depose` in place of the first. */
+function finishRaftStarter(depose) {
+  let scenario = openBundled('playground-raft');
+  const [cut, ...requests] = teach(scenario).checklist.tasks.flatMap((task) => task.act ?? []);
+  for (const change of [depose ?? cut, ...requests]) {
+    const { timeUs } = teach(scenario).steps.at(-1);
+    scenario = act(scenario, timeUs, (edit) => change(edit, scenario.run, timeUs));
+  }
+  return scenario;
+}
+
+test.for(['readIndex', 'log'])('the Raft starter says that %s fixes it', (reads) => {
+  const { choices } = finishRaftStarter().settings.find(({ name }) => name === 'reads');
+  const { doneUs, goal } = teach(open({ document: choices.get(reads) })).checklist;
+  expect(doneUs).not.toContain(Infinity);
+  expect(goal).toMatch(new RegExp(`fix works.*${reads}`));
+});
+
+test('the Raft starter goes on if the leader is killed, and says why the read is not stale', () => {
+  const killed = finishRaftStarter((edit, { model, states }, timeUs) => {
+    const { row } = findCursorAt(model, timeUs);
+    const leader = model.names.findIndex((_, node) => states.at(node, row).look.role === 'leader');
+    return edit.hold('kill', leader);
+  });
+  const { doneUs, goal } = teach(killed).checklist;
+  expect(doneUs).not.toContain(Infinity);
+  expect(goal).toContain('must stay up');
+});
+
 test('a fault lasts until the reader ends it', () => {
   const killed = act(openBundled('playground-2pc'), 291_000, (edit) => edit.hold('kill', 0));
   const longer = act(killed, teach(killed).horizonUs, (edit) => edit.extend(5_000_000));

@@ -16,6 +16,7 @@ const SHOWN = [
   /^(?:protocols|redis|page|report\/explain-protocols)\//,
   /^sim\/faults\/kinds\/(?!clusters|connections|mocks|sockets)/,
   /^scenario\/metrics\//,
+  /^search\/campaign\/default-search/,
   /^history\/formats\/operation-text/,
   /^report\/text\/(?:describe-fault|key-events)/,
   /^scenario\/monitors\/(?:key-events|requirement-monitor|quorum-monitor)/,

@@ -3,26 +3,30 @@ import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { anomaly } from '../../../src/checker/verdict/fact.ts';
 import { collectPlayground } from '../../../src/cli/report/playground-data.ts';
 import { describeCompletion } from '../../../src/history/index.ts';
-import { listStarters } from '../../../src/page/playground/lesson/starters.ts';
 import { SWITCHES } from '../../../src/page/playground/settings.ts';
 import { CATALOGUE } from '../../../src/page/texts/catalogue.ts';
 import { PLACEHOLDER, setLanguage, translate } from '../../../src/page/texts/translate.ts';
-import { listClaims } from '../../../src/search/index.ts';
 import { fact, phrase } from '../../../src/util/index.ts';
 import { listEnglishWords } from './english-words.ts';
+import { act, openBundled } from './random-actions.ts';
 import { findSourceTexts } from './source-texts.ts';
 
 const ENTRIES = CATALOGUE.flatMap((part) => Object.entries(part));
 const KEYS = ENTRIES.map(([english]) => english);
 const PLAYGROUND = collectPlayground([]);
 const { required, known } = findSourceTexts();
+/** Products, and settings or commands that a reader would type. */
+const NAMES_IN_TITLES = [
+  ...['etcd', 'Percolator', 'Seata', 'czxid'],
+  ...['appendfsync always', 'appendfsync everysec', 'systemctl restart redis'],
+];
 
 beforeAll(() => setLanguage('zh'));
 afterAll(() => setLanguage('en'));
 
-function listUntranslated(texts: readonly string[]): string[] {
+function listUntranslated(texts: readonly string[], names: readonly string[] = []): string[] {
   return texts.filter(
-    (text) => translate(text) === text || listEnglishWords(translate(text), []).length > 0,
+    (text) => translate(text) === text || listEnglishWords(translate(text), names).length > 0,
   );
 }
 
@@ -48,19 +52,34 @@ describe('the Chinese catalogue', () => {
     expect(ENTRIES.filter(([english, chinese]) => list(english) !== list(chinese))).toEqual([]);
   });
 
-  it('has the titles of the lessons and starters', () => {
-    const { chapters, scenarios } = PLAYGROUND;
-    const used = listClaims(chapters).flatMap((claim) => claim.scenarios);
-    const titles = [...used, ...listStarters().keys()].map(
-      (wanted) => scenarios.find(({ name }) => name.endsWith(`/${wanted}`))!.title,
-    );
-    expect(listUntranslated(titles)).toEqual([]);
+  it('has the title of every bundled scenario', () => {
+    const titles = PLAYGROUND.scenarios.filter(({ isOwn }) => !isOwn).map(({ title }) => title);
+    expect(titles.length).toBeGreaterThan(700);
+    expect(listUntranslated(titles, NAMES_IN_TITLES)).toEqual([]);
   });
 
   it('has the names of the settings', () => {
     const names = Object.values(SWITCHES).flatMap(({ config }) => Object.keys(config));
     expect(listUntranslated(names)).toEqual([]);
   });
+});
+
+it.for([
+  ['playground-2pc', 'transfer', 'x', { to: 'y' }],
+  ['playground-2pc', 'transfer', 'x', { to: 'x', amount: 1 }],
+  ['playground-2pc', 'transfer', 'x', { to: 'y', amount: -1 }],
+  ['playground-2pc', 'order', 'x', { cost: 1 }],
+  ['playground-2pc', 'audit', 'x', [{}]],
+  ['playground-raft', 'cas', 'x', 1],
+  ['playground-raft', 'add', 'x', undefined],
+  ['zk-queue', 'increment', 'a/b', undefined],
+  ['zk-queue', 'increment', '..', undefined],
+] as const)('says in Chinese why %s rejects %s %s %j', ([name, f, key, value]) => {
+  const send = () =>
+    act(openBundled(name), 0, (edit) => edit.request({ client: 'c1', do: f, key, value }));
+  const isChinese = ({ cause }): boolean =>
+    listUntranslated([cause], [f, 'to amount price cost key']).length === 0;
+  expect(send).toThrow(expect.toSatisfy(isChinese));
 });
 
 describe('translate', () => {

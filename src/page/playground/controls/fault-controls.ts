@@ -46,14 +46,9 @@ export function createNodeControls(bench: Workbench): HTMLElement {
   });
   const [cut, heal] = [link(t('Cut'), 'cut'), link(t('Heal'), 'heal')];
   const update = (): void => {
-    const {
-      node,
-      cursor: { timeUs },
-      scenario: {
-        run: { model, states },
-      },
-    } = bench;
-    const cursor = findCursorAt(model, timeUs);
+    const { node, scenario } = bench;
+    const { model, states } = scenario.run;
+    const cursor = findCursorAt(model, bench.cursor.timeUs);
     const { look } = states.at(node, cursor.row);
     const isDown = look.tone === 'down';
     const isPaused = !isDown && listHolds(model, cursor, node).length > 0;

@@ -47,7 +47,7 @@ export function createPlayback(bench: Workbench): HTMLElement {
     createStepButtons(bench),
     ...createAxis(bench),
     's',
-    button(t('Run longer'), bench.extend.bind(bench)),
+    h('button', { class: 'action', onclick: bench.extend.bind(bench) }, t('Run longer')),
   );
 }
 

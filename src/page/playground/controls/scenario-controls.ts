@@ -66,13 +66,12 @@ function parseValue(text: string): unknown {
   }
 }
 
-/** Creates the controls for the planted bug, the seed and the search. */
-export function createSearchControls(bench: Workbench): HTMLElement {
+/** Creates the controls for the planted bug and the seed. */
+export function createRunControls(bench: Workbench): HTMLElement {
   const bug = h('select', { 'aria-label': t('Planted bug'), class: 'gap' });
   const noBug = t('no planted bug');
   const about = h('p', { class: 'count' });
   const seed = h('input', { type: 'text', size: 6, 'aria-label': t('Seed') });
-  const find = button('', bench.toggleSearch.bind(bench));
   bug.onchange = () => {
     bench.configure(`bug: ${bug.value}`, {
       ...omit(bench.scenario.editable, 'bug'),
@@ -81,12 +80,9 @@ export function createSearchControls(bench: Workbench): HTMLElement {
   };
   seed.onchange = () => {
     // Random faults are drawn again for the new seed, unless an action has made them explicit.
-    const {
-      editable,
-      document: { nemesis, faults },
-    } = bench.scenario;
+    const { nemesis, faults } = bench.scenario.document;
     bench.configure(`seed ${seed.value}`, {
-      ...editable,
+      ...bench.scenario.editable,
       seed: seed.value,
       ...(nemesis !== undefined && { nemesis, faults: faults ?? [] }),
     });
@@ -94,16 +90,9 @@ export function createSearchControls(bench: Workbench): HTMLElement {
   bench.watch(
     () => [bench.scenario, bench.task],
     () => {
-      find.textContent = bench.task?.kind === 'search' ? t('Stop searching') : t('Find a failure');
       if (bench.task !== null) return;
-      const {
-        bugs,
-        run: {
-          model: {
-            data: { head },
-          },
-        },
-      } = bench.scenario;
+      const { bugs, run } = bench.scenario;
+      const { head } = run.model.data;
       const planted = bugs.find(({ id }) => id === head.bug);
       setOptions(
         bug,
@@ -117,7 +106,22 @@ export function createSearchControls(bench: Workbench): HTMLElement {
       seed.value = head.seed;
     },
   );
-  return group(t('Search'), bar(bug), about, bar(find, h('label', {}, t('Seed'), ' ', seed)));
+  return group(t('Bug and seed'), bar(bug, h('label', {}, t('Seed'), ' ', seed)), about);
+}
+
+/** Creates the button that starts and stops the search, and disables all other actions meanwhile. */
+export function createSearchButton(bench: Workbench): HTMLElement {
+  const find = button('', bench.toggleSearch.bind(bench));
+  bench.watch(
+    () => [bench.task?.kind === 'search'],
+    () => {
+      const isSearching = bench.task?.kind === 'search';
+      find.textContent = isSearching ? t('Stop searching') : t('Find a failure');
+      for (const one of document.querySelectorAll('#controls fieldset, #desk .action'))
+        one.toggleAttribute('disabled', isSearching);
+    },
+  );
+  return bar(find);
 }
 
 /** Lists the reader's actions, with the buttons that undo, share and save them. */

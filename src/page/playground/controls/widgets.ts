@@ -33,7 +33,7 @@ export function setOptions(
 }
 
 export function group(title: string, ...rows: readonly HTMLElement[]): HTMLElement {
-  return h('section', { 'aria-label': title }, h('h3', {}, title), ...rows);
+  return h('fieldset', { 'aria-label': title }, h('h3', {}, title), ...rows);
 }
 
 export function bar(...children: readonly (HTMLElement | string)[]): HTMLElement {

@@ -17,7 +17,13 @@ export function createCaption(bench: Workbench): HTMLElement {
   const countDone = (): number =>
     bench.lesson.checklist?.doneUs.filter((timeUs) => timeUs <= player.timeUs).length ?? 0;
   bench.watch(
-    () => [bench.lesson, player.stop, player.timeUs > 0, countDone()],
+    () => [
+      bench.lesson,
+      player.stop,
+      player.timeUs > 0,
+      countDone(),
+      bench.task?.kind === 'search',
+    ],
     () => {
       const { checklist, steps } = bench.lesson;
       replace(
@@ -31,16 +37,26 @@ export function createCaption(bench: Workbench): HTMLElement {
       setEnabled(next, player.stop < steps.length - 1);
     },
   );
-  return h('div', { id: 'caption', class: 'box' }, text, h('div', { class: 'turn' }, back, next));
+  // On a phone, the caption can cover the bottom of the picture.
+  const onclick = (): void =>
+    (
+      document.querySelector('.current .live-picture') ?? document.querySelector('.live-picture')
+    )?.scrollIntoView({ block: 'nearest' });
+  return h(
+    'div',
+    { id: 'caption', class: 'box', onclick },
+    text,
+    h('div', { class: 'turn' }, back, next),
+  );
 }
 
 function renderStep({
-  lesson: { steps },
+  lesson,
   player: { stop },
   scenarios,
   isConcluded,
 }: Workbench): HTMLElement[] {
-  const step = steps[stop];
+  const step = lesson.steps[stop];
   if (step === undefined)
     return [h('p', {}, t('The run starts. Press Next for its first key event.'))];
   const names = scenarios.flatMap(({ run, statements }) => [
@@ -50,7 +66,7 @@ function renderStep({
   // A Latin word that starts a Chinese sentence is always a name.
   const capitalize = (text: string): string =>
     getLanguage() === 'en' ? capitalizeUnlessName(text, names) : text;
-  const position = `${stop + 1} / ${steps.length} · ${isConcluded ? t('What the run showed') : formatSeconds(step.timeUs)}`;
+  const position = `${stop + 1} / ${lesson.steps.length} · ${isConcluded ? t('What the run showed') : formatSeconds(step.timeUs)}`;
   return [
     h('span', { class: 'count' }, position),
     ...step.lines.map(({ runs, text, isViolation, isReason }) =>
@@ -77,6 +93,7 @@ function renderChecklist(
       index === done &&
         act !== undefined &&
         doneUs[index] === Infinity &&
+        bench.task?.kind !== 'search' &&
         button(t('Do it'), () => {
           bench.act(text, (edit) => act(edit, bench.scenario.run, bench.player.timeUs));
         }),

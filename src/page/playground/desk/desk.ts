@@ -11,7 +11,8 @@ import { createPlayback } from '../controls/playback.ts';
 import {
   createHistory,
   createRequestForm,
-  createSearchControls,
+  createRunControls,
+  createSearchButton,
 } from '../controls/scenario-controls.ts';
 import { createSettingControls } from '../controls/setting-controls.ts';
 import { toggle } from '../controls/widgets.ts';
@@ -25,7 +26,8 @@ const CONTROLS = [
   createRequestForm,
   createMessageControls,
   createSettingControls,
-  createSearchControls,
+  createRunControls,
+  createSearchButton,
   createHistory,
 ];
 

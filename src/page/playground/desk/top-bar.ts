@@ -14,6 +14,8 @@ export function createTopBar(
   switchLanguage: () => void,
 ): HTMLElement[] {
   const home = h('a', { href: `#lang=${getLanguage()}`, class: 'home', hidden: !bench.hasGuide });
+  // The documentation site adds this element to its copy of the page.
+  const site = document.querySelector('link[rel=help]')?.getAttribute('href') ?? null;
   const compare = h('a');
   const status = h('span', { role: 'status', class: 'gap', 'data-testid': 'status' });
   const error = h('pre', { role: 'alert', 'data-testid': 'error' });
@@ -45,6 +47,7 @@ export function createTopBar(
     home,
     status,
     tools,
+    h('a', { href: site, hidden: site === null }, t('Documentation')),
     language,
     button(`◐ ${t('Theme')}`, theme.toggle.bind(theme)),
     error,

@@ -6,23 +6,20 @@ import {
   compileSource,
   PROTOCOLS,
   runScenario,
+  toRunSubject,
   type FaultEntry,
   type Scenario,
 } from '../../../scenario/index.ts';
 import {
-  findBrokenAssumption,
   findFailure,
-  listAssumptions,
-  readSubject,
-  shrinkFoundFailure,
+  listTimerLimits,
   withExplicitFaults,
   withoutSuiteTag,
-  keepClientsIdle,
   writeScenario,
   type ScenarioDocument,
 } from '../../../search/index.ts';
 import { RandomStream } from '../../../sim/index.ts';
-import { fact, factText, omit, phrase, ScenarioError, type Fact } from '../../../util/index.ts';
+import { fact, factText, omit, ScenarioError } from '../../../util/index.ts';
 import { collectRun } from '../../../report/html/collect-run.ts';
 import { MAX_PLAYGROUND_EVENTS as MAX_EVENTS } from '../../../report/html/playground-document.ts';
 import { RunProbe } from '../../../report/html/run-probe.ts';
@@ -31,8 +28,6 @@ import { formatNumber } from '../../../report/text/format.ts';
 import { LIVE_JOBS } from '../../live/run-again.ts';
 import { packRun, type PackedRun } from './pack-run.ts';
 import { listMarks, type DescribedMark } from './list-marks.ts';
-import { listTimerLimits } from '../ordinary-timeouts.ts';
-import { isReaderFault } from '../reader-faults.ts';
 import { listSettings, type Setting } from '../settings.ts';
 
 /** The text of a listed scenario with its name, or a scenario that the reader has changed. */
@@ -52,17 +47,12 @@ export interface Setup {
   readonly settings: readonly Setting[];
   /** The statement of each property, by its displayed name. */
   readonly statements: Readonly<Record<string, string>>;
-  /** The claim of a failure that the search found by breaking an assumption. */
-  readonly brokenAssumption: Fact | undefined;
   readonly marks: readonly DescribedMark[];
   /** The faults that the first action adds, so that the protocol runs by itself. */
   readonly timerLimits: readonly FaultEntry[];
 }
 
-export const TOO_LONG: Fact = fact`This run exceeds the playground's limit of ${formatNumber(MAX_EVENTS)} events. Shorten it, or use the report command.`;
-const MAX_SEARCH_RUNS = 2_000;
-const MAX_SEARCH_MS = 40_000;
-const MAX_SHRINK_MS = 10_000;
+const TOO_LONG = fact`This run exceeds the playground's limit of ${formatNumber(MAX_EVENTS)} events. Shorten it, or use the report command.`;
 const EXAMPLE_VALUES: Readonly<Record<string, unknown>> = {
   write: 2,
   cas: [1, 2],
@@ -79,6 +69,7 @@ export const JOBS = {
   ...LIVE_JOBS,
 
   run(source: Source): { readonly setup: Setup; readonly run: PackedRun } {
+    if ('document' in source) checkRequests(source.document);
     // The command line compiles the saved file in the same way, which gives the same hash.
     const { document, scenario } =
       'text' in source
@@ -105,9 +96,6 @@ export const JOBS = {
         settings: listValidSettings(editable, scenario),
         statements: listStatements(scenario),
         marks: listMarks(result.world, data, probe.marks),
-        brokenAssumption: listAssumptions(scenario)
-          .map(({ statement }) => describeBreach(statement))
-          .find((breach) => factText(breach) === document.claim),
         timerLimits: listTimerLimits(scenario),
         durationUs: scenario.durationUs,
         requests: listRequests(scenario),
@@ -118,33 +106,7 @@ export const JOBS = {
   },
 
   format: (document: ScenarioDocument): string => writeScenario(document),
-
-  /** Returns a shrunk failure, or no document if every run passed. */
-  search(
-    input: { readonly document: ScenarioDocument; readonly bundled: readonly string[] },
-    report: (progress: Fact) => void,
-  ): { readonly document?: ScenarioDocument; readonly summary: Fact } {
-    const bundled = input.bundled.map((text) => readSubject(text, 'bundled'));
-    const search = findFailure(readSubject(markEdited(input.document), 'scenario'), bundled);
-    const deadlineMs = performance.now() + MAX_SEARCH_MS;
-    for (let runs = 1; ; runs += 1) {
-      const found = search.next().value;
-      if (found !== null) {
-        report(fact`Run ${runs} failed. Shrinking it…`);
-        const shrunk = shrinkFoundFailure(found, MAX_SHRINK_MS);
-        const document = keepClientsIdle(markFound(shrunk, findBrokenAssumption(found, shrunk)));
-        const count = document.faults?.length ?? 0;
-        const summary =
-          document.nemesis === undefined
-            ? fact`Run ${runs} failed. Faults after shrinking: ${count}.`
-            : fact`Run ${runs} failed.`;
-        return { document, summary };
-      }
-      if (runs >= MAX_SEARCH_RUNS || performance.now() > deadlineMs)
-        return { summary: fact`No failure was found up to run ${runs}.` };
-      report(fact`Searching: no failure up to run ${runs}…`);
-    }
-  },
+  search: findFailure,
 };
 
 /** Keeps every check and the claim. The baseline now differs in more than one setting. */
@@ -153,23 +115,20 @@ function markEdited(document: ScenarioDocument): ScenarioDocument {
   return { ...omit(withoutSuiteTag(document), 'baseline'), name, edited: true };
 }
 
-/** A failure is a scenario of its own, whose faults end as the search found them. */
-function markFound(document: ScenarioDocument, assumption: string | null): ScenarioDocument {
-  const faults = document.faults?.map((fault) =>
-    isReaderFault(fault) ? { ...fault, id: `found-${fault.id}` } : fault,
-  );
-  return markEdited({
-    ...omit(document, 'claim'),
-    name: `${document.name.replace(/(?:-failure)?-edited$/, '')}-failure`,
-    ...(faults !== undefined && { faults }),
-    ...(assumption !== null && {
-      claim: factText(describeBreach(assumption)),
-    }),
-  });
-}
-
-function describeBreach(assumption: string): Fact {
-  return fact`The faults break an assumption of the protocol: ${phrase(assumption)}.`;
+/** The compiler finds these problems too, but its message is about a file, and only in English. */
+function checkRequests({ protocol, script }: ScenarioDocument): void {
+  const last = Array.isArray(script) ? script.at(-1) : undefined;
+  if (
+    last?.id === undefined ||
+    !/^request-\d+$/.test(last.id) ||
+    !Object.hasOwn(PROTOCOLS, protocol)
+  )
+    return;
+  const subject = toRunSubject(PROTOCOLS[protocol]!);
+  const { key = 'x', value } = last;
+  const problem = subject.validateKey?.(key) ?? subject.validateValue?.(last.do, key, value);
+  if (problem?.text !== undefined && !('ignored' in problem))
+    throw new RangeError(problem.reason, { cause: problem.text });
 }
 
 /** Leaves out the values that the rest of the scenario rules out. */

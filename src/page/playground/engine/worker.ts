@@ -1,6 +1,6 @@
-import type { Fact, FactOrText } from '../../../util/index.ts';
 import './no-eval.ts';
-import { JOBS, TOO_LONG } from './jobs.ts';
+import { isMapping, type Fact, type FactOrText } from '../../../util/index.ts';
+import { JOBS } from './jobs.ts';
 
 export type Reply =
   | { readonly progress: Fact }
@@ -19,6 +19,8 @@ addEventListener('message', ({ data: [name, input] }: MessageEvent<[keyof typeof
     reply({ result });
   } catch (error) {
     const { message, cause } = error as Error;
-    reply({ error: cause === TOO_LONG ? TOO_LONG : message });
+    reply({
+      error: isMapping(cause) && 'template' in cause ? (cause as unknown as Fact) : message,
+    });
   }
 });

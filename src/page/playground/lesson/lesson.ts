@@ -52,7 +52,7 @@ export function createLesson(scenarios: readonly OpenScenario[], claim: Claim | 
   const failure = isFailure ? listViolations(first.run.model)[0] : undefined;
   const topics = failure === undefined ? listTopics(scenarios, claim) : [failure.name];
   const pictures = createPictures(scenarios, topics, claim, failure);
-  const checklist = isSingle ? createChecklist(getOriginalName(first), first.run, horizonUs) : null;
+  const checklist = isSingle ? createChecklist(getOriginalName(first), first, horizonUs) : null;
   const lesson = { topics, pictures, checklist, horizonUs };
   if (checklist !== null)
     return {
@@ -191,16 +191,15 @@ function listKeySteps(
   );
 }
 
-/** A scenario's own claim is shown only while it is true. That of a found failure names its assumption. */
+/** A scenario's own claim is shown only while it is true. A failure in an old link may name a broken assumption. */
 function introduce(scenarios: readonly OpenScenario[], claim: Claim | undefined): string {
   if (claim?.refutes !== undefined)
     return t('This corrects the belief that {belief}.', { belief: claim.refutes[getLanguage()] });
   if (claim !== undefined || scenarios.length > 1) return '';
   const scenario = scenarios[0]!;
   const { head } = scenario.run.model.data;
-  if (scenario.brokenAssumption !== undefined)
-    return head.outcome === 'failed' ? translate(scenario.brokenAssumption) : '';
-  return isOriginal(scenario) ? translate(head.claim) : '';
+  const isFound = getOriginalName(scenario).endsWith('-failure') && head.outcome === 'failed';
+  return isOriginal(scenario) || isFound ? translate(head.claim) : '';
 }
 
 /** States and the metrics of a workload are complete at the end of the fault phase. */

@@ -4,6 +4,7 @@
 import { Kind } from '../../../sim/index.ts';
 import type { OpenRun } from '../../app/open-run.ts';
 import { t } from '../../texts/translate.ts';
+import type { OpenScenario } from '../engine/open-scenario.ts';
 import type { Edit } from '../actions.ts';
 import { findRowAt } from '../../model/moment.ts';
 import { listViolations } from './violations.ts';
@@ -21,6 +22,8 @@ interface Starter {
   readonly hint: string;
   readonly tasks: readonly Task[];
   readonly goal: string;
+  /** Finds the moments at which the last task was done without reaching the goal, and says why. */
+  readonly findMiss?: (scenario: OpenScenario) => { timesUs: readonly number[]; text: string };
 }
 
 export interface Checklist extends Starter {
@@ -37,19 +40,24 @@ export function listStarters(): ReadonlyMap<string, Starter> {
   ]);
 }
 
-export function createChecklist(name: string, run: OpenRun, horizonUs: number): Checklist | null {
+export function createChecklist(
+  name: string,
+  scenario: OpenScenario,
+  horizonUs: number,
+): Checklist | null {
   const starter = listStarters().get(name);
   if (starter === undefined) return null;
-  const listTimesUs = (task: Task): number[] =>
-    task.findTimesUs(run).filter((timeUs) => timeUs <= horizonUs);
+  const keepShown = (all: readonly number[]): number[] => all.filter((us) => us <= horizonUs);
+  const timesUs = starter.tasks.map((task) => keepShown(task.findTimesUs(scenario.run)));
   // A reader who reaches the goal in another way has done everything.
-  const goalUs = Math.min(...listTimesUs(starter.tasks.at(-1)!));
+  const goalUs = Math.min(...timesUs.at(-1)!);
+  const miss = goalUs === Infinity ? starter.findMiss?.(scenario) : undefined;
+  timesUs.at(-1)!.push(...keepShown(miss?.timesUs ?? []));
   let lastUs = 0;
-  const doneUs = starter.tasks.map(
-    (task) =>
-      (lastUs = Math.min(goalUs, ...listTimesUs(task).map((timeUs) => Math.max(timeUs, lastUs)))),
+  const doneUs = timesUs.map(
+    (own) => (lastUs = Math.min(goalUs, ...own.map((timeUs) => Math.max(timeUs, lastUs)))),
   );
-  return { ...starter, doneUs };
+  return { ...starter, goal: miss?.text ?? starter.goal, doneUs };
 }
 
 function createStaleRead(): Starter {
@@ -59,6 +67,19 @@ function createStaleRead(): Starter {
     goal: t(
       'Goal reached: the old leader returned a value that was already overwritten. Set reads to readIndex to fix that.',
     ),
+    findMiss({ run, document }) {
+      const [, writtenUs = Infinity] = listResultsUs(run, 'write');
+      const reads = document.config?.['reads'] as string;
+      return {
+        timesUs: listResultsUs(run, 'read').filter((timeUs) => timeUs > writtenUs),
+        text: reads.endsWith('Local')
+          ? t('No stale read: the old leader must stay up and cut off. Undo, and try again.')
+          : t(
+              'The fix works: with reads set to {reads}, the old leader did not return the old value.',
+              { reads },
+            ),
+      };
+    },
     tasks: [
       {
         text: t('Watch c1 write x = 1, and c2 read it'),
@@ -66,7 +87,10 @@ function createStaleRead(): Starter {
       },
       {
         text: t('Cut the leader off from the other servers'),
-        findTimesUs: (run) => listFaultsUs(run, 'partition', (timeUs) => findLeader(run, timeUs)),
+        findTimesUs: (run) =>
+          ['partition', 'kill', 'pause'].flatMap((kind) =>
+            listFaultsUs(run, kind, (timeUs) => findLeader(run, timeUs - 1)),
+          ),
         act(edit, run, timeUs) {
           const leader = Math.max(0, findLeader(run, timeUs));
           return edit.split([leader]);

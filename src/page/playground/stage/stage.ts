@@ -150,9 +150,9 @@ class Stage {
   }
 
   #placeMessages(cursor: Cursor): void {
-    const box = this.#field.getBoundingClientRect();
+    const box = { width: this.#field.offsetWidth, height: this.#field.offsetHeight };
     const route = (from: number, to: number): Curve =>
-      createCurve(this.#findAnchor(from, box), this.#findAnchor(to, box), box);
+      createCurve(this.#findAnchor(from), this.#findAnchor(to), box);
     const cuts = new Map(
       listCuts(this.#run.model, cursor)
         .flatMap(({ links }) => links)
@@ -206,19 +206,26 @@ class Stage {
   }
 
   /** Returns the middle of the card's edge that faces the other nodes. */
-  #findAnchor(node: number, field: DOMRect): Point {
+  #findAnchor(node: number): Point {
+    const field = this.#field.getBoundingClientRect();
     const { card, side } = this.#cards.get(node) ?? [...this.#cards.values()].at(-1)!;
     const { left, right, top, bottom } = card.getBoundingClientRect();
     const x = side === 'left' ? right : side === 'right' ? left : (left + right) / 2;
     const y = side === 'top' ? bottom : side === 'bottom' ? top : (top + bottom) / 2;
-    return { x: x - field.left, y: y - field.top };
+    // These rectangles include the zoom of a presentation, but the picture's coordinates do not.
+    const zoom = field.width / this.#field.offsetWidth || 1;
+    return { x: (x - field.left) / zoom, y: (y - field.top) / zoom };
   }
 }
 
 type Curve = readonly [start: Point, control: Point, end: Point];
 
 /** Bends a link toward the middle, so that it clears the cards between its ends. */
-function createCurve(start: Point, end: Point, { width, height }: DOMRect): Curve {
+function createCurve(
+  start: Point,
+  end: Point,
+  { width, height }: Pick<DOMRect, 'width' | 'height'>,
+): Curve {
   return [start, { x: (start.x + end.x + width) / 4, y: height / 2 }, end];
 }
 

@@ -13,23 +13,49 @@ export const STATUS: Readonly<Record<string, string>> = {
   'This link is damaged. Check that all of it was copied.': '链接已损坏。请检查是否复制完整。',
   'This link refers to code. The playground runs only built-in protocols.':
     '此链接引用了代码。演练场只运行内置协议。',
+  '{0} needs a value: {1}': '{0} 需要一个值：{1}',
+  '{0} takes {1}, not {2}': '{0} 的值应为 {1}，而不是 {2}',
+  text: '文本',
+  'an integer': '整数',
+  '[expected, new]': '[预期值, 新值]',
+  '{0} cannot pay itself': '{0} 不能向自己转账',
+  'use a different account for {0} or {1}': '请把 {0} 或 {1} 改为其他账户',
+  '{0} is the seller and cannot place an order': '{0} 是卖家，不能下单',
+  'use a different {0}': '请换一个 {0}',
+  '{0} takes {1}; "{2}" is not a known key': '{0} 的值应形如 {1}，其中没有字段“{2}”',
+  '{0} takes {1}, but {2} is missing': '{0} 的值应形如 {1}，但缺少 {2}',
+  'add {0}': '请补上 {0}',
+  '{0} takes {1}, but {2} is {3}': '{0} 的值应形如 {1}，但 {2} 是 {3}',
+  'put "{0}" in quotes': '请给 {0} 加上引号',
+  'use an account name': '请填写账户名',
+  'use an integer of 1 or more{0}': '请填写不小于 1 的整数{0}',
+  'audit takes a list of accounts, but one element is {0}':
+    '对账的值应为账户列表，但其中一项是 {0}',
+  '"{0}" is not a valid lock name: it would be mistaken for a contender for "{1}"':
+    '“{0}”不能用作锁名，它会被误认为“{1}”的竞争者',
+  'use a name without a slash': '请使用不含斜杠的名称',
+  '"{0}" is not a valid lock name: ZooKeeper has no relative paths':
+    '“{0}”不能用作锁名，ZooKeeper 不支持相对路径',
+  'use a name other than . or ..': '请使用 . 和 .. 以外的名称',
+  copied: '已复制',
+  'No stale read: the old leader must stay up and cut off. Undo, and try again.':
+    '没有出现过期读：旧领导者必须保持运行且一直被隔离。请撤销后再试。',
+  'The fix works: with reads set to {reads}, the old leader did not return the old value.':
+    '修复生效：读取方式改为 {reads} 后，旧领导者没有返回旧值。',
   'The simulator failed: {message}': '模拟器出错：{message}',
   'The run was stopped after {time}. Shorten it, or use the command line.':
     '运行在 {time} 后被终止。请缩短场景，或改用命令行。',
   "This run exceeds the playground's limit of {0} events. Shorten it, or use the report command.":
     '本次运行超出了演练场 {0} 个事件的上限。请缩短场景，或改用 report 命令。',
-  'Run {0} failed. Shrinking it…': '第 {0} 次运行失败，正在精简…',
-  'Run {0} failed.': '第 {0} 次运行失败。',
-  'Run {0} failed. Faults after shrinking: {1}.': '第 {0} 次运行失败，已精简为 {1} 个故障。',
-  'No failure was found up to run {0}.': '{0} 次运行均未发现反例。',
-  'Searching: no failure up to run {0}…': '搜索中：已运行 {0} 次，尚未发现反例…',
-  'The faults break an assumption of the protocol: {0}.': '这些故障破坏了协议的一项假设：{0}。',
-  'no client pauses for longer than its lease': '客户端的暂停不会比租约更长',
-  'no server forgets its locks in a restart': '服务器重启后不会忘记已授予的锁',
-  'the network does not duplicate requests': '网络不会重复投递请求',
-  'no message is delayed beyond its assumed lifetime': '消息的延迟不会超过假定的最长存活时间',
-  'clocks run at about the true rate': '时钟的速率大致准确',
-  'a disk keeps what was synced': '磁盘不会丢失已刷盘的数据',
+  "Tried {0} with these settings: {1} under random faults within the protocol's assumptions.":
+    '搜索范围：采用当前设置的 {0}，执行 {1} 操作，并在协议的假设之内随机注入故障。',
+  'No failure up to seed {0}… {1}': '已尝试 {0} 个种子，尚未发现反例。{1}',
+  'No failure in {0} seeds. {1}': '{0} 个种子均未发现反例。{1}',
+  'Seed {0} failed. {1}': '种子 {0} 发现了反例。{1}',
+  'Seed {0} failed. Shrinking it…': '种子 {0} 发现了反例，正在精简…',
+  'Seed {0} failed. Faults after shrinking: {1}. {2}':
+    '种子 {0} 发现了反例，已精简为 {1} 个故障。{2}',
+  'A failure that the search found': '搜索发现的反例',
   'not exercised': '未触发',
   'expected failure': '预期的失败',
   '{property} was expected to fail, but passed in this run.':

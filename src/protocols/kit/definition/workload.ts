@@ -1,4 +1,5 @@
 import type { RandomStream } from '../../../sim/index.ts';
+import type { Fact } from '../../../util/index.ts';
 
 /**
  * The operations that a scenario may ask the clients to perform.
@@ -97,6 +98,8 @@ export interface Outcome {
 export interface OperationProblem {
   readonly reason: string;
   readonly fix: string;
+  /** The problem as a text that the playground can translate. @internal */
+  readonly text?: Fact;
 }
 
 /** The reason why the `value:` of an operation is invalid, and the fix. */
@@ -107,6 +110,8 @@ export interface ValueProblem {
   readonly key?: string;
   readonly reason: string;
   readonly fix: string;
+  /** The problem as a text that the playground can translate. @internal */
+  readonly text?: Fact;
   /** The operation ignores the value, so this is a warning and not an error. */
   readonly ignored?: true;
   /**

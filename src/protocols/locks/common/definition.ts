@@ -1,7 +1,8 @@
 // The parts of a protocol definition that all lock protocols share.
 import type { NodeId } from '../../../sim/index.ts';
 import type { LockTimeline } from '../../kit/lock-timeline.ts';
-import { validateNoValue } from '../../kit/operation-values.ts';
+import { fact } from '../../../util/index.ts';
+import { describeProblem, validateNoValue } from '../../kit/operation-values.ts';
 import type {
   ClientContext,
   FinalWriteContext,
@@ -101,10 +102,10 @@ export function endLocks({ checker }: LockMonitor): void {
  */
 export function validateLockName(key: string): OperationProblem | null {
   if (!key.includes('/')) return null;
-  return {
-    reason: `"${key}" is not a valid lock name: it would be mistaken for a contender for "${key.slice(0, key.lastIndexOf('/'))}"`,
-    fix: 'use a name without a slash',
-  };
+  return describeProblem(
+    fact`"${key}" is not a valid lock name: it would be mistaken for a contender for "${key.slice(0, key.lastIndexOf('/'))}"`,
+    fact`use a name without a slash`,
+  );
 }
 
 /**

@@ -1,4 +1,5 @@
-import { withFields } from '../../../util/index.ts';
+import { fact, withFields } from '../../../util/index.ts';
+import { describeProblem } from '../../kit/operation-values.ts';
 import type { ConfigOf } from '../../kit/config/config-table.ts';
 import {
   createRaftSection,
@@ -98,8 +99,8 @@ export function validateOperation(
 /** A lock name must be a valid path segment. */
 export function validateLockKey(key: string): OperationProblem | null {
   if (key !== '.' && key !== '..') return validateLockName(key);
-  return {
-    reason: `"${key}" is not a valid lock name: ZooKeeper has no relative paths`,
-    fix: 'use a name other than . or ..',
-  };
+  return describeProblem(
+    fact`"${key}" is not a valid lock name: ZooKeeper has no relative paths`,
+    fact`use a name other than . or ..`,
+  );
 }

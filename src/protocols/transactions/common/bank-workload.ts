@@ -1,7 +1,8 @@
-import { suggest } from '../../../util/index.ts';
+import { fact, factText, suggest, type Fact } from '../../../util/index.ts';
 import {
   validateNoValue,
   READ_DESCRIPTION,
+  describeProblem,
   describeWrongValue,
   type ValueValidation,
 } from '../../kit/operation-values.ts';
@@ -59,16 +60,20 @@ function validateBankValue(
       if (error !== null || separateLedgers || (value as { to: unknown }).to !== key) return error;
       return {
         path: ['to'],
-        reason: `${key} cannot pay itself`,
-        fix: 'use a different account for `to` or `key`',
+        ...describeProblem(
+          fact`${key} cannot pay itself`,
+          fact`use a different account for ${'`to`'} or ${'`key`'}`,
+        ),
       };
     }
     case 'order':
       if (key === MERCHANT)
         return {
           path: [],
-          reason: `${key} is the seller and cannot place an order`,
-          fix: 'use a different `key`',
+          ...describeProblem(
+            fact`${key} is the seller and cannot place an order`,
+            fact`use a different ${'`key`'}`,
+          ),
         };
       return validateFields(f, value, { price: 'amount' }, '{ price: 7 }');
     case 'audit':
@@ -98,13 +103,15 @@ function validateFields(
   const written = value as Readonly<Record<string, unknown>>;
   const isMissing = Object.keys(fields).some((key) => !Object.hasOwn(written, key));
   const other = Object.keys(written).find((key) => !Object.hasOwn(fields, key));
+  const text = fact`${f} takes ${example}; "${other ?? ''}" is not a known key`;
   const unknown: ValueValidation =
     other === undefined
       ? null
       : {
           path: [],
           key: other,
-          reason: `${f} takes ${example}; "${other}" is not a known key`,
+          reason: factText(text),
+          text,
           fix: isMissing ? suggest(other, Object.keys(fields)) : `remove ${other}`,
         };
   if (isMissing && unknown !== null) return unknown;
@@ -112,29 +119,30 @@ function validateFields(
     if (!Object.hasOwn(written, key))
       return {
         path: [],
-        reason: `${f} takes ${example}, but ${key} is missing`,
-        fix: `add ${key}`,
+        ...describeProblem(fact`${f} takes ${example}, but ${key} is missing`, fact`add ${key}`),
       };
     const error = field === 'name' ? validateName(written[key]) : validateAmount(written[key]);
     if (error !== null)
       return {
         path: [key],
-        reason: `${f} takes ${example}, but ${key} is ${JSON.stringify(written[key])}`,
-        fix: error,
+        ...describeProblem(
+          fact`${f} takes ${example}, but ${key} is ${JSON.stringify(written[key])}`,
+          error,
+        ),
       };
   }
   return unknown === null ? null : { ...unknown, ignored: true };
 }
 
-function validateName(value: unknown): string | null {
+function validateName(value: unknown): Fact | null {
   if (typeof value === 'string') return null;
-  return typeof value === 'number' ? `put "${value}" in quotes` : 'use an account name';
+  return typeof value === 'number' ? fact`put "${value}" in quotes` : fact`use an account name`;
 }
 
-function validateAmount(value: unknown): string | null {
+function validateAmount(value: unknown): Fact | null {
   if (typeof value === 'number' && Number.isSafeInteger(value) && value > 0) return null;
   const meant = typeof value === 'string' && /^[1-9]\d{0,14}$/.test(value) ? ` (${value})` : '';
-  return `use an integer of 1 or more${meant}`;
+  return fact`use an integer of 1 or more${meant}`;
 }
 
 /**
@@ -151,7 +159,9 @@ function validateAccountList(value: unknown): ValueValidation {
   if (index < 0) return null;
   return {
     path: [index],
-    reason: `audit takes a list of accounts, but one element is ${JSON.stringify(value[index])}`,
-    fix: 'use an account name',
+    ...describeProblem(
+      fact`audit takes a list of accounts, but one element is ${JSON.stringify(value[index])}`,
+      fact`use an account name`,
+    ),
   };
 }

@@ -1,0 +1,88 @@
+import { afterAll, expect, test } from 'vitest';
+
+import { collectPlayground } from '../../../src/cli/report/playground-data.ts';
+import { JOBS } from '../../../src/page/playground/engine/jobs.ts';
+import { createLesson } from '../../../src/page/playground/lesson/lesson.ts';
+import { listDefaults } from '../../../src/page/playground/settings.ts';
+import {
+  createSearchSubject,
+  runDefaultSearch,
+} from '../../../src/search/campaign/default-search.ts';
+import { compileDocument, readSubject } from '../../../src/search/index.ts';
+import { factText } from '../../../src/util/index.ts';
+import { withoutThreads, Workshop } from '../../e2e/cli.ts';
+import { open, openBundled } from './random-actions.ts';
+
+const { scenarios } = collectPlayground([]);
+const workshop = new Workshop(withoutThreads);
+afterAll(() => workshop.remove());
+
+const toInput = (document) => ({
+  document,
+  bundled: scenarios.filter(({ protocol }) => protocol === document.protocol),
+  fixed: listDefaults(document.protocol),
+});
+
+const openStaleCard = () =>
+  openBundled('write-flow-trace')
+    .settings.find(({ name }) => name === 'reads')
+    .choices.get('leaderLocal');
+
+test('the search makes the runs of `fuzz` with the same settings', async () => {
+  const runs = runDefaultSearch(createSearchSubject(toInput(openStaleCard())))
+    .take(12)
+    .toArray();
+  const config = [
+    'reads=leaderLocal',
+    'preVote=false',
+    'checkQuorum=false',
+    'sessions=false',
+    'attemptTimeout=500ms',
+    'requests=forward',
+  ];
+  const settings = [
+    'topology.servers=[s1,s2,s3,s4,s5]',
+    ...config.map((one) => `config.${one}`),
+  ].flatMap((one) => ['--set', one]);
+  const { stdout } = await workshop.cli([
+    'fuzz',
+    'raft',
+    ...settings,
+    '--seeds',
+    '12',
+    '--workers',
+    '0',
+    '--no-shrink',
+    '--json',
+  ]);
+  const { buckets, events } = JSON.parse(stdout);
+  const { seed, hash } = runs.find(({ failures }) => failures.length > 0);
+  expect(buckets).toContainEqual(expect.objectContaining({ seed, hash }));
+  expect(runs.reduce((sum, { result }) => sum + result.events, 0)).toBe(events);
+});
+
+test('the Raft card with leaderLocal has a stale read, and the result says what was tried', () => {
+  const { document, summary } = JOBS.search(toInput(openStaleCard()), () => undefined);
+  const found = open({ document });
+  // A stale read has the second name if only another read shows that its value was overwritten.
+  expect(createLesson([found], undefined).heading).toMatch(/^(?:Stale read|Disagreeing reads)/);
+  expect(found.document.config).toMatchObject({ reads: 'leaderLocal' });
+  expect(factText(summary)).toMatch(/raft.*read, write.*assumptions/);
+});
+
+// A disk wipe broke it soon after run 50.
+test('correct TCC is not broken', () => {
+  const subject = createSearchSubject(toInput(openBundled('tcc-empty-rollback').document));
+  const failures = runDefaultSearch(subject)
+    .take(100)
+    .flatMap((run) => run.failures);
+  expect(failures.toArray()).toEqual([]);
+});
+
+test('every bundled scenario can be searched, with operations and faults', () => {
+  for (const { name, text } of scenarios) {
+    const subject = createSearchSubject(toInput(readSubject(text, name).document));
+    const { nemesis, workload, script } = compileDocument(subject);
+    expect([nemesis != null, workload != null || script.length > 0], name).toEqual([true, true]);
+  }
+});
