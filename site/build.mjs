@@ -1,5 +1,5 @@
 import { execFileSync } from 'node:child_process';
-import { existsSync, readdirSync, rmSync } from 'node:fs';
+import { existsSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 
 import { followLinks } from './links.mjs';
@@ -23,6 +23,10 @@ export async function buildSite({ source, out, base }) {
   const cli = join(SITE, '../bin/splitbrain.js');
   // In a project's folder, the playground would also list that project's scenarios.
   execFileSync(process.execPath, [cli, 'ui', '--export', 'public/playground'], { cwd: STAGE });
+  // The playground shows this as its link back to the site.
+  const playground = join(STAGE, 'public/playground/index.html');
+  const html = readFileSync(playground, 'utf8');
+  writeFileSync(playground, html.replace('</head>', '<link rel="help" href="../" /></head>'));
   const { build } = await import('vitepress');
   await build(SITE, { base, outDir: out });
 }

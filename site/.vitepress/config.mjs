@@ -47,6 +47,15 @@ function tokenize(text) {
     .filter((word) => word !== '');
 }
 
+/**
+ * Also runs in the browser. The glossary's tables are long, which lowers their score, and the
+ * generated comparisons repeat a term in many short headings.
+ */
+function boostDocument(id) {
+  if (id.includes('/glossary.')) return 10;
+  return /-comparison\./.test(id) ? 0.1 : 1;
+}
+
 export default defineConfig({
   title: 'splitbrain',
   description: 'Deterministic simulation testing for distributed systems.',
@@ -77,7 +86,10 @@ export default defineConfig({
       provider: 'local',
       options: {
         detailedView: true,
-        miniSearch: { options: { tokenize }, searchOptions: { combineWith: 'AND', fuzzy: 0.1 } },
+        miniSearch: {
+          options: { tokenize },
+          searchOptions: { combineWith: 'AND', fuzzy: 0.1, boostDocument },
+        },
       },
     },
   },

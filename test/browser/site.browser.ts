@@ -74,6 +74,23 @@ it.each([
   await page.waitForURL((url) => url.href.includes(target));
 });
 
+it('ranks the glossary and the guides above the tables of a benchmark', async () => {
+  await visit('');
+  await page.getByRole('button', { name: 'Search', exact: true }).click();
+  await page.getByPlaceholder('Search').fill('fencing');
+  const results = page.locator('.VPLocalSearchBox a.result');
+  await results.nth(4).waitFor();
+  const links = await results.evaluateAll((all) => all.map((one) => one.getAttribute('href')));
+  expect(links[0]).toContain('glossary.html');
+  expect(links.slice(0, 5).filter((link) => link.includes('lock-comparison'))).toEqual([]);
+});
+
+it('leads back from the playground', async () => {
+  await page.goto(`${site}playground/`);
+  await page.getByRole('link', { name: 'Documentation' }).click();
+  await page.waitForURL(site);
+});
+
 it('plays the lesson of a claim in the scenario index', async () => {
   await visit('docs/reference/scenario-index.html');
   const link = page.locator('td a').first();
