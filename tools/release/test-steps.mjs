@@ -30,7 +30,7 @@ const READS_CHECKOUT =
   /\.md\b|\.(?:test|browser)\.ts|\.snap\b|\b(?:docs|README|benchmarks|git|pack)\b|\bsite[/']|\btools\b(?!\/build\/)/;
 /** The environment variables that select what the tests use or do. */
 const TEST_VARIABLE =
-  /^(?:SPLITBRAIN_|UPDATE_SCREENSHOTS$|CHROMIUM$|CONFORMANCE$|POSTGRES_BIN$|NODE_OPTIONS$|CI$|TZ$)/;
+  /^(?:SPLITBRAIN_|UPDATE_SCREENSHOTS$|CHROMIUM$|FIREFOX$|CONFORMANCE$|POSTGRES_BIN$|NODE_OPTIONS$|CI$|TZ$)/;
 
 export function runVitest(log, files, flags, options) {
   const { node = process.execPath, env, signal } = options;
