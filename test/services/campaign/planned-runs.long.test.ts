@@ -176,7 +176,7 @@ describe('the systematic strategy', () => {
     const file = join(folder, 'campaign.json');
     const json = {
       ...serializeCampaign(result, false),
-      shrunk: [serializeShrinkResult(shrunk, 'shrunk.yaml')],
+      shrunk: [{ ...serializeShrinkResult(shrunk, 'shrunk.yaml'), text: null }],
     };
     writeFileSync(file, JSON.stringify(json));
     Object.assign(PROTOCOLS, subject.protocols);
@@ -184,6 +184,7 @@ describe('the systematic strategy', () => {
     const report = await onNextMacrotask(() => buildCampaignReport(file));
     expect(report.data.campaign!.buckets[0]).toMatchObject({ run: 0, shrunkFile: 'shrunk.yaml' });
     expect(report.data.campaign!.buckets[0]).not.toHaveProperty('injected');
+    expect(report.data.runs[0]!.head.schedule).toHaveProperty('shared');
   });
 
   it('reports non-determinism in the run without faults', async () => {
