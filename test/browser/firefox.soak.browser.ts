@@ -152,9 +152,10 @@ describe('Firefox', skipUnless(existsSync(FIREFOX), 'install firefox-esr, or set
 
   it("shows a failure's report, and opens its run in the playground", async () => {
     const args = ['default-faults', '--seed', '27', '--set', 'config.reads=leaderLocal'];
-    await open(await reports.write('failed', args), '#v=events');
+    await open(await reports.write('failed', args));
     expect(await read('headline')).toMatch(/stale read/i);
     const command = await read('reproduce');
+    await page.evaluate(() => (location.hash = 'v=events'));
     await page.locator('#open-playground').click();
     await page.waitForSelector('[data-testid=verdicts]');
     expect(command).toContain((await readHash()).slice(0, 8));
