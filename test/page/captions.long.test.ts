@@ -94,3 +94,10 @@ it('applies every check, and rejects a caption in which any checked value is cha
   });
   expect(CHECKS.filter(([pattern]) => !texts.some((text) => pattern.test(text)))).toEqual([]);
 });
+
+it('opens a stale read on the election and the newer write, and on no sync', () => {
+  const texts = listCaptions(openBundled('showcase').run).map(({ text }) => text);
+  expect(texts).toContainEqual(expect.stringMatching(/^n2 candidate -> leader/));
+  expect(texts).toContainEqual(expect.stringMatching(/^c1 completes write x 20/));
+  expect(texts).not.toContainEqual(expect.stringMatching(/^n\d completes an fsync/));
+});

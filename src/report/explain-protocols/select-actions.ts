@@ -12,7 +12,7 @@ import {
   isNotable,
   type Action,
 } from './actions.ts';
-import { listNearCauses } from './citations.ts';
+import { listNearCauses, MAX_WITNESS } from './citations.ts';
 import type { EarlySend, UnfinishedWrite } from './early-send.ts';
 import type { FaultEffects } from './fault-effects.ts';
 import type { Candidate, Need, Needs, OperationCandidate } from './find-needs.ts';
@@ -52,6 +52,8 @@ export interface Selection {
 
 /** A run that is not shrunk has enough faults to fill every step. */
 const MAX_UNTESTED_FAULTS = 5;
+/** The other faults of a long script give way to what the violation mentions. */
+const MAX_LEADING_FAULTS = 3;
 /** Enough for one write to reach the disk through a temporary file. */
 const MAX_CONTINUATIONS = 8;
 const MAX_WRITES = 3;
@@ -74,6 +76,7 @@ export function selectActions(findings: Findings, focus: Focus): Selection {
   const faults = allFaults
     .filter(([span], rank) => needs.has(span) || rank < MAX_UNTESTED_FAULTS)
     .map(([, effects]) => effects);
+  const starts = faults.flatMap(({ start }) => start ?? []);
   const outages = [
     ...faults.flatMap(({ crashes }) => crashes),
     ...findings.exits.slice(-2),
@@ -101,7 +104,7 @@ export function selectActions(findings: Findings, focus: Focus): Selection {
   const essential = [
     ...cited.slice(0, 1),
     ...(earlySend === undefined ? [] : [earlySend.transfer.send, earlySend.action]),
-    ...faults.flatMap(({ start }) => start ?? []),
+    ...starts,
     ...outages,
     ...cited.flatMap((one) =>
       (one.trigger.kind === Kind.DELIVER ? [one, one.cause ?? []] : [one]).flat(),
@@ -138,8 +141,23 @@ export function selectActions(findings: Findings, focus: Focus): Selection {
     ...work.flatMap((own) => thinShapes(own.filter(isOpen(transfers, needs)))),
   ].filter((action) => inPast.has(action) && !isImplied(action));
   const complete = createCompletion(actions);
+  const whole = essential.flatMap(complete);
+  // The marks of a protocol say more than the messages and syncs between them.
+  const outline = findings.isOpaque
+    ? []
+    : [
+        ...cited.slice(0, 1),
+        ...starts.slice(0, MAX_LEADING_FAULTS),
+        ...cited,
+        ...required,
+        ...listElections(actions, focus).filter(({ row }) => starts.some((one) => one.row < row)),
+        ...starts,
+        ...outages,
+        ...findings.witness.slice(-MAX_WITNESS).flatMap(byOperation).filter(isResult).reverse(),
+        ...whole.filter(isNotable),
+      ];
   return {
-    essential: [...new Set(essential.flatMap(complete))],
+    essential: [...new Set([...outline, ...whole])],
     context: [...new Set(context.flatMap(complete))],
     required: new Set(required),
   };
@@ -151,9 +169,7 @@ export function listAnswers(
   operations: readonly number[],
 ): Set<Action> {
   const results = actions.filter(
-    (action) =>
-      operations.some((index) => action.operations.has(index)) &&
-      hasEffect(action, ({ kind }) => kind === Kind.COMPLETE),
+    (action) => operations.some((index) => action.operations.has(index)) && isResult(action),
   );
   const answers = new Set<Action>();
   for (const result of results.reverse()) {
@@ -169,6 +185,10 @@ export function listAnswers(
     }
   }
   return answers;
+}
+
+function isResult(action: Action): boolean {
+  return hasEffect(action, ({ kind }) => kind === Kind.COMPLETE);
 }
 
 /** Lists a crash, unless its fault already says it, and the next start of its node. */
