@@ -47,14 +47,14 @@ function findConflictUs({ run: { model }, featured, fixed, startUs }: LockModel)
   );
 }
 
-/** The nodes' leases get rows too if there is room for them. */
+/** Returns whether the strip fits. The nodes' leases get rows too if there is room for them. */
 export function drawHolds(
   sketch: Sketch,
   area: Box,
   locks: LockModel,
   compared: readonly LockModel[],
   leases: readonly Lease[],
-): void {
+): boolean {
   const all = [...locks.clients, ...locks.servers];
   const nodes =
     leases.length > 0 &&
@@ -63,7 +63,7 @@ export function drawHolds(
       ? all
       : locks.featured;
   const rowPx = Math.min(MAX_ROW_PX, (area.height - AXIS_PX) / nodes.length);
-  if (rowPx < MIN_ROW_PX) return;
+  if (rowPx < MIN_ROW_PX) return false;
   const plot = {
     x: GUTTER_PX,
     y: area.y,
@@ -97,6 +97,7 @@ export function drawHolds(
         { ...plot, x: toX(fromUs) - 4, width: toX(toUs) - toX(fromUs) + 8 },
         'outline red',
       );
+  return true;
 }
 
 function listDrawn({ fixed, locks }: LockModel): readonly LockActivity[] {

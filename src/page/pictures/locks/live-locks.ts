@@ -51,9 +51,9 @@ export const createLiveLocks: CreateLivePicture = ({ run, runs, subject }) => {
     [t('waits for it'), 'tile amber'],
     ...service.legend,
   ];
-  if (hasRows && locks.locks.some(({ overlaps }) => overlaps.length > 0))
-    legend.unshift([t('two holders'), 'outline red']);
-  if (hasRows) legend.push([t('● write')], [t('┅ fault')]);
+  const withHolds: Line[] = [...legend, [t('● write')], [t('┅ fault')]];
+  if (locks.locks.some(({ overlaps }) => overlaps.length > 0))
+    withHolds.unshift([t('two holders'), 'outline red']);
   return {
     kind: 'state',
     label: t('Locks'),
@@ -66,11 +66,12 @@ export const createLiveLocks: CreateLivePicture = ({ run, runs, subject }) => {
       );
       const past = sketch.row(statePx + 12, frame.heightPx - statePx - 32);
       service.draw(sketch, statePx);
-      if (hasRows) drawHolds(sketch, past, locks, compared, service.leases ?? []);
-      else if (past.height >= MIN_COUNTS_PX) drawCounts(sketch, past, locks, compared);
+      const hasHolds = hasRows && drawHolds(sketch, past, locks, compared, service.leases ?? []);
+      const lines = hasHolds ? withHolds : legend;
+      if (!hasRows && past.height >= MIN_COUNTS_PX) drawCounts(sketch, past, locks, compared);
       const values = { key: locks.findLock(frame.timeUs)?.key ?? '', count: locks.locks.length };
       sketch.legend(
-        values.count > 1 ? [[t('showing lock {key}, one of {count}', values)], ...legend] : legend,
+        values.count > 1 ? [[t('showing lock {key}, one of {count}', values)], ...lines] : lines,
       );
       sketch.show(host);
     },
