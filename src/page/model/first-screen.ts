@@ -43,7 +43,9 @@ export function chooseFirstScreen(run: OpenRun): FirstScreen | null {
   const topics = [findViolation(run.model.data.head)?.name ?? ''];
   const pictures = listPictures({ run, runs: [run], topics });
   const picture = pictures.find(({ kind }) => kind === 'history');
-  // Without any picture, the text of the run is shown, which has the other steps.
-  const own = picture === undefined && deciding === undefined ? [] : shown.steps;
+  // Without any picture, there is room for all the causes.
+  const count = Math.max(MAX_CONTEXT_STEPS, run.model.data.head.past?.essential ?? 0);
+  const causes = before.filter((step) => best.indexOf(step) < count);
+  const own = picture === undefined && deciding === undefined ? causes : shown.steps;
   return { steps: own, stepsUs, picture, pictured: undefined };
 }

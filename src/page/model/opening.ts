@@ -19,6 +19,7 @@ export interface OpeningStep {
   readonly rank?: number;
   /** Set on the step in which the run went wrong. */
   readonly isDeciding?: true;
+  readonly isRequired?: boolean;
 }
 
 export interface Opening {
@@ -70,8 +71,8 @@ function choosePicture(run: OpenRun): LivePicture | undefined {
 }
 
 function listSteps(model: RunModel, picture: LivePicture | undefined): OpeningStep[] {
-  const { past, bank } = model.data.head;
-  const steps = listTellingSteps(past);
+  const { past, bank, namesNodes: isBuiltIn } = model.data.head;
+  const steps = isBuiltIn === true ? listTellingSteps(past) : (past?.steps ?? []);
   if (steps.length > 0 || picture === undefined)
     return steps.map((step) => ({
       ...step,

@@ -26,7 +26,7 @@ export function listPastFaults({ past, faults }: RunHead): FaultData[] {
   return faults.filter(({ id, startRow }) => startRow >= 0 && past?.faults.includes(id) === true);
 }
 
-/** Each step gets a picture, so a page has room only for the best. The terminal lists the others. */
+/** Each step of a built-in protocol gets a picture, so a page has room only for the best. */
 const MAX_PICTURED_STEPS = 12;
 
 export function listTellingSteps(past: RunHead['past']): NonNullable<RunHead['past']>['steps'] {

@@ -14,6 +14,7 @@ import { byId, escapeControls, h, replace } from './dom.ts';
 import { findCursorAfter } from '../model/cursor.ts';
 
 const PICTURE_HEIGHT_PX = 500;
+const REQUIRED_LEGEND = '* No check fails without this fault, operation or received message.';
 
 /** Mounts the opening picture. A comparison has none, because its headline describes two runs. */
 export function mountPicture(store: Store, isComparison: boolean): void {
@@ -28,6 +29,8 @@ export function mountPicture(store: Store, isComparison: boolean): void {
     const figure = opening.picture?.figure;
     if (figure === undefined) showFrame(element, store, opening);
     else showPanels(element, store, figure, opening.steps);
+    if (opening.steps.some(({ isRequired }) => isRequired))
+      element.append(h('p', { class: 'count' }, REQUIRED_LEGEND));
     element.append(...renderFaults(store));
   };
   store.listen(() => {
@@ -135,7 +138,7 @@ function renderFaults(store: Store): HTMLElement[] {
 }
 
 function renderStep(
-  { kind, timeUs, text, isDeciding }: Omit<OpeningStep, 'row' | 'nodes'>,
+  { kind, timeUs, text, isDeciding, isRequired }: Omit<OpeningStep, 'row' | 'nodes'>,
   onclick: () => void,
 ): HTMLElement {
   const sign = { event: '', fault: '⚡ ', violation: '✗ ' }[kind];
@@ -148,7 +151,7 @@ function renderStep(
       onclick,
     },
     h('span', {}, formatSeconds(timeUs)),
-    ` ${sign}${escapeControls(text)}`,
+    ` ${isRequired === true ? '* ' : ''}${sign}${escapeControls(text)}`,
   );
 }
 
