@@ -55,7 +55,13 @@ export function drawOperations(
     const extent = measureOperationExtent(scene, operation);
     if (extent === null) continue;
     drawOperation(context, scene, operation, extent, isWitness);
-    labelOperation(scene, labels, operation, extent, isWitness);
+    // In a history, the bar of a timed-out operation runs under the later ones of its client.
+    const next =
+      operation.complete === null && operation.invokeRow < 0
+        ? inView.find(({ node, invoke }) => node === operation.node && invoke > operation.invoke)
+        : undefined;
+    const to = Math.min(extent[1], (next && measureOperationExtent(scene, next))?.[0] ?? Infinity);
+    labelOperation(scene, labels, operation, [extent[0], to], isWitness);
   }
   const order = selectOrder(scene);
   if (order !== null) labelOrder(scene, labels, order);
