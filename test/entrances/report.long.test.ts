@@ -101,6 +101,16 @@ describe('a history', () => {
     expect((await report('zero.csv --initial 0')).runs[0]!.head.model!.initial).toBe(0);
   });
 
+  it('says why the reader cannot try orders from an unknown initial value', async () => {
+    const { head } = (await report('zero.csv --initial unknown')).runs[0]!;
+    expect(head.whyNoModel).toContain('unknown initial value');
+  });
+
+  it("leaves the library's options out of the headline", async () => {
+    const { head } = (await report('zero.csv')).runs[0]!;
+    expect(buildHeadline(head).summary).toMatch(/--initial unknown\.$/);
+  });
+
   it('takes every option of `check`, which a run refuses', async () => {
     const { commands } = createProgram(() => undefined);
     const listFlags = (name: string) =>
@@ -182,6 +192,8 @@ describe('a campaign', () => {
     expect(page.buckets[0]!.sentence).toBe(sentence);
     expect(read('junit.xml')).toContain(`<failure message="${sentence}"`);
     expect(runs[0]!.head.reproduce).toBe(json.buckets[0].reproduce);
+    expect(runs[0]!.head.originalHash).toBe(json.buckets[0].hash);
+    expect(page.scenarios).toEqual([json.buckets[0].scenario]);
     expect(runs[0]!.head.schedule.shared!.text).toContain('faults:');
   });
 });

@@ -126,6 +126,7 @@ export function buildCampaignReport(file: string): Omit<ReportParts, 'file'> {
       runs: runs.length > 0 ? runs : [example ?? createEmptyRun()],
       campaign: {
         ...collectCampaignText(result, { reasons, counts: fuzz, omissions: notRun }),
+        scenarios: [...new Set(result.subjects.map(({ document }) => document.name))],
         verdict: fuzz.verdict,
         hasExample: example !== null,
         buckets,
@@ -238,7 +239,8 @@ function traceBucket(
       ? shareScenario(shrunk.file, shrunk.text)
       : shrunk && shareDocument(document);
   const schedule = { ...head.schedule, ...(shared && { shared }) };
-  return { data: { ...rest, head: { ...head, schedule } }, note: '' };
+  const original = hash !== bucket.hash && { originalHash: bucket.hash };
+  return { data: { ...rest, head: { ...head, schedule, ...original } }, note: '' };
 }
 
 function selectRecorded(fuzz: FuzzFile, { recorded }: SubjectSource, seed: string): RunSelector {

@@ -29,6 +29,7 @@ export function mountCampaign(
   replace(
     element,
     h('h1', {}, buckets.length > 0 ? failures : `Campaign: ${formatVerdict(campaign.verdict)}`),
+    h('p', {}, escapeControls(clip(campaign.scenarios.join(', '), MAX_TEXT_LENGTH))),
     h('p', { class: 'totals', 'data-testid': 'totals' }, totals),
     ...campaign.divergences.map((line) => h('p', { class: 'bad' }, escapeControls(line))),
     buckets.length > 0 &&

@@ -52,6 +52,13 @@ export function mountHeader(
             'trace ',
             h('code', {}, head.hash.slice(0, SHORT_HASH_DIGITS)),
           ),
+      head.originalHash !== undefined &&
+        h(
+          'span',
+          { class: 'fact' },
+          'shrunk run; the command replays the original, trace ',
+          h('code', {}, head.originalHash.slice(0, SHORT_HASH_DIGITS)),
+        ),
       head.bug === null
         ? null
         : h('span', { class: 'fact' }, 'planted bug ', h('code', {}, head.bug)),

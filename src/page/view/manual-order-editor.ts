@@ -60,7 +60,7 @@ export class ManualOrderEditor {
         'div',
         { class: 'bar' },
         ...pickers,
-        problem.level === undefined &&
+        start.length > 0 &&
           button("checker's order", 'Use the longest valid order that the checker found', () => {
             this.#set(start);
           }),

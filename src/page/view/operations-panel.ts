@@ -70,7 +70,7 @@ export function mountOperations(store: Store): void {
                 { class: 'empty' },
                 head.operations.length === 0
                   ? 'This run has no client operations.'
-                  : 'This history has no sequential model, so there is no order to try.',
+                  : `${head.whyNoModel ?? 'This history has no sequential model'}, so there is no order to try.`,
               ),
             )
           : new ManualOrderEditor(store, problem, [hasLevels ? levelPicker : null, picker()])
@@ -173,6 +173,12 @@ function renderOperationList(store: Store, problem: OrderProblem | undefined): H
   return h(
     'div',
     { class: 'scroll', tabindex: 0, role: 'region', 'aria-label': 'Operations' },
+    all.length < head.operations.length &&
+      h(
+        'p',
+        { class: 'count' },
+        `The selected key has ${all.length} of the ${head.operations.length} operations.`,
+      ),
     near.length < all.length
       ? h(
           'p',
@@ -228,6 +234,8 @@ function renderOperationRow(store: Store, operation: OperationData, role: string
   const { invokeUs, invoke, completeUs, complete } = operation;
   const time = (us: number | null, position: number): string =>
     us === null ? (model.data.head.eventLabels?.[position] ?? '–') : formatSeconds(us);
+  // A label with a line and a date is long, and must wrap.
+  const timeCell = { class: invokeUs === null ? null : 'number' };
   const row = operation.completeRow >= 0 ? operation.completeRow : operation.invokeRow;
   return h(
     'tr',
@@ -242,8 +250,8 @@ function renderOperationRow(store: Store, operation: OperationData, role: string
     h('td', { class: 'number' }, `${role === 'culprit' ? '✗ ' : ''}#${operation.index}`),
     h('td', {}, escapeControls(model.names[operation.node] ?? String(operation.process))),
     h('td', {}, isolateText(clipAndCount(formatRequest(operation), MAX_TEXT_LENGTH))),
-    h('td', { class: 'number' }, time(invokeUs, invoke)),
-    h('td', { class: 'number' }, complete === null ? '…' : time(completeUs, complete)),
+    h('td', timeCell, time(invokeUs, invoke)),
+    h('td', timeCell, complete === null ? '…' : time(completeUs, complete)),
     h('td', {}, isolateText(clipAndCount(formatOutcome(operation), MAX_TEXT_LENGTH))),
   );
 }

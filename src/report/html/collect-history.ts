@@ -29,6 +29,9 @@ export type HistoryQuery = Pick<
 /** The pairs of a history that has been read must not be divided again. */
 const AS_READ = { independent: false };
 
+/** A summary also names the options of the library, but a report comes from the command line. */
+const LIBRARY_HINT = / \(in the library: [^)]*\)/;
+
 /** The result of `check` for one file. */
 interface CheckedHistory {
   readonly name: string;
@@ -53,8 +56,8 @@ export function collectHistory(recorded: History, checked: CheckedHistory): RunD
     deciding[0] ??
     verdicts[0]!;
   const outcome = getHistoryOutcome(main);
-  // The page can replay neither a user's model nor an inferred initial state.
-  const isReplayable = typeof query.model !== 'object' && query.unknownInitial !== true;
+  const whyNoModel = explainUnreplayable(query);
+  const isReplayable = whyNoModel === undefined;
   const model = isReplayable && findModel(main.model) !== undefined ? main.model : null;
   // An order would claim what the check has left open.
   const ordered = main.consistency === 'linearizable' && outcome !== 'inconclusive' ? model : null;
@@ -86,12 +89,20 @@ export function collectHistory(recorded: History, checked: CheckedHistory): RunD
       ...collectOrders(history, ordered, main.core, AS_READ),
       operations,
       model: collectModel(history, model),
+      ...(!isReplayable && { whyNoModel }),
       transactions: isReplayable
         ? collectTransactions(history, { ...query, ...AS_READ }, verdicts)
         : null,
       left: listOmissions(history, ordered),
     },
   };
+}
+
+function explainUnreplayable({ model, unknownInitial }: HistoryQuery): string | undefined {
+  if (typeof model === 'object') return 'The page cannot run a custom model';
+  return unknownInitial === true
+    ? 'The page cannot replay operations from an unknown initial value'
+    : undefined;
 }
 
 /** Returns the history as the checker reads it. */
@@ -113,7 +124,7 @@ function toProperty(result: HistoryVerdict): PropertyData {
     verdict: label === 'not judged' ? 'inconclusive' : label,
     ...(result.verdict === 'not judged' && { notJudged: result.reason ?? '' }),
     declared: 'holds',
-    sentence: vacuous === undefined ? summary : `${vacuous}.`,
+    sentence: vacuous === undefined ? summary.replace(LIBRARY_HINT, '') : `${vacuous}.`,
     because: reasons.map((reason) => factText(reason)),
     operations: [...core, ...context].sort((a, b) => a - b),
     event: null,

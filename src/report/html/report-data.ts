@@ -344,6 +344,8 @@ export interface RunHead {
   readonly protocol: string;
   /** Whether the numbers of nodes in its messages are known, and can be shown as names. */
   readonly namesNodes?: boolean;
+  /** Set if this run is a shrunk one, and `reproduce` replays the original. */
+  readonly originalHash?: string;
   /** The `dropped` of each row that has one, by the index of the row. */
   readonly dropped?: Readonly<Record<number, string>>;
   readonly bug: string | null;
@@ -397,6 +399,8 @@ export interface RunHead {
   /** For each node, the changes of its election timer. Only the playground records them. */
   readonly electionTimers?: readonly (readonly TimerPoint[])[] | undefined;
   readonly model: ModelData | null;
+  /** Why `model` is null although the history was checked against one. */
+  readonly whyNoModel?: string;
   readonly orders: readonly OrderData[];
   readonly transactions: TransactionsData | null;
   readonly schedule: ScheduleData;
@@ -440,6 +444,7 @@ interface DivergenceData {
 }
 
 export interface CampaignData {
+  readonly scenarios: readonly string[];
   /** The reasons for the verdict, and the notes. */
   readonly text: readonly string[];
   /** The terminal's lists of known failures and further violations. */
