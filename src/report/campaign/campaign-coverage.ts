@@ -14,6 +14,7 @@ import {
   NO_DUPLICATE_SIDE_EFFECTS,
 } from '../../scenario/index.ts';
 import {
+  compileDocument,
   countRuns,
   isSuite,
   listExemptions,
@@ -59,6 +60,7 @@ export function formatCampaignCoverage(
   );
   const lines: readonly LabelledTexts[] = [
     ...(isVerbose ? listTotals(result) : []),
+    ...listLimitsOfSettings(result, isVerbose),
     ...(detailed.length === 0 ? [] : listSkippedChecks(result, detailed, isVerbose)),
     [
       'not run',
@@ -96,6 +98,23 @@ function describeCutShort(result: CampaignResult, isVerbose: boolean): string[] 
   return [
     ...(isVerbose ? [total] : []),
     ...(result.tally.failed > 0 ? [] : describeRows(result, never, 'not decided in any run')),
+  ];
+}
+
+/** A suite with the user's settings may pass only because they keep it from its hardest runs. */
+function listLimitsOfSettings(result: CampaignResult, isVerbose: boolean): LabelledTexts[] {
+  const changed = result.subjects.filter(
+    (subject) =>
+      runsBuiltIn(subject) && subject.document.pinned?.some((key) => key.startsWith('config')),
+  );
+  if (changed.length === 0 || result.tally.failed > 0) return [];
+  const statements = changed
+    .map((subject) => compileDocument(subject))
+    .flatMap(({ subject, config }) => subject.listDelayBounds?.(config) ?? [])
+    .flatMap(({ statement, maxUs }) => (maxUs < Infinity ? statement : []));
+  return [
+    ['assumed', [...new Set(statements)]],
+    ['not applicable', isVerbose ? [] : describeInapplicableGoals(result)],
   ];
 }
 

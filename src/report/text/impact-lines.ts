@@ -155,9 +155,9 @@ export function formatDataOutcome(
     width,
   );
   const { name, file, subject, tags, isEdited = false } = result.scenario;
-  // No command leads to an edited run.
-  if (data.status === 'unsafe' || isEdited || !subject.isBuiltIn || !hasWrongBelief(result))
-    return wrapped;
+  // No command leads to an edited run, or to one that a browser made.
+  if (isEdited || typeof process === 'undefined') return wrapped;
+  if (data.status === 'unsafe' || !subject.isBuiltIn || !hasWrongBelief(result)) return wrapped;
   const selector = selectScenario(name, file, subject.name, formatPath);
   // Other settings would make the seed generate another scenario.
   const isGenerated =

@@ -1,7 +1,8 @@
 // The default search of `fuzz` in one thread, without files. The playground runs it in a browser.
 
 import type { ConfigInput } from '../../protocols/index.ts';
-import { fact, omit, type Fact } from '../../util/index.ts';
+import type { Scenario } from '../../scenario/index.ts';
+import { fact, omit, phrase, type Fact } from '../../util/index.ts';
 import {
   compileDocument,
   getRunSubject,
@@ -40,11 +41,13 @@ export function findFailure(
   const subject = createSearchSubject(input);
   const { name, workload, script = [] } = subject.document;
   const operations = workload ? Object.keys(workload.mix) : script.map((step) => step.do);
-  const tried = fact`Tried ${name} with these settings: ${[...new Set(operations)]} under random faults within the protocol's assumptions.`;
+  const tried = fact`Tried ${name} with your settings, the operations ${[...new Set(operations)]}, and random faults within the protocol's assumptions.`;
   const runs = runDefaultSearch(subject);
   const deadlineMs = performance.now() + MAX_SEARCH_MS;
+  const scenarios: Scenario[] = [];
   for (let seed = 1; ; seed += 1) {
     const run = runs.next().value;
+    scenarios.push(run.result.scenario);
     if (run.failures.some(({ violated }) => violated)) {
       report(fact`Seed ${seed} failed. Shrinking it…`);
       const document = keepClientsIdle({
@@ -60,9 +63,24 @@ export function findFailure(
       return { document, summary };
     }
     if (seed >= MAX_SEEDS || performance.now() > deadlineMs)
-      return { summary: fact`No failure in ${seed} seeds. ${tried}` };
+      return { summary: fact`No failure in ${seed} seeds. ${addAssumptions(tried, scenarios)}` };
     report(fact`No failure up to seed ${seed}… ${tried}`);
   }
+}
+
+/** Adds the bounds on delay that every run assumed, because a pass says nothing beyond them. */
+export function addAssumptions(text: Fact, scenarios: readonly Scenario[]): Fact {
+  const bounds = scenarios.flatMap(({ subject, config, durationUs }) =>
+    (subject.listDelayBounds?.(config) ?? []).map((bound) => ({ ...bound, durationUs })),
+  );
+  return [...Map.groupBy(bounds, ({ statement }) => statement)]
+    .filter(([, own]) => own.length === scenarios.length && own[0]!.maxUs < Infinity)
+    .reduce((earlier, [statement, own]) => {
+      const assumed = fact`${earlier} Assumed: ${phrase(statement)}`;
+      return own.some(({ durationUs, maxUs }) => durationUs > maxUs)
+        ? assumed
+        : fact`${assumed} No run outlasted ${own[0]!.setting}, so its expiry was not tested.`;
+    }, text);
 }
 
 /**

@@ -1,15 +1,16 @@
-import { afterAll, expect, test } from 'vitest';
+import { afterAll, expect, test, vi } from 'vitest';
 
 import { collectPlayground } from '../../../src/cli/report/playground-data.ts';
 import { JOBS } from '../../../src/page/playground/engine/jobs.ts';
 import { createLesson } from '../../../src/page/playground/lesson/lesson.ts';
 import { listDefaults } from '../../../src/page/playground/settings.ts';
 import {
+  addAssumptions,
   createSearchSubject,
   runDefaultSearch,
 } from '../../../src/search/campaign/default-search.ts';
 import { compileDocument, readSubject } from '../../../src/search/index.ts';
-import { factText } from '../../../src/util/index.ts';
+import { fact, factText } from '../../../src/util/index.ts';
 import { withoutThreads, Workshop } from '../../e2e/cli.ts';
 import { open, openBundled } from './random-actions.ts';
 
@@ -85,4 +86,27 @@ test('every bundled scenario can be searched, with operations and faults', () =>
     const { nemesis, workload, script } = compileDocument(subject);
     expect([nemesis != null, workload != null || script.length > 0], name).toEqual([true, true]);
   }
+});
+
+test('a failure of belief alone opens without the globals of Node.js', () => {
+  const buggy = { ...openBundled('zk-happy').editable, bug: 'event-means-acquired' };
+  const { document } = JOBS.search(toInput(buggy), () => undefined);
+  vi.stubGlobal('process', undefined);
+  try {
+    JOBS.run({ document });
+  } finally {
+    vi.unstubAllGlobals();
+  }
+  expect(createLesson([open({ document })], undefined).heading).toMatch(/acquired/);
+});
+
+test('a pass with settings of a lock names what it assumed, on the page and in the terminal', async () => {
+  const scenarios = runDefaultSearch(createSearchSubject(toInput(openBundled('zk-happy').document)))
+    .take(1)
+    .map(({ result }) => result.scenario)
+    .toArray();
+  expect(factText(addAssumptions(fact``, scenarios))).toMatch(/never paused.*sessionTimeout/);
+  const line = 'fuzz zookeeper --set config.fence=none --seeds 1 --workers 0';
+  const { stdout } = await workshop.cli(line.split(' '));
+  expect(stdout).toMatch(/assumed .*never paused[^]*not applicable .*expired lock/);
 });

@@ -45,10 +45,12 @@ export function drawClient(
       from === node && to === locks.resource && sketch.model.messageType(row) === 'ResourceWrite',
   );
   // A belief ends when the write leaves, but the write still rests on it.
-  const isLate = isWriting && state.hold !== undefined && state.hold.validUntilUs < state.hold.toUs;
+  const { validUntilUs = Infinity, toUs = 0 } = state.hold ?? {};
+  const isLate = isWriting && validUntilUs < toUs && validUntilUs <= sketch.frame.timeUs;
   const classes = isLate ? 'red' : getClientColor(shown);
   const { x, y } = getBottom(box);
-  if (isWriting && !locks.isCrowded) sketch.arrow({ x, y }, { x, y: y + 11 }, classes);
+  if (isWriting && !locks.isCrowded && state.hold === shown.hold)
+    sketch.arrow({ x, y }, { x, y: y + 11 }, classes);
   const token = state.role === 'holder' ? state.hold!.token : null;
   const lines: Line[] = [
     [describeClient(isLate ? { ...state, role: 'holder', isMistaken: true } : state), classes],

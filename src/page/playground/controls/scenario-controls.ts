@@ -102,7 +102,7 @@ export function createRunControls(bench: Workbench): HTMLElement {
       about.textContent =
         planted === undefined
           ? ''
-          : `${planted.mutation} It needs: ${planted.needs.join(', ') || 'no fault'}.`;
+          : `${planted.mutation.replace(/\.$/, '')}. It is known to show with: ${planted.needs.join(', ') || 'no fault'}.`;
       seed.value = head.seed;
     },
   );
@@ -113,10 +113,11 @@ export function createRunControls(bench: Workbench): HTMLElement {
 export function createSearchButton(bench: Workbench): HTMLElement {
   const find = button('', bench.toggleSearch.bind(bench));
   bench.watch(
-    () => [bench.task?.kind === 'search'],
+    () => [bench.task?.kind],
     () => {
       const isSearching = bench.task?.kind === 'search';
       find.textContent = isSearching ? t('Stop searching') : t('Find a failure');
+      find.toggleAttribute('disabled', bench.task?.kind === 'run');
       for (const one of document.querySelectorAll('#controls fieldset, #desk .action'))
         one.toggleAttribute('disabled', isSearching);
     },

@@ -20,6 +20,7 @@ import { describeViolation } from './describe-event.ts';
 import { createChecklist, type Checklist } from './starters.ts';
 import { chooseSteps, type Step } from './steps.ts';
 import { listPassed, listViolations, type Violation } from './violations.ts';
+import { getLockModel } from '../../pictures/locks/lock-model.ts';
 import { listTellingSteps } from '../../model/stated-cause.ts';
 import { findCursorAfter, findCursorAt } from '../../model/cursor.ts';
 
@@ -186,7 +187,8 @@ function listKeySteps(
         telling.includes(name),
       ).filter(({ timeUs }) => timeUs <= horizonUs);
       const focus = isOriginal(scenario) ? claim?.subject.focus : undefined;
-      return focus?.kind === 'lock' ? keepLock(scenario, all, focus.key) : all;
+      const key = focus?.kind === 'lock' ? focus.key : getLockModel(scenario.run).fixed?.key;
+      return key === undefined ? all : keepLock(scenario, all, key);
     }),
   );
 }
