@@ -115,11 +115,13 @@ export function measureImpact(input: ImpactInput): ClientImpact {
   });
   const startupUs = servedUs === Infinity ? null : servedUs - requests[0]!.sentUs;
   const usualUs = Math.max(0, ...kinds.map(({ thresholdUs }) => thresholdUs));
+  const parts = kinds.map((kind) => splitByFault(kind, faults));
   return {
     startupUs,
     isStartupSlow: servedUs <= firstFaultUs && usualUs > 0 && (startupUs ?? 0) > usualUs,
     faults: faults.map((fault) => {
-      const outages = kinds.map((kind) => findOutage(kind, fault, faults));
+      const nearby = parts.map((byFault) => byFault.get(fault)!);
+      const outages = nearby.map((kind) => findOutage(kind, fault, faults));
       const longest = findLongest(outages.filter((one) => one !== undefined));
       const clients = kinds.map((kind, index): Availability => {
         const outage = outages[index];
@@ -127,7 +129,7 @@ export function measureImpact(input: ImpactInput): ClientImpact {
         // Clients that all wait for one kind of request do not try the other, so an early success says little.
         const wasServed =
           longest === undefined
-            ? listSent(kind, fault).some(isServed)
+            ? listSent(nearby[index]!, fault).some(isServed)
             : kind.requests.some(
                 (one) =>
                   isServed(one) &&
@@ -136,7 +138,7 @@ export function measureImpact(input: ImpactInput): ClientImpact {
               );
         const { operations, usualWaitUs } = kind;
         if (!wasServed) return { operations, status: 'not tried' };
-        const longestWaitUs = findLongestWaitUs(kind, fault, endUs);
+        const longestWaitUs = findLongestWaitUs(nearby[index]!, fault, endUs);
         return { operations, status: 'available', longestWaitUs, usualWaitUs };
       });
       return { id: fault.id, clients };
@@ -156,17 +158,53 @@ export function measureImpact(input: ImpactInput): ClientImpact {
   };
 }
 
+/** Narrows a kind to what overlaps each fault, so that no fault scans the whole of a long run. */
+function splitByFault(kind: Kind, faults: readonly FaultPeriod[]): Map<FaultPeriod, Kind> {
+  const selectWaits = createSelector(kind.waits, (wait) => wait);
+  const selectRequests = createSelector(kind.requests, ({ sentUs, endedUs }) => ({
+    startUs: sentUs,
+    endUs: endedUs,
+  }));
+  return new Map(
+    faults
+      .toSorted((a, b) => a.startUs - b.startUs)
+      .map((fault) => {
+        const period = { startUs: fault.startUs, endUs: fault.endUs + kind.thresholdUs };
+        return [fault, { ...kind, waits: selectWaits(period), requests: selectRequests(period) }];
+      }),
+  );
+}
+
+/** Both the items and the periods that the result is called with must be sorted by their start. */
+function createSelector<Item>(
+  items: readonly Item[],
+  toPeriod: (item: Item) => Period,
+): (period: Period) => Item[] {
+  let next = 0;
+  let open: Item[] = [];
+  const getStartUs = (index: number): number =>
+    index < items.length ? toPeriod(items[index]!).startUs : NaN;
+  return ({ startUs, endUs }) => {
+    while (getStartUs(next) < startUs) open.push(items[next++]!);
+    open = open.filter((item) => toPeriod(item).endUs > startUs);
+    let end = next;
+    while (getStartUs(end) <= endUs) end += 1;
+    return [...open, ...items.slice(next, end)];
+  };
+}
+
 /** Returns the longest outage during a fault, without any part that preceded the fault. */
 function findOutage(kind: Kind, fault: FaultPeriod, all: readonly FaultPeriod[]): Wait | undefined {
+  const lastUs = fault.endUs + 2 * kind.thresholdUs;
+  const later = all.filter(
+    ({ startUs, isHarmless }) =>
+      isHarmless !== true && startUs > fault.startUs && startUs <= lastUs,
+  );
   // The clients were served under this fault, until a later one came. The outage is listed for that.
   const followsLater = (wait: Wait): boolean =>
     wait.startUs > fault.startUs + kind.thresholdUs &&
-    all.some(
-      (one) =>
-        one.isHarmless !== true &&
-        one.startUs > fault.startUs &&
-        one.startUs <= wait.startUs + kind.thresholdUs &&
-        isDuring(wait, one, kind),
+    later.some(
+      (one) => one.startUs <= wait.startUs + kind.thresholdUs && isDuring(wait, one, kind),
     );
   const longest = findLongest(
     kind.waits

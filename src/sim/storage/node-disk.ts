@@ -109,7 +109,8 @@ export class NodeDisk implements WithInnerState {
     const tail = this.#tail;
     tail.push(operation);
     if (operation.record === undefined || operation.record === TORN_RECORD) return;
-    while (tail[0]!.sequence < operation.syncedBefore) tail.shift();
+    const proven = tail.findIndex(({ sequence }) => sequence >= operation.syncedBefore);
+    if (proven > 0) tail.splice(0, proven);
   }
 
   /** Returns the names of the durable files. */
