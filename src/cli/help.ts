@@ -27,7 +27,7 @@ const GROUPS: Readonly<Record<string, Readonly<Record<string, string>>>> = {
   'Analysis:': {
     check: 'check a history from any system for consistency',
     explore: 'model-check a small cluster within bounds',
-    sweep: 'vary one setting and compare metrics',
+    sweep: 'vary settings and compare metrics',
     mutants: 'run mutation tests against planted protocol bugs',
   },
   'Maintenance:': {

@@ -321,15 +321,16 @@ function addSweep(program: Command, setExit: SetExit): void {
   program
     .command('sweep')
     .description(
-      'Run a scenario with several values of one key, and show where the metrics change most.',
+      'Run a scenario with each combination of some values, and compare the verdicts and metrics.',
     )
     .argument('<scenario>', 'a scenario name or file')
     .requiredOption(
       '--over <key=values>',
-      'the key and its values, such as network.latency=1ms,10ms,100ms',
+      'a key and its values, such as network.latency=1ms,10ms,100ms (repeatable)',
+      (axis: string, others: readonly string[] = []) => [...others, axis],
     )
     .requiredOption('--metric <name...>', 'metrics to compare (see `splitbrain list --metrics`)')
-    .option('--seeds <n>', 'runs per value; the median is reported', parsePositiveNumber, 5)
+    .option('--seeds <n>', 'runs for each combination', parsePositiveNumber, 5)
     .addOption(setOption())
     .addOption(jsonOption())
     .addHelpText(

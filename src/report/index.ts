@@ -149,3 +149,5 @@ export { describeUnchecked } from './campaign/campaign-notes.ts';
 export type { Explanation } from './explanation.ts';
 export { findSubstituteFolder, isWritable, outputPath } from './output-folder.ts';
 export { isOurs } from './text/node-fields.ts';
+export { formatSweep, type SweepCell } from './sweep/sweep-text.ts';
+export { tallyCell } from './sweep/tally-cell.ts';

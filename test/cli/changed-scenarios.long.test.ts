@@ -52,17 +52,6 @@ it('reports an unknown key with a suggestion', () => {
   expect(() => loadScenario(changed!.file)).toThrow(/shipEvry[^]*did you mean "shipEvery"/);
 });
 
-it('sweeps a key and finds where a metric changes most', async () => {
-  const options = { over: 'config.shipEvery=0s,10ms,100ms', metric: ['window-max'], seeds: 1 };
-  const { code, stdout } = await captureOutput(() => sweep('inconsistency-window', options));
-  expect(code).toBe(0);
-  expect(stdout).toMatch(/^config\.shipEvery +window-max\n0s +\S+ ms\n10ms +\S+ ms\n100ms /);
-  expect(stdout).toEqual(matchMessage('config.shipEvery', '10ms', '100ms'));
-  expect(() => sweep('inconsistency-window', { ...options, metric: ['speed'] })).toThrow(
-    matchMessage('--metric', 'speed'),
-  );
-});
-
 const ORDERS = 'examples/orders.yaml';
 
 /** Loads the changed services first, as a command does. */
@@ -106,10 +95,10 @@ it.each([
 });
 
 it('sweeps a key of a services file', async () => {
-  const options = { over: 'clients.count=1,2', metric: ['requests-answered'], seeds: 1 };
+  const options = { over: ['clients.count=1,2'], metric: ['requests-answered'], seeds: 1 };
   await loadUserCode([ORDERS], []);
   await loadChangedScenarios([ORDERS], options);
   const { code, stdout } = await captureOutput(() => onNextMacrotask(() => sweep(ORDERS, options)));
   expect(code).toBe(0);
-  expect(stdout).toMatch(/^clients\.count +requests-answered\n1 +\d+\n2 +\d+\n/);
+  expect(stdout).toMatch(/requests-answered\nclients\.count .*\n1 +\d+ .*\n2 +\d+ /);
 });

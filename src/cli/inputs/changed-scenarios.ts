@@ -21,6 +21,7 @@ import { upgradeScenario } from '../../upgrade/index.ts';
 import { recordOrigin } from '../../report/index.ts';
 import { CommandError } from '../io/exit-codes.ts';
 import { isBundled, loadScenario, readSource, type ScenarioEntry } from './find-scenarios.ts';
+import { parseGrid } from './grid.ts';
 import { listProtocolOverrides } from './protocol-option.ts';
 import { writeScenarioFile } from '../runs/scenario-files.ts';
 import { listServiceFiles } from '../runs/service-files.ts';
@@ -40,12 +41,12 @@ interface Change {
 /** The command options that override scenario keys. */
 export interface OverrideOptions {
   readonly set?: readonly string[];
-  /** The `--over` option of `sweep`, such as `network.latency=1ms,10ms,100ms`. */
-  readonly over?: string;
+  /** The `--over` options of `sweep`, such as `network.latency=1ms,10ms,100ms`. */
+  readonly over?: readonly string[];
 }
 
 /**
- * Returns one list of `key=value` overrides for each variant to run: one per value in a sweep, one
+ * Returns one list of `key=value` overrides for each variant to run: one per cell of a sweep, one
  * for `--set` alone, and none otherwise.
  */
 export function listOverrideSets({
@@ -53,19 +54,8 @@ export function listOverrideSets({
   over,
 }: OverrideOptions): readonly (readonly string[])[] {
   if (over === undefined) return set.length === 0 ? [] : [set];
-  const { key, values } = parseSweep(over);
-  return values.map((value) => [...set, `${key}=${value}`]);
-}
-
-/** @throws CommandError unless `over` has a key and at least two values. */
-export function parseSweep(over: string): { readonly key: string; readonly values: string[] } {
-  const [, key, list] = /^([^=]+)=(.+)$/s.exec(over) ?? [];
-  const values = list?.split(',').map((value) => value.trim()) ?? [];
-  if (key === undefined || values.length < 2)
-    throw new CommandError(
-      `--over ${over}: expected a key and at least two values, such as network.latency=1ms,10ms,100ms`,
-    );
-  return { key, values };
+  const { keys, cells } = parseGrid(over);
+  return cells.map((values) => [...set, ...keys.map((key, index) => `${key}=${values[index]!}`)]);
 }
 
 /**

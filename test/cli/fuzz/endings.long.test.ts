@@ -259,9 +259,8 @@ describe('a corpus', () => {
 it('a sweep counts the runs that ended early', async () => {
   const line =
     'sweep inconsistency-window --over maxEvents=40,1000000 --seeds 1 --metric window-max --json';
-  const { stdout, stderr } = await cli(line);
-  expect(JSON.parse(stdout).steps).toMatchObject([{ notPassed: 1 }, { notPassed: 0 }]);
-  expect(stderr).toContain('maxEvents=40');
+  const { cells } = JSON.parse((await cli(line)).stdout);
+  expect(cells).toMatchObject([{ verdict: 'inconclusive' }, { verdict: 'passed' }]);
 });
 
 it.each([
