@@ -36,7 +36,8 @@ export { CONVERGENCE, listCheckedLevels, SUITE_LEVELS } from './model/consistenc
 export { hasProtocolFile, hasServices } from './compile/has-services.ts';
 export { withDeadline, type Deadline, type Stall } from './runner/watchdog.ts';
 export { omitUntolerated } from './compile/nemesis.ts';
-export { compileLatency, compileLink } from './compile/network.ts';
+export { listLinkProfiles } from './compile/links.ts';
+export { compileLatency } from './compile/network.ts';
 export { expandNames } from './compile/node-names.ts';
 export {
   listNodeNames,

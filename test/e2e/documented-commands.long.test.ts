@@ -41,6 +41,10 @@ const workshop = new Workshop();
 beforeAll(() => {
   const text = readFileSync(join(ROOT, 'scenarios/raft/showcase.yaml'), 'utf8');
   workshop.write('late.yaml', text.replace('linearizable: violated', 'linearizable: holds'));
+  const [, regions] = /`regions\.yaml`:\n\n```yaml\n([^]*?)```/.exec(
+    readPage('docs/guides/scenarios.md'),
+  )!;
+  workshop.write('regions.yaml', regions!);
 });
 afterAll(() => {
   workshop.remove();

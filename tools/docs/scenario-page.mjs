@@ -129,7 +129,7 @@ export function renderScenarioPage(root, { then: services, else: scenario }, { S
 
   return `# Scenario file reference
 
-Every key of a scenario file. [Test a protocol](../guides/scenarios.md) explains how to write one, and
+Every key of a scenario file. [Test a protocol](../guides/scenarios.md) explains how to write one.
 Editors complete the keys from \`scenarios/scenario.schema.json\`.
 
 ## Top-level keys
@@ -145,7 +145,7 @@ ${renderTable(HEAD, topLevel)}
 | duration | \`500us\`, \`150ms\`, \`2s\`, \`1m\`, \`2h\`, \`1d\` |
 | percentage | \`5%\`, \`0.1%\` |
 | latency | \`5ms\`, \`[1ms, 10ms]\` (uniform), \`{ exponential: { min: 1ms, mean: 5ms } }\`, \`{ lognormal: { median: 5ms, sigma: 0.5 } }\`, \`{ bimodal: { fast: 1ms, slow: 50ms, slowShare: 1% } }\` |
-| target | a node, a list of nodes, \`leader\`, \`follower\`, \`candidate\`, \`followers\`, \`servers\`, \`clients\`, \`minority\`, \`majority\`, \`all\`, \`random N\`, \`random N clients\`, or a [role](#roles) |
+| target | a node, a list of nodes, \`leader\`, \`follower\`, \`candidate\`, \`followers\`, \`servers\`, \`clients\`, \`minority\`, \`majority\`, \`all\`, \`random N\`, \`random N clients\`, a [role](#roles), or a [region](#regions) |
 
 ## Roles
 
@@ -166,6 +166,14 @@ faults that a profile aims at the leader hit any one of them.
 
 In \`groups\`, \`rest\` is every other server, and every other client if a group has one. \`[[leader, minority], rest]\` puts the
 leader into a minority.
+
+## Regions
+
+\`network.regions\` must place every server. If one link joins two regions, every pair needs one. A message inside a region has the settings of \`network\`,
+unless a link such as \`between: [us, us]\` changes them. The link of a single node takes the settings that it omits from the link of its region.
+
+In a fault, a region stands for its servers and clients. \`region of leader\` is the region that has the leader when the fault starts, and any other role or node can follow \`region of\`.
+That form does not work in \`groups\`: use \`isolate\`, which cuts the whole region off.
 
 ## Synonyms
 

@@ -89,7 +89,7 @@ function formatKey(
 function describeTarget(selector: TargetSelector, nodes: readonly string[] = []): FactOrText {
   const planned = describeSelector(selector);
   if (nodes.length === 0 || !isDynamicSelector(selector)) return planned;
-  const isByRole = ['role', 'followers', 'primary', 'replicas'].includes(selector.kind);
+  const isByRole = ['role', 'region', 'followers', 'primary', 'replicas'].includes(selector.kind);
   return isByRole ? fact`${nodes} (${planned})` : nodes.join(', ');
 }
 
@@ -104,6 +104,8 @@ function describeSelector(selector: TargetSelector): FactOrText {
       return selector.role === 'holder'
         ? fact`the lock holder`
         : fact`the ${phrase(selector.role)}`;
+    case 'region':
+      return fact`the region of ${describeSelector({ kind: 'role', role: selector.role })}`;
     case 'followers':
       return fact`the followers`;
     case 'primary':

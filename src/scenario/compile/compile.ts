@@ -16,7 +16,9 @@ import { compileIdle, compileLiveness, compileProgress, compileQuorumCommits } f
 import { StartConditionCompiler } from './start-condition.ts';
 import { checkAdminWeights } from './admin-faults.ts';
 import { checkAutoProfile, compileNemesis } from './nemesis.ts';
-import { compileDisk, compileNetwork } from './network.ts';
+import { compileNetwork } from './links.ts';
+import { compileDisk } from './network.ts';
+import { compileRegions } from './regions.ts';
 import { withDefaultChecks } from '../model/resilience-checks.ts';
 import { hasAnyFault, resolveDefaultProfile, splitFaults } from '../spec/split-faults.ts';
 import { listProtocolRoles } from './protocol-roles.ts';
@@ -206,8 +208,10 @@ class Compilation {
     const config = compileConfig(file, subject, { servers: targets, clients }, this.#problems);
     const roles = listProtocolRoles(subject, config, targets);
     checkRoleNames(targets, roles, this.#problems);
+    const regions = compileRegions(file.network ?? {}, { servers, clients }, roles, this.#problems);
     const known: Names = {
       roles,
+      regions,
       servers: targets,
       clients,
       setupNodes: servers.filter((name) => !targets.includes(name)),
@@ -265,6 +269,7 @@ class Compilation {
     const { network, links } = compileNetwork(
       file.network ?? {},
       [...servers, ...clients],
+      regions,
       this.#problems,
     );
     const disk = compileDisk(file.disk ?? {}, this.#problems);

@@ -155,5 +155,7 @@ function listTargetWords(draft: Draft, subject: RunSubject): string[] {
   const config = tryParseConfig(draft, subject, servers.length)?.value;
   const { fixed, moving } = listProtocolRoles(subject, config, servers);
   const clients = listNodeNames(draft, 'clients');
-  return [...servers, ...clients, ...Object.keys(fixed), ...moving, ...TARGET_KEYWORDS];
+  const regions = draft.get(['network', 'regions']);
+  const groups = [...Object.keys(fixed), ...Object.keys(isMapping(regions) ? regions : {})];
+  return [...servers, ...clients, ...groups, ...moving, ...TARGET_KEYWORDS];
 }

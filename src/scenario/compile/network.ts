@@ -1,6 +1,5 @@
 import type { DiskOptions, LatencyModel, LinkProfile } from '../../sim/index.ts';
-import { omitUndefined, suggest, type Path, withFields } from '../../util/index.ts';
-import type { Scenario } from '../model/scenario.ts';
+import { omitUndefined, type Path, withFields } from '../../util/index.ts';
 import type { Problems } from '../spec/problems.ts';
 import type { LatencyEntry, LinkEntry, ScenarioFile } from '../spec/schema.ts';
 import { parseDurationUs, parsePercentPpm } from '../spec/units.ts';
@@ -67,23 +66,6 @@ export function compileDisk(
     tornPpm: torn === undefined ? DEFAULT_DISK.tornPpm : parsePercentPpm(torn),
     ...(tornAt !== undefined && { tornAt }),
   };
-}
-
-/** Compiles the `network` section. Each of its `links` inherits the settings that it omits. */
-export function compileNetwork(
-  entry: NonNullable<ScenarioFile['network']>,
-  nodes: readonly string[],
-  problems: Problems,
-): Pick<Scenario, 'network' | 'links'> {
-  const network = compileLink(entry, DEFAULT_LINK, ['network'], problems);
-  const links = (entry.links ?? []).map((link, index) => {
-    const path = ['network', 'links', index];
-    for (const end of ['from', 'to'] as const)
-      if (!nodes.includes(link[end]))
-        problems.add([...path, end], `unknown node "${link[end]}"`, suggest(link[end], nodes));
-    return { from: link.from, to: link.to, profile: compileLink(link, network, path, problems) };
-  });
-  return { network, links };
 }
 
 /** Compiles one link; the settings that it omits come from `base`. */

@@ -11,6 +11,7 @@ import type { Problems } from '../spec/problems.ts';
 import type { TargetEntry } from '../spec/schema.ts';
 import { checkClusterTarget, parseClusterTarget } from './cluster-targets.ts';
 import type { ProtocolRoles } from './protocol-roles.ts';
+import { findRegion, type Regions } from './regions.ts';
 
 /** The names that a scenario may refer to, and the limits of its run. */
 export interface Names {
@@ -27,6 +28,7 @@ export interface Names {
   /** The nodes that a partition splits: the servers, and clients that are ordinary nodes. */
   readonly linked: readonly string[];
   readonly roles: ProtocolRoles;
+  readonly regions: Regions;
   readonly faultIds: readonly string[];
   /** The faults without `for` or `until`. They end at the heal, too late to trigger anything. */
   readonly lastingFaultIds: readonly string[];
@@ -74,7 +76,13 @@ export function compileTarget(
     return { kind: 'nodes', names: entry.flatMap((name) => findRoleNodes(name, names) ?? name) };
   }
   const fixed = findRoleNodes(entry, names);
-  if (fixed !== undefined) return { kind: 'nodes', names: fixed, role: entry };
+  if (fixed !== undefined)
+    return { kind: 'nodes', names: fixed, ...(!names.regions.has(entry) && { role: entry }) };
+  const [, member] = /^region of (.+)$/.exec(entry) ?? [];
+  if (member !== undefined)
+    return toRegionTarget(compileTarget(member, names, problems, path, key), names, (...texts) => {
+      problems.add(targetPath, ...texts);
+    });
   if (names.roles.moving.includes(entry) && !all.includes(entry))
     return { kind: 'role', role: entry };
   const byRole = parseClusterTarget(entry);
@@ -142,19 +150,39 @@ export function compileTarget(
   return { kind: 'nodes', names: [entry] };
 }
 
+function toRegionTarget(
+  member: TargetSelector,
+  names: Names,
+  report: (message: string, fix: string) => void,
+): TargetSelector {
+  const { regions } = names;
+  const listNodes = (region = ''): readonly string[] => findRoleNodes(region, names) ?? [];
+  if (regions.size === 0)
+    report('the scenario has no regions', 'place the servers under network.regions');
+  else if (member.kind === 'role') {
+    const lists = [...regions.keys()].map(listNodes).filter((nodes) => nodes.length > 0);
+    return { kind: 'region', role: member.role, regions: lists };
+  } else if (member.kind === 'nodes' && member.names.length === 1)
+    return { kind: 'nodes', names: listNodes(findRegion(regions, member.names[0]!)) };
+  else report('`region of` needs one node', 'write a role or a name, as in region of leader');
+  return member;
+}
+
 export function suggestTarget(word: string, names: Names, keywords: readonly string[]): string {
-  const { servers, clients, roles } = names;
-  const known = [...Object.keys(roles.fixed), ...roles.moving, ...servers, ...clients, ...keywords];
+  const { servers, clients, roles, regions } = names;
+  const groups = [...Object.keys(roles.fixed), ...roles.moving, ...regions.keys()];
+  const known = [...groups, ...servers, ...clients, ...keywords];
   const fix = suggest(word, [...new Set(known)]);
   if (word === 'holder') return `only lock protocols have a holder; ${fix}`;
   return word === 'coordinator' ? `only transaction protocols have a coordinator; ${fix}` : fix;
 }
 
-/** Returns the servers that have a role for the whole run. Undefined if the word is no such role. */
+/** Returns the nodes of a region, or of a role that lasts the whole run. Undefined for other words. */
 export function findRoleNodes(
   word: string,
-  { servers, clients, roles }: Names,
+  { servers, clients, roles, regions, setupNodes }: Names,
 ): readonly string[] | undefined {
+  if (regions.has(word)) return regions.get(word)!.filter((name) => !setupNodes.includes(name));
   const isRole = Object.hasOwn(roles.fixed, word);
   return isRole && !servers.includes(word) && !clients.includes(word)
     ? roles.fixed[word]

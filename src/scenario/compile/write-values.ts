@@ -81,6 +81,8 @@ function toTargetEntry(target: TargetSelector): TargetEntry {
       return target.role ?? (target.names.length === 1 ? target.names[0]! : [...target.names]);
     case 'role':
       return target.role;
+    case 'region':
+      return `region of ${target.role}`;
     case 'primary':
     case 'replicas':
       return formatClusterTarget(target);

@@ -136,9 +136,10 @@ export interface Scenario {
   readonly servers: readonly string[];
   readonly clients: readonly string[];
   readonly network: LinkProfile;
+  /** The first entry that has both ends of a link applies to it. */
   readonly links: readonly {
-    readonly from: string;
-    readonly to: string;
+    readonly from: readonly string[];
+    readonly to: readonly string[];
     readonly profile: LinkProfile;
   }[];
   /** True if the claim and the expected results were written for another run. */

@@ -107,7 +107,7 @@ export const target = z
     'expected a node, a list of nodes, or a keyword such as leader, followers, minority, random 2',
   )
   .describe(
-    'a node, a list of nodes, leader, follower, followers, servers, clients, minority, majority, a role of the protocol (holder, coordinator, participants, broker, ...), random N, random N clients, primary of <server>, or replicas of <server>',
+    'a node, a list of nodes, leader, follower, followers, servers, clients, minority, majority, a role of the protocol (holder, coordinator, participants, broker, ...), a region, region of leader, random N, random N clients, primary of <server>, or replicas of <server>',
   );
 
 // Values that only faults use.

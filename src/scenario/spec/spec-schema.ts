@@ -274,16 +274,26 @@ export const specShape = {
   network: z
     .strictObject({
       ...link,
+      regions: z
+        .record(nodeName, z.array(nodeName))
+        .describe(
+          'the nodes of each region, such as { us: [n1, n2], eu: [n3] }; other clients are dealt to the regions in turn',
+        )
+        .optional(),
       links: z
         .array(
           z.strictObject({
-            from: nodeName.describe('the sending node'),
-            to: nodeName.describe('the receiving node'),
+            between: z
+              .tuple([nodeName, nodeName], 'expected two nodes or regions, such as [us, eu]')
+              .describe('two nodes or regions, for both directions')
+              .optional(),
+            from: nodeName.describe('the sending node or region, for one direction').optional(),
+            to: nodeName.describe('the receiving node or region').optional(),
             ...link,
           }),
         )
         .describe(
-          'overrides for single directed links: `from`, `to` and any of the other `network` keys',
+          'overrides for some links: their ends, and any of the `network` keys above `regions`',
         )
         .optional(),
     })

@@ -13,6 +13,7 @@ export const nth = z.int().positive();
 export const target = z.discriminatedUnion('kind', [
   z.strictObject({ kind: z.literal('nodes'), names, role: z.string().optional() }),
   z.strictObject({ kind: z.literal('role'), role: z.string() }),
+  z.strictObject({ kind: z.literal('region'), role: z.string(), regions: z.array(names) }),
   z.strictObject({
     kind: z.enum(['primary', 'replicas']),
     service: z.string(),

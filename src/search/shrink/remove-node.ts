@@ -39,14 +39,23 @@ export function withoutNode(document: ScenarioDocument, name: string): ScenarioD
     ...(clocks === undefined
       ? {}
       : { clocks: Object.fromEntries(Object.entries(clocks).filter(([node]) => node !== name)) }),
-    ...(network?.links === undefined
-      ? {}
-      : {
-          network: {
-            ...network,
-            links: network.links.filter(({ from, to }) => from !== name && to !== name),
-          },
-        }),
+    ...(network !== undefined && { network: networkWithout(network, name) }),
+  };
+}
+
+type NetworkEntry = NonNullable<ScenarioDocument['network']>;
+
+function networkWithout(network: NetworkEntry, name: string): NetworkEntry {
+  const links = network.links?.filter(
+    ({ from, to, between = [] }) => ![from, to, ...between].includes(name),
+  );
+  const regions = Object.entries(network.regions ?? {}).map(
+    ([region, nodes]): [string, string[]] => [region, nodes.filter((node) => node !== name)],
+  );
+  return {
+    ...network,
+    ...(regions.length > 0 && { regions: Object.fromEntries(regions) }),
+    ...(links !== undefined && { links }),
   };
 }
 

@@ -51,7 +51,7 @@ export function directedDocument(
       ...(asWritten ? pickShortTimeout(stream, subject) : {}),
       ...config,
     },
-    ...(renamed ? { network: omit(generated.network ?? {}, 'links') } : {}),
+    ...(renamed ? { network: omit(generated.network ?? {}, 'links', 'regions') } : {}),
     disk: { ...generated.disk, ...(unsynced === undefined ? {} : { unsynced }) },
     faults:
       chosen ??

@@ -1,11 +1,11 @@
 import {
   compileLatency,
-  compileLink,
   computeRecoveryBound,
   countKeys,
   createRecoveryContext,
   estimateRoundTripUs,
   expandNames,
+  listLinkProfiles,
   parseDurationUs,
   writeDuration,
   type RunSubject,
@@ -109,11 +109,14 @@ function recoveryUs(
     return stallUs === undefined ? null : stallUs * (clients.length + 1) * countKeys(workload);
   }
   const syncLatency = compileLatency(disk?.sync ?? '3ms');
-  const links = [compileLink(network)];
+  const links = listLinkProfiles(network);
   const context = createRecoveryContext(document, servers, clients, links, { syncLatency });
   return computeRecoveryBound(protocol, config, context).boundUs;
 }
 
 export function estimateResponseUs({ network = {}, disk }: ScenarioDocument): number {
-  return estimateRoundTripUs(compileLink(network), compileLatency(disk?.sync ?? '3ms'));
+  const syncLatency = compileLatency(disk?.sync ?? '3ms');
+  return Math.max(
+    ...listLinkProfiles(network).map((link) => estimateRoundTripUs(link, syncLatency)),
+  );
 }

@@ -305,7 +305,9 @@ export class SmallRuns {
 }
 
 function namesNodes({ faults = [], clocks, network }: ScenarioDocument): boolean {
-  return faults.length > 0 || clocks !== undefined || network?.links !== undefined;
+  return (
+    faults.length > 0 || clocks !== undefined || (network?.links ?? network?.regions) !== undefined
+  );
 }
 
 /** Returns the small runs of the protocol, unless the scenario insists on what they would replace. */

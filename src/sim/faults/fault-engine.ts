@@ -437,6 +437,6 @@ function refersToRole(action: FaultAction, role: string): boolean {
   if (action.kind === 'partition') return action.groups.some((group) => group.includes(role));
   return Object.values(action).some((value: unknown) => {
     const selector = value as TargetSelector | null;
-    return selector?.kind === 'role' && selector.role === role;
+    return (selector?.kind === 'role' || selector?.kind === 'region') && selector.role === role;
   });
 }

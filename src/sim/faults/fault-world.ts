@@ -89,6 +89,12 @@ export function resolveTarget(
       const best = Math.max(...holders.map((node) => world.rankOf(node)));
       return holders.filter((node) => world.rankOf(node) === best).slice(0, 1);
     }
+    case 'region': {
+      const [holder] = resolveTarget(world, { kind: 'role', role: selector.role }, stream);
+      if (holder === undefined) return [];
+      const names = selector.regions.find((one) => one.includes(world.simulation.nameOf(holder)));
+      return (names ?? []).map((name) => findNode(world, name));
+    }
     case 'followers':
       return servers.filter((node) => !['', 'leader', 'resource'].includes(world.roleOf(node)));
     case 'primary': {

@@ -9,6 +9,12 @@ export type TargetSelector =
    * The server that claims the role with the highest rank (the Raft leader of the highest term).
    */
   | { readonly kind: 'role'; readonly role: string }
+  /** The one of `regions` that has the node with this role. */
+  | {
+      readonly kind: 'region';
+      readonly role: string;
+      readonly regions: readonly (readonly string[])[];
+    }
   /** Every server that is up and does not hold the role `leader`. */
   | { readonly kind: 'followers' }
   /**

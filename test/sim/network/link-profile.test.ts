@@ -27,7 +27,7 @@ function sendMany(
   let env: NodeEnv | null = null;
   const world = buildWorld({
     ties: options.ties ?? 'fifo',
-    links: [{ from: 0, to: 1, profile }],
+    links: [{ from: [0], to: [1], profile }],
     nodes: {
       n1: exposeEnv((nodeEnv) => (env = nodeEnv)),
       n2: () => ({

@@ -5,6 +5,7 @@ export const FAULTS: Readonly<Record<string, string>> = {
   '{0} (the {1})': '{0}（{1}）',
   'the lock holder': '锁的持有者',
   'the {0}': '{0}',
+  'the region of {0}': '{0}所在的区域',
   'the followers': '各跟随者',
   'a random server': '随机一台服务器',
   '{0} random servers': '随机 {0} 台服务器',

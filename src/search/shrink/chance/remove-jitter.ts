@@ -59,10 +59,12 @@ export const removeJitter: Pass = (document, trials) => {
   });
 };
 
-/** `fifo` stays, because the protocol may assume it. */
+/** `fifo` stays, because the protocol may assume it, and the regions, because a fault may name one. */
 export function withSteadyLinks(document: ScenarioDocument, latencyUs: number): ScenarioDocument {
   const order = document.network?.fifo === true && { fifo: true };
-  return { ...document, network: { latency: writeDuration(latencyUs), ...order } };
+  const regions = document.faults?.length ? document.network?.regions : undefined;
+  const network = { latency: writeDuration(latencyUs), ...order, ...(regions && { regions }) };
+  return { ...document, network };
 }
 
 /** A slow network causes timeouts of its own, which distract from the bug. */
