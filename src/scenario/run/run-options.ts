@@ -42,7 +42,7 @@ export interface RunOptions {
   readonly stopAtViolation?: boolean;
   /**
    * Whether to repeat a passing run without its planted bug, to check that the bug was triggered.
-   * Defaults to true.
+   * Defaults to true, unless `untilEvent` is set.
    */
   readonly judgeBug?: boolean;
   /**

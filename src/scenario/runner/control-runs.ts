@@ -61,11 +61,14 @@ function listBugs({ scenario }: RunResult): string[] {
  * Returns false if a control run is unnecessary or unreliable: a violation already shows that the
  * bug was triggered, and a truncated run may end before the trigger.
  */
-function needsControlRun({ scenario, properties }: RunResult, options: RunOptions): boolean {
+function needsControlRun(
+  { scenario, properties, events }: RunResult,
+  options: RunOptions,
+): boolean {
   return (
     scenario.bug !== null &&
-    options.judgeBug !== false &&
-    options.untilEvent === undefined &&
+    (options.judgeBug ?? options.untilEvent === undefined) &&
+    events < (options.untilEvent ?? Infinity) &&
     properties.every(({ verdict }) => verdict !== 'violated' && verdict !== 'inconclusive')
   );
 }

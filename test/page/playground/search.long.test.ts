@@ -4,6 +4,7 @@ import { collectPlayground } from '../../../src/cli/report/playground-data.ts';
 import { JOBS } from '../../../src/page/playground/engine/jobs.ts';
 import { createLesson } from '../../../src/page/playground/lesson/lesson.ts';
 import { listDefaults } from '../../../src/page/playground/settings.ts';
+import { getOutcome, runScenario } from '../../../src/scenario/index.ts';
 import {
   addAssumptions,
   createSearchSubject,
@@ -109,4 +110,16 @@ test('a pass with settings of a lock names what it assumed, on the page and in t
   const line = 'fuzz zookeeper --set config.fence=none --seeds 1 --workers 0';
   const { stdout } = await workshop.cli(line.split(' '));
   expect(stdout).toMatch(/assumed .*never paused[^]*not applicable .*expired lock/);
+});
+
+test.each([
+  ['zk-happy', 'event-means-acquired', 'passed'],
+  ['write-flow-trace', 'commit-index-as-log-position', 'inconclusive'],
+])('%s with the bug %s has the checks of the command line', (name, bug, outcome) => {
+  const document = { ...openBundled(name).editable, bug };
+  const scenario = compileDocument(readSubject(document, name));
+  const { properties } = runScenario(scenario, { seed: scenario.defaultSeed });
+  const { head } = open({ document }).run.model.data;
+  expect(head.properties).toHaveLength(properties.length);
+  expect([head.outcome, getOutcome(properties)]).toEqual([outcome, outcome]);
 });

@@ -81,6 +81,7 @@ export const JOBS = {
       seed,
       trace: 'full',
       prepare: probe.attach,
+      judgeBug: true,
       ...(scenario.maxEvents > MAX_EVENTS && { untilEvent: MAX_EVENTS }),
     });
     if (result.events >= MAX_EVENTS) throw new RangeError(factText(TOO_LONG), { cause: TOO_LONG });
