@@ -13,7 +13,7 @@ import type { Detail } from './format-data.ts';
 import type { TransferText } from './transfer-text.ts';
 import type { Transfer, Transfers } from './transfers.ts';
 
-/** Of a batch, such as applied commands, the first and the last ones are shown. */
+/** A batch, such as applied commands, shows only its first and last items. */
 const MAX_ALIKE = 3;
 
 /** The words for one call, and the user's lines that made it. */
@@ -130,7 +130,7 @@ export class ProcessText {
     return act.kind === 'write' ? this.#transfers.bySend.get(act) : undefined;
   }
 
-  /** A broadcast is told once, at its first message. Any other call ends it, to keep the order. */
+  /** A broadcast is shown once, at its first message. Any other call ends it, to keep the order. */
   #describeSend(code: readonly CodeAct[], index: number): Omit<OrderedPart, 'row'>[] {
     const transfer = this.#transferOf(code[index]!)!;
     const isShown = ({ receipts }: Transfer): boolean =>

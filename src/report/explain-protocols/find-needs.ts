@@ -39,7 +39,7 @@ export function findFaultNeeds(reruns: Reruns, faults: readonly FaultSpan[]): Ne
     const effect = omit([span]);
     if (effect !== undefined) needs.set(span, NEEDS[effect]);
   }
-  // Of two faults, either may be enough.
+  // Either of two faults may be enough.
   const spare = faults.filter((span) => needs.get(span) === 'none');
   if (spare.length > 1 && omit(spare) !== 'same')
     for (const span of spare) needs.set(span, 'involved');

@@ -271,7 +271,7 @@ export class CallSiteTracker implements CallSites, LineFinder {
   #listUserLines(frames: readonly NodeJS.CallSite[]): string[] {
     const lines: string[] = [];
     for (const frame of frames) {
-      // The frames below the event loop belong to whoever started the run, such as a test.
+      // The frames below the event loop belong to the caller of the run, such as a test.
       if (frame.getFunctionName() === EVENT_LOOP && frame.getTypeName() === 'Simulation') break;
       const script = frame.getFileName() ?? 'node:';
       if (script.startsWith('node:') || this.#formatFile(toPath(script)) === null) continue;
