@@ -1,7 +1,7 @@
 import { AsyncTasks } from './async-tasks.ts';
 import { NodeClock } from './clock.ts';
 import { BusyPeriod } from './busy-period.ts';
-import type { DiskError, Message, NodeFactory, NodeId, NodeProgram, Task } from './env.ts';
+import type { DiskError, Message, NodeEnv, NodeFactory, NodeId, NodeProgram, Task } from './env.ts';
 import { CLOCK, CRASH, HANDOVER, PAUSE, PRINT, RESUME } from './event-kind.ts';
 import { AmbientAccessError, AmbientGuard } from '../guard/guard.ts';
 import { IncarnationEnv } from './node-env.ts';
@@ -165,14 +165,16 @@ export class NodeHost {
   /**
    * Adds a line of the program's output to the trace. It adds no event and is not hashed, so logging
    * never changes a run.
+   * @param env The incarnation that prints. Observers get no line of one that has ended.
    * @internal
    */
-  print(line: string): void {
+  print(line: string, env: NodeEnv | null = this.env): void {
     const { simulation, id: node } = this;
+    const isAlive = env === this.env;
     const record = (): void => {
       const { trace, observer, digester, nowUs: timeUs } = simulation;
-      if (trace.level === 'full') observer?.onLog?.(node, line);
-      observer?.onPrint?.(node, line);
+      if (isAlive && trace.level === 'full') observer?.onLog?.(node, line);
+      if (isAlive) observer?.onPrint?.(node, line);
       const digest = digester.ofString(line);
       trace.recordUnhashed({ timeUs, kind: PRINT, node, digest, payload: line });
     };

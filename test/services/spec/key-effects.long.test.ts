@@ -114,6 +114,10 @@ const KEYS: Record<string, [value: unknown, context?: object]> = {
   'network.fifo': [true, { network: { latency: ['1ms', '50ms'] } }],
   'network.bytesPerSecond': [50_000],
   'network.queueBytes': [100, { network: { bytesPerSecond: 1_000 } }],
+  'network.regions': [
+    { west: ['n1'], east: ['n2', 'n3'] },
+    { faults: [{ at: '10ms', kind: 'isolate', target: 'west' }] },
+  ],
   'network.links': [[{ from: 'client1', to: 'n1', latency: '30ms' }]],
   'disk.sync': ['30ms'],
   'disk.unsynced': ['none', outage],
