@@ -40,21 +40,21 @@ it.each([
 it('has the median and the worst of the values that single runs give', async () => {
   const over =
     '--over "config.electionTimeout=[150ms,300ms],300ms" --over config.preVote=true,false';
-  const { cells } = await json(`sweep cut.yaml ${over} --metric outage-max --seeds 3`);
-  expect(cells).toHaveLength(4);
-  const { values, command, metrics } = cells[1];
-  expect(values).toEqual(['[150ms,300ms]', 'false']);
+  const { steps } = await json(`sweep cut.yaml ${over} --metric outage-max --seeds 3`);
+  expect(steps).toHaveLength(4);
+  const { values, command, figures } = steps[1];
+  expect(values).toEqual({ 'config.electionTimeout': '[150ms,300ms]', 'config.preVote': 'false' });
   const all = [];
   for (const seed of [1, 2, 3])
     all.push((await json(`${command} --seed ${seed}`)).runs[0].figures['outage-max']);
   const [best, median, worst] = all.toSorted((a, b) => a - b);
   expect(best).toBeLessThan(worst);
-  expect(metrics).toMatchObject([{ median, worst, seed: String(all.indexOf(worst) + 1) }]);
+  expect(figures).toMatchObject([{ value: median, worst, seed: String(all.indexOf(worst) + 1) }]);
 });
 
 it.each([
-  ['availability', { median: 60, worst: 10, seed: '2' }],
-  ['requests', { median: 50, worst: 95, seed: '4' }],
+  ['availability', { value: 60, worst: 10, seed: '2' }],
+  ['requests', { value: 50, worst: 95, seed: '4' }],
 ])('knows which values of %s are worse', (name, expected) => {
   const runs = [50, 10, 60, 95].map((value, index) => ({
     seed: String(index + 1),
@@ -62,28 +62,29 @@ it.each([
     figures: [{ name, unit: 'count', value }],
   }));
   const scenario = compileScenario('protocol: raft', 't.yaml', PROTOCOLS);
-  expect(tallyCell(scenario, runs, [name]).metrics).toMatchObject([expected]);
+  expect(tallyCell(scenario, runs, [name]).figures).toMatchObject([expected]);
 });
 
 it('gives each row a verdict, and a command that shows the first failure', async () => {
   const line = 'sweep showcase --over config.reads=leaderLocal,readIndex --metric outage-max';
   const once = `${line} --over properties.linearizable=violated,holds --seeds 1`;
-  expect((await json(once)).cells).toMatchObject([
-    { verdict: 'passed', expected: ['linearizable'] },
-    { verdict: 'failed', properties: ['linearizable'], seeds: ['1'] },
-    { verdict: 'failed', expected: [] },
-    { verdict: 'passed', expected: [] },
+  expect((await json(once)).steps).toMatchObject([
+    { verdict: 'passed', properties: { linearizable: { violated: 1 } } },
+    { verdict: 'failed', reasons: ['linearizable'], seeds: ['1'] },
+    { verdict: 'failed', properties: { linearizable: { holds: 1 } } },
+    { verdict: 'passed', notPassed: 0 },
   ]);
   const { stdout } = await cli(once);
+  expect(stdout).toMatch(/^leaderLocal +violated .* passed, with linearizable violated/m);
   expect(stdout).toMatch(/^leaderLocal +holds .* failed in 1 of 1.*linearizable$/m);
   expect((await cli(/npx splitbrain (.*)/.exec(stdout)[1])).code).toBe(1);
 });
 
 it('does not pass a row whose fault hit nothing', async () => {
-  const { cells } = await json(
+  const { steps } = await json(
     'sweep cut.yaml --over faults.f1.at=1s,0s --metric outage-max --seeds 1',
   );
-  expect(cells.map(({ verdict }) => verdict)).toEqual(['passed', 'inconclusive']);
+  expect(steps.map(({ verdict }) => verdict)).toEqual(['passed', 'inconclusive']);
 });
 
 it('names a metric that no run has', async () => {

@@ -35,20 +35,23 @@ export function sweep(name: string, options: SweepOptions): number {
     progress.show(`${grid[index]!.join(', ')}: ${index + 1} of ${grid.length}`);
     const set = overrides[index]!;
     return {
-      values: grid[index]!,
+      values: Object.fromEntries(keys.map((key, axis) => [key, grid[index]![axis]!])),
       command: formatCommand('run', { target: name, set }),
       ...tallyCell(scenario, runSeeds(scenario, seeds), metrics),
     };
   });
   progress.clear();
-  const measured = new Set(cells.flatMap((cell) => cell.metrics.map((metric) => metric.name)));
+  const measured = new Set(cells.flatMap((cell) => cell.figures.map((metric) => metric.name)));
   const unknown = metrics.find((metric) => !measured.has(metric));
   if (unknown !== undefined)
     throw new CommandError(
       `--metric ${unknown}: no run measured it. \`splitbrain list --metrics\` lists the names`,
     );
-  const result = { scenario: name, keys, metrics, seeds, cells };
-  print(options.json === true ? JSON.stringify(result, null, 2) : formatSweep(result).join('\n'));
+  if (options.json === true) {
+    const key = keys[0]!;
+    const steps = cells.map((cell) => ({ value: cell.values[key], ...cell }));
+    print(JSON.stringify({ scenario: name, key, steps }, null, 2));
+  } else for (const line of formatSweep({ keys, metrics, seeds, cells })) print(line);
   return 0;
 }
 

@@ -4,8 +4,8 @@ import { formatCount } from '../text/format.ts';
 import type { CellMetric, CellTally } from './tally-cell.ts';
 
 export interface SweepCell extends CellTally {
-  /** One value for each key. */
-  readonly values: readonly string[];
+  /** The value of each key. */
+  readonly values: Readonly<Record<string, string>>;
   /** Runs this combination, with `--seed` added. */
   readonly command: string;
 }
@@ -20,10 +20,10 @@ export interface SweepResult {
 
 export function formatSweep({ keys, metrics, seeds, cells }: SweepResult): string[] {
   const rows = cells.map((cell) => [
-    ...cell.values,
+    ...keys.map((key) => cell.values[key]!),
     ...metrics.flatMap((name) =>
       formatSummary(
-        cell.metrics.find((metric) => metric.name === name),
+        cell.figures.find((metric) => metric.name === name),
         seeds,
       ),
     ),
@@ -46,18 +46,19 @@ export function formatSweep({ keys, metrics, seeds, cells }: SweepResult): strin
 
 function formatSummary(metric: CellMetric | undefined, seeds: number): string[] {
   if (metric === undefined) return ['-', '-'];
-  const { runs, median, worst, seed } = metric;
+  const { runs, value: median, worst, seed } = metric;
   const format = (value: number): string => formatMetric({ ...metric, value });
   const share = runs === seeds ? '' : ` in ${formatCount(runs, 'run')}`;
   return [format(median) + share, `${format(worst)} (${seed})`];
 }
 
 function formatCellVerdict(
-  { verdict, seeds, properties, expected }: CellTally,
+  { verdict, seeds, reasons, properties }: CellTally,
   runs: number,
 ): string {
   if (verdict !== 'passed')
-    return `${verdict} in ${seeds.length} of ${runs}, first seed ${seeds[0]!}: ${properties.join(', ')}`;
+    return `${verdict} in ${seeds.length} of ${runs}, first seed ${seeds[0]!}: ${reasons.join(', ')}`;
+  const expected = Object.keys(properties).filter((name) => 'violated' in properties[name]!);
   return expected.length === 0
     ? verdict
     : `passed, with ${expected.join(', ')} violated as expected`;

@@ -3,18 +3,17 @@
 import type { Figure } from '../../protocols/index.ts';
 import {
   getOutcome,
-  isFailure,
+  getVerdictLabel,
   listMetricDefinitions,
   type RunOutcome,
   type RunResult,
   type Scenario,
 } from '../../scenario/index.ts';
-import { getOrCreate } from '../../util/index.ts';
 
-export interface CellMetric extends Pick<Figure, 'name' | 'unit'> {
+/** Its `value` is the median. */
+export interface CellMetric extends Figure {
   /** The number of runs that measured it. */
   readonly runs: number;
-  readonly median: number;
   /** If neither direction is better, the value that is farthest from the median. */
   readonly worst: number;
   /** The first seed with the worst value. */
@@ -27,11 +26,13 @@ export interface CellTally {
   /** The seeds that have this verdict. */
   readonly seeds: readonly string[];
   /** The properties that kept those runs from passing. */
-  readonly properties: readonly string[];
-  /** The properties that the scenario expects to be violated, and that some run violated. */
-  readonly expected: readonly string[];
+  readonly reasons: readonly string[];
+  /** The number of runs that failed or were inconclusive. */
+  readonly notPassed: number;
+  /** For each property that is declared or was violated, the number of runs with each verdict. */
+  readonly properties: Readonly<Record<string, Record<string, number>>>;
   /** A metric that no run measured is missing. */
-  readonly metrics: readonly CellMetric[];
+  readonly figures: readonly CellMetric[];
 }
 
 type Sample = Figure & { readonly seed: string };
@@ -44,32 +45,39 @@ export function tallyCell(
   runs: Iterable<RunResult>,
   names: readonly string[],
 ): CellTally {
-  const outcomes = new Map<RunOutcome, { seeds: string[]; properties: Set<string> }>();
-  const expected = new Set<string>();
+  const outcomes: { seed: string; outcome: RunOutcome; reasons: string[] }[] = [];
+  const counts: Record<string, Record<string, number>> = {};
   const samples: Sample[] = [];
   for (const { seed, properties, figures } of runs) {
     const outcome = getOutcome(properties);
-    const own = getOrCreate(outcomes, outcome, () => ({
-      seeds: [],
-      properties: new Set<string>(),
-    }));
-    own.seeds.push(seed);
+    const reasons = properties.filter(
+      (one) => outcome !== 'passed' && getOutcome([one]) === outcome,
+    );
+    outcomes.push({ seed, outcome, reasons: reasons.map(({ name }) => name) });
     for (const property of properties) {
-      if (outcome !== 'passed' && getOutcome([property]) === outcome)
-        own.properties.add(property.name);
-      if (property.verdict === 'violated' && !isFailure(property)) expected.add(property.name);
+      const [own, label] = [(counts[property.name] ??= {}), getVerdictLabel(property)];
+      own[label] = (own[label] ?? 0) + 1;
     }
     for (const figure of figures)
       if (names.includes(figure.name)) samples.push({ ...figure, seed });
   }
-  const verdict = WORST_FIRST.find((outcome) => outcomes.has(outcome))!;
-  const { seeds, properties } = outcomes.get(verdict)!;
-  const { subject, servers, workload } = scenario;
+  const verdict = WORST_FIRST.find((one) => outcomes.some(({ outcome }) => outcome === one))!;
+  const worst = outcomes.filter(({ outcome }) => outcome === verdict);
+  const { subject, servers, workload, declared } = scenario;
   const definitions = listMetricDefinitions(subject, servers, workload?.keyNames);
-  const metrics = [...Map.groupBy(samples, ({ name }) => name)].map(([name, own]) =>
-    summarize(own, definitions.find((one) => one.name === name)?.better),
+  const reported = Object.entries(counts).filter(
+    ([name, own]) => name in declared || 'violated' in own,
   );
-  return { verdict, seeds, properties: [...properties], expected: [...expected], metrics };
+  return {
+    verdict,
+    seeds: worst.map(({ seed }) => seed),
+    reasons: [...new Set(worst.flatMap(({ reasons }) => reasons))],
+    notPassed: outcomes.filter(({ outcome }) => outcome !== 'passed').length,
+    properties: Object.fromEntries(reported),
+    figures: [...Map.groupBy(samples, ({ name }) => name)].map(([name, own]) =>
+      summarize(own, definitions.find((one) => one.name === name)?.better),
+    ),
+  };
 }
 
 function summarize(samples: readonly Sample[], better: 'high' | 'neither' | undefined): CellMetric {
@@ -79,5 +87,5 @@ function summarize(samples: readonly Sample[], better: 'high' | 'neither' | unde
   const harm = ({ value }: Sample): number =>
     better === 'neither' ? Math.abs(value - median) : sign * value;
   const { value: worst, seed } = samples.reduce((a, b) => (harm(b) > harm(a) ? b : a));
-  return { name, unit, runs: samples.length, median, worst, seed };
+  return { name, unit, value: median, worst, seed, runs: samples.length };
 }

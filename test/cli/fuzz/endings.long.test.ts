@@ -259,8 +259,8 @@ describe('a corpus', () => {
 it('a sweep counts the runs that ended early', async () => {
   const line =
     'sweep inconsistency-window --over maxEvents=40,1000000 --seeds 1 --metric window-max --json';
-  const { cells } = JSON.parse((await cli(line)).stdout);
-  expect(cells).toMatchObject([{ verdict: 'inconclusive' }, { verdict: 'passed' }]);
+  const { steps } = JSON.parse((await cli(line)).stdout);
+  expect(steps).toMatchObject([{ verdict: 'inconclusive', notPassed: 1 }, { notPassed: 0 }]);
 });
 
 it.each([
