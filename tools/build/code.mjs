@@ -27,7 +27,7 @@ const CHUNKS = [
   // `check` needs these, but not the simulator.
   [
     'checker',
-    /src[\\/]checker[\\/]|[\\/](?:text[\\/]verdict-text|run[\\/]client-names|replay-command)\.ts$/,
+    /src[\\/]checker[\\/]|[\\/](?:text[\\/](?:verdict-text|history-verdict)|run[\\/]client-names|replay-command)\.ts$/,
   ],
   ['engine', /src[\\/]sim[\\/](?!tcp|files)/],
   ['kit', /src[\\/]protocols[\\/](?:kit[\\/]|catalogue\.ts$)/],
