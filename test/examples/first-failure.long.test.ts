@@ -1,9 +1,12 @@
 import { simTestWith } from 'splitbrain';
-import { expect, it } from 'vitest';
+import { expect, it, onTestFinished, vi } from 'vitest';
 
 import { numbersDiffer, shop } from '../../templates/order-numbers.sim.ts';
 
 it('a first failure shows the violation, its cause and how to reproduce it', async () => {
+  // In CI, the message also has the shrunk scenario.
+  vi.stubEnv('CI', undefined);
+  onTestFinished(() => void vi.unstubAllEnvs());
   let failure = '';
   await new Promise<void>((done) => {
     const simTest = simTestWith({
