@@ -60,7 +60,7 @@ services:
   events: kafka
   jobs: rabbitmq
   locks: zookeeper
-  payments: { http: { 'POST /v1/charges': { status: 201 }, lostAnswerRate: 0.1 } }
+  payments: { http: { 'POST /v1/charges': { status: 201 }, lostResponseRate: 0.1 } }
 clients: { entry: ./examples/orders/client.js, count: 2 }
 duration: 8s
 faults: [{ id: restart, kind: kill, target: cache, at: 1s, for: 500ms }]
@@ -72,6 +72,14 @@ topology: { servers: 3, clients: 2 }
 duration: 2s
 workload: { mix: { read: 1, write: 1 }, keys: 2 }
 faults: { profile: default, aimed: 100% }
+`;
+const REGIONS = `name: regions
+protocol: raft
+duration: 2s
+network:
+  regions: { us: [n1, n2], eu: [n3] }
+  links: [{ between: [us, eu], latency: 20ms }]
+faults: [{ at: 1s, kind: isolate, target: region of leader, for: 500ms }]
 `;
 /** The template of a log has no implementation, so an example stands in for it. */
 const ADAPTERS = [
@@ -94,11 +102,12 @@ const shard = (part) =>
 writeFileSync(join(workshop, 'votes-twice.yaml'), FAILING);
 writeFileSync(join(workshop, 'with-servers.yaml'), WITH_SERVERS);
 writeFileSync(join(workshop, 'aimed.yaml'), AIMED);
+writeFileSync(join(workshop, 'regions.yaml'), REGIONS);
 for (const folder of SOURCE_FOLDERS)
   cpSync(join(checkout, folder), join(workshop, folder), { recursive: true });
 run('run', 'with-servers.yaml');
 run('run', 'default-faults', 'redlock-faults', 'zk-faults', '2pc-nemesis', 'showcase');
-for (const file of ['aimed.yaml', ...ADAPTERS]) run('run', file);
+for (const file of ['aimed.yaml', 'regions.yaml', ...ADAPTERS]) run('run', file);
 run('run', 'core', '--seed', '3');
 for (const part of [1, 2])
   writeFileSync(
