@@ -245,6 +245,10 @@ function addList(program: Command): void {
       '[pattern]',
       'a name, a pattern, or search terms in English or Chinese; with an option, a name or a protocol',
     )
+    .argument(
+      '[scenario]',
+      'list only the faults, metrics, properties or bugs that apply to it; by default, those of your project come first',
+    )
     .option('--protocols', 'list protocols, or the config keys of those that match')
     .option('--bugs', 'list planted bugs')
     .option('--properties', 'list the properties that a scenario can check')
@@ -264,13 +268,16 @@ Examples:
   $ splitbrain list "lock after redis restart"
   $ splitbrain list 分布式锁
   $ splitbrain list faults
+  $ splitbrain list metrics redlock
   $ splitbrain list --protocols redlock
   $ splitbrain list --bugs zookeeper`,
     )
-    .action(async (pattern: string | undefined, options: ListOptions) => {
-      const { list } = await import('./commands/list.ts');
-      await list(pattern, options);
-    });
+    .action(
+      async (pattern: string | undefined, scenario: string | undefined, options: ListOptions) => {
+        const { list } = await import('./commands/list.ts');
+        await list(pattern, scenario, options);
+      },
+    );
 }
 
 function addScenario(program: Command, setExit: SetExit): void {

@@ -12,6 +12,7 @@ export {
   BUILT_IN_PROPERTIES,
   COVERAGE,
   DECLARABLE_PROPERTIES,
+  describeProperty,
   CHECKERS_AGREE,
   EXPECTATIONS_MET,
   FAULTS_TOOK_EFFECT,
@@ -125,11 +126,16 @@ export {
   type Experiment,
   type ExperimentResult,
 } from './model/experiment.ts';
-export { EXPERIMENT_CHECKS, isExperimentCheck } from './model/experiment-checks.ts';
+export {
+  EXPERIMENT_CHECK_STATEMENTS,
+  EXPERIMENT_CHECKS,
+  isExperimentCheck,
+} from './model/experiment-checks.ts';
 export { SetupError, SetupHookError } from './run/setup-error.ts';
 export {
   adviseOnTurningOff,
   CHECK_NAMES,
+  CHECK_STATEMENTS,
   isCheckName,
   listEnabledChecks,
   REQUESTS_RECOVER,

@@ -191,3 +191,4 @@ export { describeMissedFaults } from './campaign/missed-fault-tally.ts';
 export { listEntryFiles, listIncompleteEntries, type CorpusFile } from './corpus/files.ts';
 export { createRuns, getTallies } from './campaign/campaign-subject.ts';
 export { finishRun, type SearchRuns } from './campaign/search-runs.ts';
+export { PROTOCOL_KINDS } from './strategies/swarm-faults.ts';

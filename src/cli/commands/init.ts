@@ -30,7 +30,7 @@ import {
   quoteShellArgument,
   visible,
 } from '../../util/index.ts';
-import { CONTRACTS, type ContractName } from '../../services/index.ts';
+import type { ContractName } from '../../services/index.ts';
 
 export interface InitOptions extends ChosenFiles {
   readonly example?: boolean;
@@ -127,11 +127,10 @@ function initAdapter(folder: string, contract: ContractName | 'maelstrom'): numb
   for (const file of [...own, ...(contract === 'log' ? EXAMPLE_RAFT : [])])
     createFile(join(folder, target, basename(file)), readText(packagePath(file)));
   const isNode = contract === 'maelstrom';
-  const suite = isNode ? '' : `${CONTRACTS[contract].suites[0]!} --protocol `;
   printNextSteps([
     ...listFolderChange(folder),
     ...listInstallSteps(needsInstall(folder) ? ['splitbrain'] : []),
-    [`${PACKAGE_RUNNER} splitbrain fuzz ${suite}${target}/simulation.mjs`, 'test the example'],
+    [`${PACKAGE_RUNNER} splitbrain fuzz ${target}/simulation.mjs`, 'test the example'],
     isNode
       ? [`edit ${target}/node.mjs`, 'or name your own node in simulation.mjs']
       : [`edit ${target}/adapter.mjs`, 'call your own code'],

@@ -14,12 +14,27 @@ import {
   PROTOCOLS,
   STORE_METRICS,
   toRunSubject,
+  type Scenario,
 } from '../../scenario/index.ts';
 import { formatMetricUnit, formatProtocol, formatProtocolList } from '../../report/index.ts';
-import { AUTO_PROFILE, NEMESIS_GENERATORS, NEMESIS_PROFILES } from '../../sim/index.ts';
+import {
+  AUTO_PROFILE,
+  NEMESIS_PROFILES,
+  SCHEDULED_ONLY_KINDS,
+  WEIGHT_NAMES,
+} from '../../sim/index.ts';
+import { loadProjectSubjects, loadSubjects } from '../inputs/list-subjects.ts';
 import { CommandError, EXIT } from '../io/exit-codes.ts';
 import { print, printLines } from '../io/output.ts';
 import { listScenarios } from '../search/list-scenarios.ts';
+import {
+  describeWeight,
+  listSubjectBugs,
+  listSubjectFaults,
+  listSubjectMetrics,
+  listSubjectProperties,
+  type Row,
+} from '../search/subject-lists.ts';
 
 export interface ListOptions {
   readonly protocols?: boolean;
@@ -31,25 +46,78 @@ export interface ListOptions {
   readonly json?: boolean;
 }
 
-/** Each list, with the word and the option that select it. */
-const LISTS = [
+interface List {
+  readonly word: string;
+  readonly option: keyof ListOptions;
+  readonly show: (pattern: string | undefined, json: boolean) => void | Promise<void>;
+  /** Lists the part that applies to one subject. */
+  readonly select?: (scenario: Scenario) => Row[];
+}
+
+const LISTS: readonly List[] = [
   { word: 'protocols', option: 'protocols', show: listProtocols },
-  { word: 'bugs', option: 'bugs', show: listBugs },
-  { word: 'properties', option: 'properties', show: listProperties },
-  { word: 'metrics', option: 'metrics', show: listMetrics },
-  { word: 'faults', option: 'nemesis', show: listNemesis },
+  { word: 'bugs', option: 'bugs', show: listBugs, select: listSubjectBugs },
+  { word: 'properties', option: 'properties', show: listProperties, select: listSubjectProperties },
+  { word: 'metrics', option: 'metrics', show: listMetrics, select: listSubjectMetrics },
+  { word: 'faults', option: 'nemesis', show: listNemesis, select: listSubjectFaults },
   { word: 'presets', option: 'presets', show: listPresets },
-] as const;
+];
 
 /** Implements `splitbrain list`. */
-export async function list(pattern: string | undefined, options: ListOptions): Promise<void> {
+export async function list(
+  pattern: string | undefined,
+  scenario: string | undefined,
+  options: ListOptions,
+): Promise<void> {
   const json = options.json ?? false;
   const byOption = LISTS.find(({ option }) => options[option] === true);
-  const byWord = LISTS.find(({ word }) => word === pattern);
-  if (byOption !== undefined) await byOption.show(pattern, json);
-  else if (byWord !== undefined) await byWord.show(undefined, json);
-  // A folder with that name selects only its own scenarios.
-  else listScenarios(pattern === 'scenarios' && !existsSync(pattern) ? undefined : pattern, json);
+  const chosen = byOption ?? LISTS.find(({ word }) => word === pattern);
+  const filter = chosen?.word === pattern ? undefined : pattern;
+  if (scenario !== undefined) {
+    if (chosen?.select === undefined || filter !== undefined)
+      throw new CommandError(
+        `too many arguments: only faults, metrics, properties and bugs take a scenario. Put several search terms in quotes`,
+      );
+    listForSubjects(chosen, loadSubjects([scenario]), json);
+  } else if (chosen === undefined)
+    // A folder with that name selects only its own scenarios.
+    listScenarios(pattern === 'scenarios' && !existsSync(pattern) ? undefined : pattern, json);
+  else {
+    if (filter === undefined && !json && chosen.select !== undefined) {
+      const subjects = (await loadProjectSubjects()).filter(
+        (one) => chosen.select!(one).length > 0,
+      );
+      listForSubjects(chosen, subjects, false);
+      if (subjects.length > 0) print(`\nAll ${chosen.word}:`);
+    }
+    await chosen.show(filter, json);
+  }
+}
+
+function listForSubjects(
+  { word, select }: List,
+  scenarios: readonly Scenario[],
+  json: boolean,
+): void {
+  if (json) {
+    const subjects = scenarios.map((one) => ({
+      name: one.name,
+      [word]: Object.fromEntries(select!(one)),
+    }));
+    print(JSON.stringify({ subjects }, null, 2));
+    return;
+  }
+  for (const [index, scenario] of scenarios.entries()) {
+    const rows = select!(scenario);
+    print(
+      `${index === 0 ? '' : '\n'}The ${word} that apply to ${scenario.name}:${rows.length === 0 ? ' none' : ''}`,
+    );
+    printRows(rows);
+  }
+}
+
+function printRows(rows: readonly Row[], width = measureWidest(rows.map(([name]) => name))): void {
+  for (const [name, description] of rows) print(`  ${alignLeft(name, width)}  ${description}`);
 }
 
 /** Items, each with the names that select it. */
@@ -227,17 +295,12 @@ const AUTO_DESCRIPTION =
   'for services: outages, deploys, connection faults and slowness, aimed at their requests';
 
 function listNemesis(pattern: string | undefined, json: boolean): void {
-  const [profileNames, allTypes] = [Object.keys(NEMESIS_PROFILES), [...NEMESIS_GENERATORS.keys()]];
+  const [profileNames, allTypes] = [Object.keys(NEMESIS_PROFILES), WEIGHT_NAMES];
   const known = [AUTO_PROFILE, ...profileNames, ...allTypes];
   const filter = createFilter(pattern, 'fault profile or fault type', known);
   const profiles = filter(Object.entries(NEMESIS_PROFILES).map((one) => [one, [one[0]]]));
   const auto = filter([[[AUTO_PROFILE, AUTO_DESCRIPTION] as const, [AUTO_PROFILE]]]);
-  const types = filter(
-    [...NEMESIS_GENERATORS].map(([type, { description }]) => [
-      [type, description] as const,
-      [type],
-    ]),
-  );
+  const types = filter<Row>(WEIGHT_NAMES.map((name) => [[name, describeWeight(name)], [name]]));
   if (json) {
     const data = { profiles: Object.fromEntries(profiles), words: Object.fromEntries(types) };
     print(JSON.stringify({ ...data, ...Object.fromEntries(auto) }, null, 2));
@@ -253,7 +316,7 @@ function listNemesis(pattern: string | undefined, json: boolean): void {
     const weighted = Object.entries(weights).map(([type, weight]) => `${type} ${weight}`);
     print(`  ${alignLeft(name, width)}  ${weighted.join(', ')}`);
   }
-  if (types.length > 0)
-    print('Fault types, for `faults: { weights: { kill-one: 2, drop-clients: 1 } }`');
-  for (const [type, meaning] of types) print(`  ${alignLeft(type, width)}  ${meaning}`);
+  if (types.length > 0) print('Fault types, for `faults: { weights: { kill: 2, partition: 1 } }`');
+  printRows(types, width);
+  if (pattern === undefined) print(`Only in a schedule: ${SCHEDULED_ONLY_KINDS.join(', ')}`);
 }

@@ -3,6 +3,7 @@ import { wrap } from '../../report/index.ts';
 import { alignLeft, measureWidest, ScenarioError } from '../../util/index.ts';
 import { CommandError, EXIT } from '../io/exit-codes.ts';
 import {
+  isBundled,
   listAllScenarios,
   loadScenario,
   matchScenarios,
@@ -25,10 +26,12 @@ const MIN_TITLE_WIDTH = 24;
 
 /**
  * Lists all scenarios, or those whose names match the pattern. If no name matches, the pattern is
- * used as a search query.
+ * used as a search query. The project's own scenarios come first.
  */
 export function listScenarios(pattern: string | undefined, json: boolean): void {
-  const all = listAllScenarios();
+  const all = listAllScenarios().sort(
+    (a, b) => Number(isBundled(a.file)) - Number(isBundled(b.file)),
+  );
   const named = pattern === undefined ? all : matchScenarios(pattern, all);
   const isSearch = pattern !== undefined && named.length === 0;
   const index = new ScenarioIndex();

@@ -3,6 +3,7 @@ import {
   isAutoProfile,
   NEMESIS_KINDS,
   NEMESIS_PROFILES,
+  resolveWeights,
   SHORT_KINDS,
   type NemesisProfile,
 } from '../../sim/index.ts';
@@ -72,7 +73,10 @@ export function compileNemesis(
   };
   const [gapMinUs, gapMaxUs] = range('gap', [base.gapMinUs, base.gapMaxUs]);
   const [forMinUs, forMaxUs] = range('for', [base.forMinUs, base.forMaxUs]);
-  const tolerated = entry.weights ?? omitUntolerated(base.weights, untolerated);
+  const tolerated =
+    entry.weights === undefined
+      ? omitUntolerated(base.weights, untolerated)
+      : resolveWeights(entry.weights);
   const isEmptied = entry.weights === undefined && Object.keys(tolerated).length === 0;
   if (isEmptied && hasContract) {
     if ((entry.profile ?? 'default') !== 'default')

@@ -78,7 +78,7 @@ export interface SimulationSpec {
    * @example
    * ```ts
    * faults: 'default'
-   * faults: { weights: { 'kill-one': 2, 'isolate-one': 1 }, gap: ['100ms', '1s'] }
+   * faults: { weights: { kill: 2, isolate: 1 }, gap: ['100ms', '1s'] }
    * faults: [{ at: '1s', kind: 'kill', target: 'db', for: '2s' }]
    * faults: { profile: 'default', scheduled: [{ at: '1s', kind: 'kill', target: 'db' }] }
    * ```

@@ -4,7 +4,7 @@ import {
   AUTO_PROFILE,
   DISK_CHANGES,
   FAULT_DEFINITIONS,
-  NEMESIS_KINDS,
+  WEIGHT_NAMES,
   NEMESIS_PROFILES,
   type FaultKind,
 } from '../../sim/index.ts';
@@ -180,11 +180,13 @@ const profileNames = [AUTO_PROFILE, ...Object.keys(NEMESIS_PROFILES)] as [string
 const profileName = z.enum(profileNames);
 const profile = z.strictObject({
   profile: profileName
-    .describe('a built-in fault profile: auto for services, or one of `splitbrain list --nemesis`')
+    .describe('a built-in fault profile: auto for services, or one of `splitbrain list faults`')
     .optional(),
   weights: z
-    .partialRecord(z.enum(NEMESIS_KINDS), weight)
-    .describe('relative frequency of each kind of random fault')
+    .partialRecord(z.enum(WEIGHT_NAMES), weight)
+    .describe(
+      'relative frequency of each kind of fault, named as in a schedule: `{ kill: 2, partition: 1 }`',
+    )
     .optional(),
   gap: durationRange.describe('range of the time between two random faults').optional(),
   for: durationRange.describe('range of the duration of a random fault').optional(),

@@ -11,6 +11,7 @@ import {
   NEMESIS_PROFILES,
   PLAIN_KILL,
   PLAIN_POWER_LOSS,
+  resolveWeights,
   selectFaults,
   SHORT_KINDS,
   type NemesisKind,
@@ -79,7 +80,10 @@ export function drawNemesis(
   const loss = stream.chance(DATA_LOSS_PPM)
     ? stream.pick([...DATA_LOSS, 'disk-loss'] as const)
     : null;
-  const base = settings.weights ?? listAllowed(document, protocol, loss);
+  const base =
+    settings.weights === undefined
+      ? listAllowed(document, protocol, loss)
+      : resolveWeights(settings.weights);
   // The compiler decides on a profile that the user has named.
   if (Object.keys(base).length === 0)
     return (settings.profile ?? 'default') === 'default' ? { nemesis: undefined } : {};

@@ -14,6 +14,7 @@ import type { ScenarioFile } from '../../scenario/spec/schema.ts';
 import type { ServiceNodes } from './services.ts';
 import type { ServiceOptions } from '../spec/service-options.ts';
 import { specShape, type WrittenSpec } from '../../scenario/spec/spec-schema.ts';
+import { adviseOnWeights } from '../../scenario/spec/spelling/respell-faults.ts';
 import { resolveDefaultProfile, splitFaults } from '../../scenario/spec/split-faults.ts';
 import type { RunSubject } from '../../scenario/model/subject.ts';
 import { copyDefined } from '../../scenario/spec/scenario-source.ts';
@@ -67,6 +68,7 @@ export function parseSpec(entry: EntryPoint, options: unknown): ParsedSpec {
     ...(path.length === 0 ? Object.keys(entry.keys) : []),
     ...listKeysAt(path, strictSpec),
   ];
+  adviseOnWeights(problems);
   const issues = strictSpec.safeParse(written, PARSE_OPTIONS).error?.issues ?? [];
   problems.addSchemaIssues(issues, listKeys, entry.advice);
   addOptionProblems(omit(options, ...Object.keys(written)), problems);

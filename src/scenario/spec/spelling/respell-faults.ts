@@ -1,4 +1,4 @@
-import { FAULT_DEFINITIONS } from '../../../sim/index.ts';
+import { FAULT_DEFINITIONS, SCHEDULED_ONLY_KINDS } from '../../../sim/index.ts';
 import { isMapping, type Path } from '../../../util/index.ts';
 import type { Problems } from '../problems.ts';
 import { listKeysAt } from '../schema-keys.ts';
@@ -48,6 +48,17 @@ export function respellFaults(draft: Draft, problems: Problems): void {
       draft.move([...at('when'), 'event'], [...at('when'), 'mark']);
   }
   for (const list of LISTS) foldEndings(draft, list);
+  adviseOnWeights(problems);
+}
+
+/** Explains the error for a weight of a kind that cannot be drawn at random. */
+export function adviseOnWeights(problems: Problems): void {
+  for (const section of ['faults', 'nemesis'])
+    for (const kind of SCHEDULED_ONLY_KINDS)
+      problems.advise(
+        [section, 'weights', kind],
+        `${kind} cannot be drawn at random: list it under \`faults.scheduled\``,
+      );
 }
 
 /** A kind such as `drop` or `delay` names the key of a `messages` fault that it needs. */
