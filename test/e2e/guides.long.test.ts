@@ -88,9 +88,7 @@ it('the guide for a single service finds and fixes a bug, and the CI guide conti
   expect(steps.filter(({ command }) => command.startsWith('cp')).map(({ code }) => code)).toEqual([
     0, 0, 0,
   ]);
-  const runnerSteps = steps.slice(-2);
-  expect(runnerSteps[1]!.command).toContain('node --test');
-  const suite = [...runnerSteps, ...follow('ci.md')];
+  const suite = follow('ci.md');
   expect(suite.map(({ command, code }) => `${String(code)} ${command}`)).toEqual(
     suite.map(({ command }) => `0 ${command}`),
   );
@@ -104,7 +102,8 @@ it('the guide to services finds a race and a dropped request, and its invariant 
   const simulation = findExample('services.md', 'import . simulation');
   writeFileSync(join(folder, 'splitbrain.sim.js'), simulation);
   const steps = follow('services.md', 16);
-  expect(steps.map(({ code }) => code)).toEqual([0, 0, 1, 0, 0, 1]);
+  expect(steps.map(({ code }) => code)).toEqual([0, 0, 1, 0, 1]);
+  expect(steps[2]!.text).toContain('booking: requests-linearizable');
   expect(steps.at(-1)!.text).toContain('booking: graceful-shutdown');
 
   const invariants = findExample('invariants.md', 'invariants:');

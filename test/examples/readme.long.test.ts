@@ -6,7 +6,7 @@ import { Workshop } from '../e2e/cli.ts';
 
 const ROOT = join(import.meta.dirname, '../..');
 
-/** The paragraphs of the failure that the README shows. */
+/** The paragraphs of the failure that the snapshot keeps. */
 const SHOWN = /^(?:✗| {2}Two| {4}first| {4}status| {4}- | {2}Reproduce)/;
 
 /** Runs an example's test with `node --test` against one version of the server. */
@@ -26,7 +26,7 @@ function runExample(name: string, server: string) {
   });
 }
 
-it('the test in the README finds the race', async () => {
+it('the test of the booking example finds the race', async () => {
   const { code, stdout } = runExample('booking', 'server.js');
   expect(code).toBe(1);
   const [failure] = /✗[^]*?Reproduce.*/.exec(stdout)!;

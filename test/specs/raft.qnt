@@ -1,6 +1,6 @@
 // Raft, from Figure 2 of "In Search of an Understandable Consensus Algorithm" (Ongaro and
 // Ousterhout, 2014), with the ReadIndex reads of §6.4 of Ongaro's dissertation.
-// docs/internals/specifications.md says how it is checked and what it leaves out.
+// README.md says how it is checked and what it leaves out.
 module raft {
   type Entry = { term: int, command: int }
   type Role = Follower | Candidate | Leader

@@ -2,7 +2,7 @@
 // Management System" (Mohan, Lindsay and Obermarck, 1986, §2 and §3). It covers one client request.
 // Each copy of the request that reaches the coordinator may start a transaction. Read-only votes
 // are from §3 too, and one-phase commit is from X/Open XA.
-// docs/internals/specifications.md says how it is checked and what it leaves out.
+// README.md says how it is checked and what it leaves out.
 module twoPhaseCommit {
   type Kind = PrepareRecord | CommitRecord | AbortRecord | EndRecord
   type Record = { tx: int, kind: Kind }

@@ -51,11 +51,6 @@ const VALUE_TYPES = [
   'TraceLevel',
 ];
 
-/** The members to show of a class whose other members serve splitbrain's own parsers. */
-const MAIN_MEMBERS = {
-  HistoryBuilder: ['constructor', 'invoke', 'complete', 'detach', 'attach', 'markFinal', 'build'],
-};
-
 const describesValues = ({ name }) => VALUE_TYPES.includes(name);
 
 /** Returns one message for each export that lacks a doc comment or an example. */
@@ -105,8 +100,8 @@ export function renderLibraryPage({ entries }) {
 Use the library to define simulations, run them from tests and check histories in code. A _history_ is the record of what clients
 requested and received. An _entry point_ is a path that you import from.
 
-This page has the signature of each function and class, and the name of each type. Your editor shows the members of a type.
-[Custom protocols](custom-protocols.md) and [Test runners](../guides/test-runners.md) show how to use them.
+This page describes each function and class, and names each type. Your editor shows their full declarations.
+[Custom protocols](custom-protocols.md) and [Test runners](test-runners.md) show how to use them.
 
 ${renderTable(
   ['entry point', 'purpose'],
@@ -147,19 +142,11 @@ function renderEntry(entry, exports) {
 function renderValue({ name, comment, signature, throws, examples }) {
   const errors = throws.map((text) => `Throws ${formatProse(text).replace(/\.?$/, '.')}`);
   const description = [formatProse(comment.split('\n\n')[0]), ...errors].join(' ');
-  const declaration = selectMembers(name, signature).replaceAll(
-    /\w+/g,
-    (word) => EXPORTED_NAMES.get(word) ?? word,
-  );
+  const section = `### ${name}\n\n${description}`;
+  if (examples.length === 0) return section;
+  const declaration = signature.replaceAll(/\w+/g, (word) => EXPORTED_NAMES.get(word) ?? word);
   const source = [declaration, ...examples.map((example) => `// Example\n${example}`)].join('\n\n');
-  return `### ${name}\n\n${description}\n\n\`\`\`ts\n${source}\n\`\`\``;
-}
-
-function selectMembers(name, signature) {
-  if (!Object.hasOwn(MAIN_MEMBERS, name)) return signature;
-  const [head, ...lines] = signature.split('\n');
-  const members = lines.filter((line) => MAIN_MEMBERS[name].includes(line.trim().split('(')[0]));
-  return [head, ...members, '  // ...', '}'].join('\n');
+  return `${section}\n\n\`\`\`ts\n${source}\n\`\`\``;
 }
 
 function formatProse(comment) {

@@ -4,7 +4,7 @@ import { dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 
 import { importSource } from '../build/bundle.mjs';
-import { code, renderProtocolSections } from './markdown.mjs';
+import { code, MAIN_PROTOCOLS, renderProtocolSections } from './markdown.mjs';
 import { writePage } from './pages.mjs';
 
 const root = join(dirname(fileURLToPath(import.meta.url)), '..', '..');
@@ -52,6 +52,7 @@ function mergeEqualKeys(rows) {
 
 const sections = Object.values(PROTOCOLS).map(({ name, options }) => ({
   name,
+  isBrief: !MAIN_PROTOCOLS.includes(name),
   rows: mergeEqualKeys(
     Object.entries(options)
       .flatMap(([key, row]) => {
@@ -71,7 +72,8 @@ const sections = Object.values(PROTOCOLS).map(({ name, options }) => ({
 const text = `# Configuration keys
 
 These keys tune a built-in _protocol_, the algorithm that a scenario simulates, such as \`raft\`. Set them in the \`config\` section of a
-[scenario file](scenario-file.md), or with an option such as \`--set config.preVote=true\`. \`splitbrain list --protocols raft\` prints the keys of one protocol.
+[scenario file](scenario-file.md), or with an option such as \`--set config.preVote=true\`. Where a section only names its keys,
+\`splitbrain list --protocols NAME\` prints their defaults and descriptions.
 
 All keys are optional. A value has the type of its default, and a number cannot be negative unless its range says so.
 Durations are written \`500us\`, \`150ms\`, \`2s\` or \`1m\`, and also take \`h\` and \`d\`.

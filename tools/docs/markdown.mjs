@@ -14,6 +14,7 @@ export function renderTable(head, rows) {
 /**
  * Renders one section for each protocol. A row that an earlier section has is not repeated: the
  * later section links to it. Rows are equal if `identify` returns the same string for them.
+ * A section with `isBrief` only names its rows.
  */
 export function renderProtocolSections(
   head,
@@ -22,18 +23,8 @@ export function renderProtocolSections(
   describeShared = ([name]) => name,
 ) {
   const firstSeen = new Map();
-  /** Names the shared rows, or the exceptions if those are much fewer. */
-  const listShared = (other, names) => {
-    const all = [...firstSeen.values()]
-      .filter(({ name }) => name === other)
-      .map(({ row }) => row[0]);
-    const exceptions = all.filter((name) => !names.includes(name));
-    const isShorter = exceptions.length > 0 && exceptions.length < names.length / 4;
-    return isShorter && names.every((name) => all.includes(name))
-      ? `the whole table except ${exceptions.join(', ')}`
-      : names.join(', ');
-  };
-  const rendered = sections.map(({ name, rows }) => {
+  const rendered = sections.map(({ name, rows, isBrief }) => {
+    if (isBrief) return `## ${name}\n\n${rows.map(([first]) => first).join(', ')}`;
     const shared = new Map();
     const newRows = rows.filter((row) => {
       const first = firstSeen.get(identify(row));
@@ -45,10 +36,19 @@ export function renderProtocolSections(
     return [
       `## ${name}`,
       ...(newRows.length === 0 ? [] : [renderTable(head, newRows)]),
-      ...[...shared].map(
-        ([other, names]) => `As in [${other}](#${other}): ${listShared(other, names)}.`,
-      ),
+      ...[...shared].map(([other, names]) => `As in [${other}](#${other}): ${names.join(', ')}.`),
     ].join('\n\n');
   });
   return rendered.join('\n\n');
 }
+
+/** The protocols that the reference describes in full. `splitbrain list` describes the others. */
+export const MAIN_PROTOCOLS = [
+  'raft',
+  'commit',
+  'tcc',
+  'redlock',
+  'zookeeper',
+  'replication',
+  'tiers',
+];

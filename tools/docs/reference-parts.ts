@@ -7,4 +7,3 @@ export { PROTOCOLS } from '../../src/scenario/model/registry.ts';
 export { listPresetGroups } from '../../src/cli/search/presets.ts';
 export { REDIS_COMMANDS } from '../../src/services/servers/redis/redis-server.ts';
 export { MONGODB_COMMANDS } from '../../src/services/servers/mongodb/mongodb-server.ts';
-export { SYNONYMS } from '../../src/scenario/spec/spelling/synonyms.ts';

@@ -6,7 +6,7 @@ import { fileURLToPath } from 'node:url';
 
 import { importSource } from '../build/bundle.mjs';
 import { fillBlocks } from './blocks.mjs';
-import { code, renderProtocolSections, renderTable } from './markdown.mjs';
+import { code, MAIN_PROTOCOLS, renderProtocolSections, renderTable } from './markdown.mjs';
 import { writePage } from './pages.mjs';
 import { renderScenarioPage } from './scenario-page.mjs';
 
@@ -19,26 +19,17 @@ const MIN_SHARED_COMMANDS = 2;
 /** The usual description of `<run>`, which the top of the page explains instead. */
 const RUN_ARGUMENT = 'last, last-failed, a run folder, or a scenario';
 
-/** The works that many properties cite, by their short name. */
-const WORKS = {
-  Bernstein: 'Bernstein, Hadzilacos & Goodman 1987',
-  Mohan: 'Mohan, Lindsay & Obermarck 1986',
-  Percolator: 'Peng & Dabek 2010, Large-scale Incremental Processing (Percolator)',
-  RedLock: 'Redis documentation, Distributed Locks with Redis',
-};
-
-const shortenSource = (cited) =>
-  Object.entries(WORKS).reduce((text, [name, work]) => text.replace(work, name), cited);
-
 function renderPropertiesPage() {
   const toRow = (name, ...cells) => [code(name), ...cells];
   const sections = Object.values(source.PROTOCOLS).map(({ name, invariants }) => ({
     name,
-    rows: invariants.map((one) => toRow(one.name, one.statement, shortenSource(one.source))),
+    isBrief: !MAIN_PROTOCOLS.includes(name),
+    rows: invariants.map((one) => toRow(one.name, one.statement)),
   }));
   return `# Properties
 
-A _property_ is a statement that must be true of a run. When splitbrain reports one as violated, look up its name here.
+A _property_ is a statement that must be true of a run. \`splitbrain list --properties NAME\` prints the statement and the source of one property,
+or of all that a protocol has, also where this page only names them.
 
 A run is checked against the built-in properties and those of its protocol. All must hold, unless the scenario
 expects a violation: \`properties: { linearizable: violated }\`. If a run never exercises a property that its scenario lists, the
@@ -56,27 +47,18 @@ ${renderTable(
 [Built-in checks of services](service-checks.md) lists the properties of services, and how each is turned on.
 
 ${renderProtocolSections(
-  ['property', 'statement', 'source'],
+  ['property', 'statement'],
   sections.filter(({ rows }) => rows.length > 0),
   ([name, statement]) => `${name} ${statement}`,
-  ([name, , cited], [, , firstCited]) => (cited === firstCited ? name : `${name} (${cited})`),
 )}
-
-## Abbreviated sources
-
-${Object.entries(WORKS)
-  .map(([name, work]) => `- ${name}: ${work}`)
-  .join('\n')}
 `;
 }
 
 function renderPresetGroup({ title, where, presets }) {
-  const hasSources = presets.some((preset) => preset.source !== undefined);
-  const rows = presets.map(({ name, description, source: cited = '', lacks }) => [
+  const rows = presets.map(({ name, description, lacks }) => [
     code(name),
     // Markdown would treat the placeholder as an HTML tag.
     description.replaceAll(/<(?:its )?name>/g, 'NAME'),
-    ...(hasSources ? [cited] : []),
     lacks,
   ]);
   const abbreviated = rows.map((row, index) =>
@@ -84,7 +66,7 @@ function renderPresetGroup({ title, where, presets }) {
       column > 1 && cell === rows[index - 1]?.[column] ? 'as above' : cell,
     ),
   );
-  const head = ['name', 'description', ...(hasSources ? ['source'] : []), 'not simulated'];
+  const head = ['name', 'description', 'not simulated'];
   return `## ${title}\n\nUsage: ${where}.\n\n${renderTable(head, abbreviated)}`;
 }
 
@@ -99,7 +81,7 @@ async function renderPresetsPage() {
   return `# Presets and simulated servers
 
 The products that a scenario can name, and the features of each that are **not** simulated. A simulated server rejects an
-unsupported feature with an error that names it. \`splitbrain list --presets\` prints the same lists.
+unsupported feature with an error that names it. \`splitbrain list presets --json\` also has the source of each preset's settings.
 
 ${renderServers(servers)}
 
@@ -176,7 +158,7 @@ ${renderTable(['option', 'description'], [...shared.values()])}
 }
 
 const pages = {
-  'scenario-file.md': renderScenarioPage(root, source.createSchema(), source),
+  'scenario-file.md': renderScenarioPage(root, source.createSchema()),
   'presets.md': await renderPresetsPage(),
   'properties.md': renderPropertiesPage(),
   'cli.md': renderCommandsPage(),

@@ -67,7 +67,7 @@ function listKeys(schema) {
   return keys.filter(([key], index) => keys.findIndex(([other]) => other === key) === index);
 }
 
-export function renderScenarioPage(root, { then: services, else: scenario }, { SYNONYMS }) {
+export function renderScenarioPage(root, { then: services, else: scenario }) {
   const examples = collectExamples(join(root, 'scenarios'));
   const { experiment, faults, network } = scenario.properties;
   const [race, interruption] = experiment.oneOf;
@@ -125,6 +125,10 @@ export function renderScenarioPage(root, { then: services, else: scenario }, { S
     ]),
   );
   const triggerKeys = listKeys(fault.when).filter(([key]) => !REQUEST_KEYS.includes(key));
+  const listNames = (schema) =>
+    listRows('experiment', listKeys(schema))
+      .map(([key]) => key)
+      .join(', ');
   const renderRows = (rows) => renderTable(HEAD, rows);
 
   return `# Scenario file reference
@@ -177,31 +181,18 @@ That form does not work in \`groups\`: use \`isolate\`, which cuts the whole reg
 
 ## Synonyms
 
-Letter case, \`-\` and \`_\` do not matter in these words, and a single value may stand for a list. \`protocol: cache\` without
+Common synonyms are read as the standard word, such as \`crash\` for \`kill\` or \`2pc\` for \`commit\`. Letter case, \`-\` and \`_\` do not matter,
+and a single value may stand for a list. \`protocol: cache\` without
 \`config.tiers\` runs a service, a cache and a database, and \`config\` then has the keys of the cache.
 \`protocol: xa\` also sets \`config: { system: mariadb }\`.
-
-${renderTable(
-  ['words', 'standard word (synonyms)'],
-  Object.entries(SYNONYMS).map(([group, words]) => [
-    group,
-    Object.entries(words)
-      .map(([word, synonyms]) => `${code(word)} (${synonyms.replaceAll(' ', ', ')})`)
-      .join(', '),
-  ]),
-)}
 
 ${sections.map((key) => `## ${key}\n\n${renderKeys(key, scenario.properties[key])}`).join('\n\n')}
 
 ## experiment
 
-An [experiment](service-checks.md#experiments) with \`check: requests-linearizable\` has these keys:
-
-${renderRows(listRows('experiment', listKeys(race)))}
-
-One with \`check: requests-atomic\` has these:
-
-${renderRows(listRows('experiment', listKeys(interruption)))}
+\`shrink\` and \`corpus add\` write this section for a failed [experiment](service-checks.md#experiments). The editor schema describes its keys:
+${listNames(race)} with \`requests-linearizable\`, and
+${listNames(interruption)} with \`requests-atomic\`.
 
 ## faults
 
@@ -212,6 +203,8 @@ ${renderKeys('faults', faultList)}
 For random faults, \`faults\` is the name of a profile, or a mapping with these keys:
 
 ${renderRows(listRows('faults', listKeys(profile)))}
+
+[Weights](random-faults.md#weights) says what each name draws.
 
 ## Fault kinds
 
