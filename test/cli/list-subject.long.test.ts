@@ -1,3 +1,4 @@
+import { mkdirSync } from 'node:fs';
 import { afterEach, beforeEach, expect, it } from 'vitest';
 
 import { Workshop } from '../e2e/cli.ts';
@@ -5,6 +6,7 @@ import { Workshop } from '../e2e/cli.ts';
 let shop: Workshop;
 beforeEach(() => {
   shop = new Workshop();
+  mkdirSync(shop.path('scenarios'));
 });
 afterEach(() => {
   shop.remove();
@@ -26,7 +28,7 @@ it('lists the metrics, properties and bugs of a suite', async () => {
   expect(await listNames('metrics', 'raft')).toContain('availability');
   expect(await listNames('properties', 'raft')).toContain('linearizable');
   expect(await listNames('bugs', 'raft')).toContain('half-is-enough');
-  expect(await listNames('bugs', 'redlock')).not.toContain('half-is-enough');
+  expect(await listNames('bugs', 'redlock')).not.toContain('double-vote');
 });
 
 it("starts with the project's own subject, and then lists everything", async () => {
@@ -47,4 +49,12 @@ it('still lists everything if the project does not load', async () => {
 
 it('rejects a scenario after a search term', async () => {
   expect((await shop.cli(['list', 'lock', 'raft'])).code).toBe(64);
+});
+
+it("lists the project's simulation before the bundled scenarios", async () => {
+  shop.write(
+    'splitbrain.sim.mjs',
+    "export const scenarios = [{ name: 'zebra', protocol: 'raft', duration: '1s' }];\n",
+  );
+  expect((await shop.cli(['list'])).stdout.split('\n')[0]).toContain('zebra');
 });

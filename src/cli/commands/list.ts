@@ -23,7 +23,9 @@ import {
   SCHEDULED_ONLY_KINDS,
   WEIGHT_NAMES,
 } from '../../sim/index.ts';
+import { listDefaultScenarios } from '../inputs/default-scenarios.ts';
 import { loadProjectSubjects, loadSubjects } from '../inputs/list-subjects.ts';
+import { resolveCodeFile } from '../inputs/module-argument.ts';
 import { CommandError, EXIT } from '../io/exit-codes.ts';
 import { print, printLines } from '../io/output.ts';
 import { listScenarios } from '../search/list-scenarios.ts';
@@ -76,13 +78,16 @@ export async function list(
   if (scenario !== undefined) {
     if (chosen?.select === undefined || filter !== undefined)
       throw new CommandError(
-        `too many arguments: only faults, metrics, properties and bugs take a scenario. Put several search terms in quotes`,
+        'too many arguments: only faults, metrics, properties and bugs take a scenario. Put several search terms in quotes',
       );
     listForSubjects(chosen, loadSubjects([scenario]), json);
-  } else if (chosen === undefined)
+  } else if (chosen === undefined) {
+    // The scenarios of a module are known only once it is loaded.
+    if (pattern === undefined && !json && listDefaultScenarios().some(resolveCodeFile))
+      await loadProjectSubjects();
     // A folder with that name selects only its own scenarios.
     listScenarios(pattern === 'scenarios' && !existsSync(pattern) ? undefined : pattern, json);
-  else {
+  } else {
     if (filter === undefined && !json && chosen.select !== undefined) {
       const subjects = (await loadProjectSubjects()).filter(
         (one) => chosen.select!(one).length > 0,
