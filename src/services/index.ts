@@ -56,7 +56,6 @@ export type {
   MaelstromWorkload,
 } from './adapters/options.ts';
 export type { StoreOperations, StoreRequest } from './adapters/store/store-contract.ts';
-export { CONTRACTS } from './adapters/catalogue.ts';
 export type { OperationAttempt } from './adapters/store/operations.ts';
 export type {
   Balances,

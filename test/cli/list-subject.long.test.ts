@@ -54,7 +54,8 @@ it('rejects a scenario after a search term', async () => {
 it("lists the project's simulation before the bundled scenarios", async () => {
   shop.write(
     'splitbrain.sim.mjs',
-    "export const scenarios = [{ name: 'zebra', protocol: 'raft', duration: '1s' }];\n",
+    `import { simulation } from 'splitbrain';
+export default simulation({ name: 'zebra', nodes: { n: () => ({ onMessage() {} }) } });`,
   );
   expect((await shop.cli(['list'])).stdout.split('\n')[0]).toContain('zebra');
 });
