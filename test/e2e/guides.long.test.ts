@@ -111,7 +111,7 @@ it('the guide to services finds a race and a dropped request, and its invariant 
     join(folder, 'splitbrain.sim.js'),
     `import assert from 'node:assert/strict';\n${simulation.replace('faults:', () => `${invariants}faults:`)}`,
   );
-  expect(follow('invariants.md', 16)[0]!.text).toContain('booking: no seat is sold twice');
+  expect(follow('invariants.md', 20)[0]!.text).toContain('booking: no seat is sold twice');
 });
 
 it('the custom protocol guide finds the planted bugs', () => {
