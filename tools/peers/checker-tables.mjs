@@ -6,8 +6,9 @@ import { importSource } from '../build/bundle.mjs';
 import { commandOf, cost, median, memory, ratio, rounds } from './cost.mjs';
 
 const ROUNDS = 3;
-/** Time limit for one history. */
+/** The limit of CPU time for one history. */
 const LIMIT_S = 60;
+const ABOVE_START = 'without the start of Node.js';
 
 /** The baseline: a program that only parses each line. */
 const PARSE = `
@@ -26,6 +27,7 @@ const PARSED = {
   'one register': { ...MILLION, model: 'register' },
   '1,000 registers': { ...MILLION, keys: 1000, model: 'kv' },
 };
+const UNKNOWN_CAS = { kind: 'cas', clients: 5, crashedPerMille: 20, model: 'cas-register' };
 const LINEARIZED = {
   '10,000 operations on one register': { operations: 10_000, model: 'register' },
   'the same with one stale read': { operations: 10_000, staleRead: true, model: 'register' },
@@ -51,6 +53,8 @@ const LINEARIZED = {
     clients: 20,
     model: 'cas-register',
   },
+  '5,000 with compare-and-set, 5 clients, 2% unknown': { ...UNKNOWN_CAS, operations: 5000 },
+  '20,000 of the same': { ...UNKNOWN_CAS, operations: 20_000 },
 };
 const SERIALIZED = {
   'list-append, 10,000': { kind: 'list-append', transactions: 10_000 },
@@ -105,18 +109,25 @@ function edn(value) {
   return typeof value === 'string' ? `:${value}` : String(value ?? 'nil');
 }
 
-/** Runs both tools alternately. Both must exit with `code`, so a different verdict aborts. */
+/**
+ * Runs both tools alternately, and returns the cells of a row. Both must exit with `code`, so a
+ * different verdict aborts.
+ */
 async function pairs(ours, theirs, cwd, code = 0) {
   const options = { cwd, codes: [code], limitS: LIMIT_S };
   let isTooSlow = false;
   const all = await rounds(ROUNDS, async () => {
-    const pair = [await cost(ours, options), isTooSlow ? null : await cost(theirs, options)];
-    isTooSlow ||= pair[1] === null;
-    return pair;
+    const bare = await cost([process.execPath, '-e', '0'], { cwd });
+    const own = await cost(ours, options);
+    const other = isTooSlow ? null : await cost(theirs, options);
+    isTooSlow ||= other === null;
+    return { bare, own, other };
   });
-  const peak = (which) => memory(median(all.map((pair) => pair[which].mebibytes)));
-  if (isTooSlow) return [`the other tool timed out after ${LIMIT_S} s`, peak(0), ''];
-  return [ratio(median(all.map(([one, other]) => one.seconds / other.seconds))), peak(0), peak(1)];
+  const peak = (which) => memory(median(all.map((round) => round[which].mebibytes)));
+  if (isTooSlow) return [`the other tool timed out after ${LIMIT_S} s`, '', peak('own'), ''];
+  const seconds = (which) => median(all.map((round) => round[which].seconds));
+  const [bare, own, other] = ['bare', 'own', 'other'].map(seconds);
+  return [ratio(own / other), ratio((own - bare) / other), peak('own'), peak('other')];
 }
 
 /** Returns one row per history: its name and the results of `measure`. */
@@ -134,7 +145,7 @@ export const parse = {
     const program = written(folder, 'parse.mjs', PARSE);
     return rowsOf(PARSED, await registers(places), async (file, { model }) => {
       const ours = commandOf(root, 'check', file, '--model', model);
-      const [time, peak] = await pairs(ours, [process.execPath, program, file], folder);
+      const [time, , peak] = await pairs(ours, [process.execPath, program, file], folder);
       return [time, peak];
     });
   },
@@ -142,7 +153,7 @@ export const parse = {
 
 export const porcupine = {
   needs: 'porcupine',
-  heads: ['history', 'time relative to Porcupine', 'memory', 'Porcupine memory'],
+  heads: ['history', 'time relative to Porcupine', ABOVE_START, 'memory', 'Porcupine memory'],
   async rows(places) {
     return rowsOf(LINEARIZED, await registers(places), (file, { model, staleRead }) => {
       const ours = commandOf(places.root, 'check', file, '--model', model);
@@ -153,7 +164,7 @@ export const porcupine = {
 
 export const elle = {
   needs: 'elle',
-  heads: ['transactions', 'time relative to Elle', 'memory', 'Elle memory'],
+  heads: ['transactions', 'time relative to Elle', ABOVE_START, 'memory', 'Elle memory'],
   async rows(places) {
     return rowsOf(SERIALIZED, await transactions(places), (file, { kind, store }) => {
       const ours = commandOf(places.root, 'check', file, '--consistency', 'serializable');

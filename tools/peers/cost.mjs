@@ -3,8 +3,8 @@ import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { text } from 'node:stream/consumers';
 
-/** The exit code of `timeout` when the limit is reached. */
-const TIMED_OUT = 124;
+/** GNU time's exit code after SIGKILL, which the kernel sends at the limit of CPU time. */
+const KILLED = 137;
 
 // NODE_EXTRA_CA_CERTS triples the start-up time of Node.js, which would distort the ratios.
 const { NODE_EXTRA_CA_CERTS: _, NODE_OPTIONS: __, CI: ___, ...environment } = process.env;
@@ -15,20 +15,20 @@ export const memory = (mebibytes) => `${Math.round(mebibytes).toLocaleString('en
 
 /**
  * Runs a command and returns its CPU seconds, peak memory and output, or null after
- * `limitS`. `codes` lists the accepted exit codes.
+ * `limitS` CPU seconds. `codes` lists the accepted exit codes.
  */
 export async function cost(command, { cwd, codes = [0], limitS = 600 }) {
-  const args = ['-q', '-f', '\n%U %S %M', 'timeout', String(limitS), ...command];
+  const args = ['-q', '-f', '\n%U %S %M', 'prlimit', `--cpu=${limitS}`, ...command];
   const child = spawn('time', args, { cwd, env: environment, stdio: ['ignore', 'pipe', 'pipe'] });
   const [stdout, stderr, [code]] = await Promise.all([
     text(child.stdout),
     text(child.stderr),
     once(child, 'close'),
   ]);
-  if (code === TIMED_OUT) return null;
+  const [user, system, kibibytes] = stderr.trim().split('\n').at(-1).split(' ').map(Number);
+  if (code === KILLED && user + system > limitS - 1) return null;
   if (!codes.includes(code))
     throw new Error(`${command.join(' ')} exited with code ${code}: ${stderr}`);
-  const [user, system, kibibytes] = stderr.trim().split('\n').at(-1).split(' ').map(Number);
   return { seconds: user + system, mebibytes: kibibytes / 1024, stdout };
 }
 
