@@ -26,6 +26,12 @@ export class ConfigTable {
    * present.
    */
   add(source: Int32Array, offset: number): number {
+    const { count } = this;
+    return this.intern(source, offset) === count ? count : -1;
+  }
+
+  /** Returns the number of the record at `offset` in `source`, and adds a copy if it is new. */
+  intern(source: Int32Array, offset: number): number {
     const { stride } = this;
     const mask = this.#index.length - 1;
     let slot = hashRecord(source, offset, stride) & mask;
@@ -35,12 +41,12 @@ export class ConfigTable {
       const at = (entry - 1) * stride;
       let i = 0;
       while (i < stride && this.data[at + i] === source[offset + i]) i++;
-      if (i === stride) return -1;
+      if (i === stride) return entry - 1;
       slot = (slot + 1) & mask;
     }
     if (this.count === this.#capacity) {
       this.#grow();
-      return this.add(source, offset);
+      return this.intern(source, offset);
     }
     const id = this.count++;
     const at = id * stride;

@@ -9,6 +9,7 @@ import { CRASH, STATE, USED } from './open-operations.ts';
  */
 const MAX_COMPARISONS = 128;
 const BYTES_PER_GROUP = 64;
+const NONE = -1;
 
 /**
  * Copies the configurations that no other one dominates. `a` dominates `b` if they have the same
@@ -84,9 +85,12 @@ function dominates(
  */
 export class CrashDominance {
   readonly #crash: CrashTable;
-  /** The records without their crash vectors, which `#vectors` lists under the same number. */
+  /** The records without their crash vectors. */
   readonly #groups: ConfigTable;
-  readonly #vectors: number[][] = [];
+  /** Each group has a linked list in `#vectors`, because an array for each would burden the heap. */
+  readonly #newest: number[] = [];
+  readonly #previous: number[] = [];
+  readonly #vectors: number[] = [];
 
   constructor(stride: number, crash: CrashTable) {
     this.#crash = crash;
@@ -94,19 +98,24 @@ export class CrashDominance {
   }
 
   get bytes(): number {
-    return this.#groups.bytes + BYTES_PER_GROUP * this.#vectors.length;
+    return this.#groups.bytes + BYTES_PER_GROUP * this.#groups.count;
   }
 
   /** Returns false if an earlier record dominates this one. */
   add(record: Int32Array): boolean {
     const vector = record[CRASH]!;
     record[CRASH] = 0;
-    const isNew = this.#groups.add(record, 0) >= 0;
-    const known = isNew ? undefined : this.#vectors[this.#groups.find(record, 0)]!;
+    const group = this.#groups.intern(record, 0);
     record[CRASH] = vector;
-    if (known === undefined) this.#vectors.push([vector]);
-    else if (known.some((other) => this.#crash.atMost(other, vector))) return false;
-    else if (known.length < MAX_COMPARISONS) known.push(vector);
+    let count = 0;
+    const newest = group < this.#newest.length ? this.#newest[group]! : NONE;
+    for (let at = newest; at !== NONE; at = this.#previous[at]!, count++)
+      if (this.#crash.atMost(this.#vectors[at]!, vector)) return false;
+    if (count < MAX_COMPARISONS) {
+      this.#newest[group] = this.#vectors.length;
+      this.#vectors.push(vector);
+      this.#previous.push(newest);
+    }
     return true;
   }
 }

@@ -14,7 +14,10 @@ export interface Extension {
  * was made, so they are resumed by their cost, weighted by their distance from the dead end.
  */
 export class Postponed {
-  #waiting: Extension[] = [];
+  readonly #waiting: Extension[] = [];
+  /** `#furthest[i]` is the maximum of `completions` in `#waiting[0..i]`. */
+  readonly #furthest: number[] = [];
+  #minAllowance = Infinity;
   /** The cheapest extensions, the very cheapest last. They are selected in batches to save scans. */
   #due: Extension[] = [];
   #deepest = 0;
@@ -25,6 +28,8 @@ export class Postponed {
 
   add(extension: Extension): void {
     this.#waiting.push(extension);
+    this.#furthest.push(Math.max(this.#furthest.at(-1) ?? 0, extension.completions));
+    this.#minAllowance = Math.min(this.#minAllowance, extension.allowance);
   }
 
   /** Removes the next extension. `deepest` is the most completions that the search has passed. */
@@ -34,14 +39,24 @@ export class Postponed {
   }
 
   #selectDue(deepest: number): void {
-    const cost = ({ completions, allowance }: Extension): number => {
-      const distance = deepest - completions + 1;
-      return allowance * distance * distance;
-    };
-    const all = this.#waiting.concat(this.#due);
-    const limit = 2 * all.reduce((least, one) => Math.min(least, cost(one)), Infinity);
+    const waiting = this.#waiting;
+    for (const extension of this.#due) this.add(extension);
+    const cost = ({ allowance, completions }: Extension): number =>
+      weigh(allowance, deepest - completions);
+    // Most extensions are far behind the dead end, so the scan stops where none can be due.
+    let limit = Infinity;
+    let start = waiting.length;
+    while (start > 0 && weigh(this.#minAllowance, deepest - this.#furthest[start - 1]!) <= limit)
+      limit = Math.min(limit, 2 * cost(waiting[--start]!));
+    this.#furthest.length = start;
+    this.#due = [];
+    for (const extension of waiting.splice(start))
+      if (cost(extension) > limit) this.add(extension);
+      else this.#due.push(extension);
+    this.#due.sort((a, b) => cost(b) - cost(a));
     this.#deepest = deepest;
-    this.#waiting = all.filter((one) => cost(one) > limit);
-    this.#due = all.filter((one) => cost(one) <= limit).sort((a, b) => cost(b) - cost(a));
   }
 }
+
+const weigh = (allowance: number, behind: number): number =>
+  allowance * (behind + 1) * (behind + 1);

@@ -28,9 +28,8 @@ export class RegisterMachine implements Machine, RegisterActions {
     lookupKey[0] = kind;
     lookupKey[1] = a;
     lookupKey[2] = b;
-    let action = this.#known.find(lookupKey, 0);
-    if (action < 0) {
-      action = this.#known.add(lookupKey, 0);
+    const action = this.#known.intern(lookupKey, 0);
+    if (action === this.#kinds.length) {
       this.#kinds.push(kind === CAS && a === b ? READ : kind);
       this.#froms.push(a);
       this.#tos.push(b);
