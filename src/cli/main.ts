@@ -21,11 +21,13 @@ export async function main(args: readonly string[]): Promise<void> {
       throw error;
     }).then((code) => process.exit(code));
   });
+  const { redirectUserOutput } = await import('./io/user-output.ts');
+  redirectUserOutput();
+  // After a change of V8's flags, Node.js compiles its own modules without their code cache.
+  await import('./program.ts');
   // Objects that outlive one young collection make V8 allocate their successors in the old
   // generation, where each keeps its finished run alive. That costs a campaign a fifth of its time.
   process.getBuiltinModule('node:v8').setFlagsFromString('--no-allocation-site-pretenuring');
-  const { redirectUserOutput } = await import('./io/user-output.ts');
-  redirectUserOutput();
   process.exitCode = await run(args);
 }
 
