@@ -3,11 +3,13 @@ import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 
 import { importSource } from '../build/bundle.mjs';
-import { commandOf, cost, median, memory, ratio, rounds } from './cost.mjs';
+import { commandOf, cost, median, memory, ratio } from './cost.mjs';
 
 const ROUNDS = 3;
-/** The limit of CPU time for one history. */
-const LIMIT_S = 60;
+/** If the other tool takes longer, it runs only once. */
+const MAX_REPEATED_S = 5;
+/** Without a limit, Porcupine would fill the memory on one of the histories. */
+const PORCUPINE_LIMIT_S = 30;
 const ABOVE_START = 'without the start of Node.js';
 
 /** The baseline: a program that only parses each line. */
@@ -113,18 +115,19 @@ function edn(value) {
  * Runs both tools alternately, and returns the cells of a row. Both must exit with `code`, so a
  * different verdict aborts.
  */
-async function pairs(ours, theirs, cwd, code = 0) {
-  const options = { cwd, codes: [code], limitS: LIMIT_S };
-  let isTooSlow = false;
-  const all = await rounds(ROUNDS, async () => {
+async function pairs(ours, theirs, { cwd, code = 0, limitS = 300 }) {
+  const options = { cwd, codes: [code], limitS };
+  const all = [];
+  while (all.length < ROUNDS) {
     const bare = await cost([process.execPath, '-e', '0'], { cwd });
     const own = await cost(ours, options);
-    const other = isTooSlow ? null : await cost(theirs, options);
-    isTooSlow ||= other === null;
-    return { bare, own, other };
-  });
+    const other = await cost(theirs, options);
+    if (other === null)
+      return [`the other tool timed out after ${limitS} s`, '', memory(own.mebibytes), ''];
+    all.push({ bare, own, other });
+    if (all[0].other.seconds > MAX_REPEATED_S) break;
+  }
   const peak = (which) => memory(median(all.map((round) => round[which].mebibytes)));
-  if (isTooSlow) return [`the other tool timed out after ${LIMIT_S} s`, '', peak('own'), ''];
   const seconds = (which) => median(all.map((round) => round[which].seconds));
   const [bare, own, other] = ['bare', 'own', 'other'].map(seconds);
   return [ratio(own / other), ratio((own - bare) / other), peak('own'), peak('other')];
@@ -145,7 +148,7 @@ export const parse = {
     const program = written(folder, 'parse.mjs', PARSE);
     return rowsOf(PARSED, await registers(places), async (file, { model }) => {
       const ours = commandOf(root, 'check', file, '--model', model);
-      const [time, , peak] = await pairs(ours, [process.execPath, program, file], folder);
+      const [time, , peak] = await pairs(ours, [process.execPath, program, file], { cwd: folder });
       return [time, peak];
     });
   },
@@ -157,7 +160,11 @@ export const porcupine = {
   async rows(places) {
     return rowsOf(LINEARIZED, await registers(places), (file, { model, staleRead }) => {
       const ours = commandOf(places.root, 'check', file, '--model', model);
-      return pairs(ours, [places.porcupine, file], places.folder, staleRead === true ? 1 : 0);
+      return pairs(ours, [places.porcupine, file], {
+        cwd: places.folder,
+        code: staleRead === true ? 1 : 0,
+        limitS: PORCUPINE_LIMIT_S,
+      });
     });
   },
 };
@@ -168,7 +175,10 @@ export const elle = {
   async rows(places) {
     return rowsOf(SERIALIZED, await transactions(places), (file, { kind, store }) => {
       const ours = commandOf(places.root, 'check', file, '--consistency', 'serializable');
-      return pairs(ours, [places.elle, file, kind], places.folder, store === 'snapshots' ? 1 : 0);
+      return pairs(ours, [places.elle, file, kind], {
+        cwd: places.folder,
+        code: store === 'snapshots' ? 1 : 0,
+      });
     });
   },
 };
