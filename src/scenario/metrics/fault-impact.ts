@@ -1,6 +1,6 @@
 // Relates the outages of a run to the faults that were active during them.
 
-import { compareText } from '../../util/index.ts';
+import { compareText, countLeading } from '../../util/index.ts';
 import {
   findThresholdUs,
   findUsualLatencyUs,
@@ -115,13 +115,14 @@ export function measureImpact(input: ImpactInput): ClientImpact {
   });
   const startupUs = servedUs === Infinity ? null : servedUs - requests[0]!.sentUs;
   const usualUs = Math.max(0, ...kinds.map(({ thresholdUs }) => thresholdUs));
-  const parts = kinds.map((kind) => splitByFault(kind, faults));
+  const byStart = faults.toSorted((a, b) => a.startUs - b.startUs);
+  const parts = kinds.map((kind) => splitByFault(kind, byStart));
   return {
     startupUs,
     isStartupSlow: servedUs <= firstFaultUs && usualUs > 0 && (startupUs ?? 0) > usualUs,
     faults: faults.map((fault) => {
       const nearby = parts.map((byFault) => byFault.get(fault)!);
-      const outages = nearby.map((kind) => findOutage(kind, fault, faults));
+      const outages = nearby.map((kind) => findOutage(kind, fault, byStart));
       const longest = findLongest(outages.filter((one) => one !== undefined));
       const clients = kinds.map((kind, index): Availability => {
         const outage = outages[index];
@@ -130,12 +131,7 @@ export function measureImpact(input: ImpactInput): ClientImpact {
         const wasServed =
           longest === undefined
             ? listSent(nearby[index]!, fault).some(isServed)
-            : kind.requests.some(
-                (one) =>
-                  isServed(one) &&
-                  one.sentUs >= (longest.startUs + longest.endUs) / 2 &&
-                  one.endedUs < longest.endUs,
-              );
+            : isServedInSecondHalf(kind, longest);
         const { operations, usualWaitUs } = kind;
         if (!wasServed) return { operations, status: 'not tried' };
         const longestWaitUs = findLongestWaitUs(nearby[index]!, fault, endUs);
@@ -158,20 +154,24 @@ export function measureImpact(input: ImpactInput): ClientImpact {
   };
 }
 
+function isServedInSecondHalf({ requests }: Kind, { startUs, endUs }: Period): boolean {
+  const first = countLeading(requests, ({ sentUs }) => sentUs < (startUs + endUs) / 2);
+  const end = countLeading(requests, ({ sentUs }) => sentUs < endUs);
+  return requests.slice(first, end).some((one) => isServed(one) && one.endedUs < endUs);
+}
+
 /** Narrows a kind to what overlaps each fault, so that no fault scans the whole of a long run. */
-function splitByFault(kind: Kind, faults: readonly FaultPeriod[]): Map<FaultPeriod, Kind> {
+function splitByFault(kind: Kind, byStart: readonly FaultPeriod[]): Map<FaultPeriod, Kind> {
   const selectWaits = createSelector(kind.waits, (wait) => wait);
   const selectRequests = createSelector(kind.requests, ({ sentUs, endedUs }) => ({
     startUs: sentUs,
     endUs: endedUs,
   }));
   return new Map(
-    faults
-      .toSorted((a, b) => a.startUs - b.startUs)
-      .map((fault) => {
-        const period = { startUs: fault.startUs, endUs: fault.endUs + kind.thresholdUs };
-        return [fault, { ...kind, waits: selectWaits(period), requests: selectRequests(period) }];
-      }),
+    byStart.map((fault) => {
+      const period = { startUs: fault.startUs, endUs: fault.endUs + kind.thresholdUs };
+      return [fault, { ...kind, waits: selectWaits(period), requests: selectRequests(period) }];
+    }),
   );
 }
 
@@ -194,12 +194,17 @@ function createSelector<Item>(
 }
 
 /** Returns the longest outage during a fault, without any part that preceded the fault. */
-function findOutage(kind: Kind, fault: FaultPeriod, all: readonly FaultPeriod[]): Wait | undefined {
+function findOutage(
+  kind: Kind,
+  fault: FaultPeriod,
+  byStart: readonly FaultPeriod[],
+): Wait | undefined {
   const lastUs = fault.endUs + 2 * kind.thresholdUs;
-  const later = all.filter(
-    ({ startUs, isHarmless }) =>
-      isHarmless !== true && startUs > fault.startUs && startUs <= lastUs,
-  );
+  const countUntil = (atUs: number): number =>
+    countLeading(byStart, ({ startUs }) => startUs <= atUs);
+  const later = byStart
+    .slice(countUntil(fault.startUs), countUntil(lastUs))
+    .filter(({ isHarmless }) => isHarmless !== true);
   // The clients were served under this fault, until a later one came. The outage is listed for that.
   const followsLater = (wait: Wait): boolean =>
     wait.startUs > fault.startUs + kind.thresholdUs &&
