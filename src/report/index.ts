@@ -70,6 +70,7 @@ export {
 export { createPlaygroundDocument, MAX_PLAYGROUND_EVENTS } from './html/playground-document.ts';
 export { RunProbe } from './html/run-probe.ts';
 export { SourceLocationRecorder, type RowLocations } from './html/source-locations.ts';
+export { MAX_PAST_EVENTS } from './explain-protocols/causal-past.ts';
 export { packageVersion } from './package-version.ts';
 export {
   formatCommand,

@@ -8,12 +8,17 @@ import {
   type RunResult,
   type Scenario,
   type FailureStory,
+  type World,
 } from '../scenario/index.ts';
 import { compileDocument, withDocument, type ShrunkRun } from '../search/index.ts';
 import type { Explanation } from './explanation.ts';
 import { RunProbe } from './html/run-probe.ts';
 import { MAX_PAST_EVENTS } from './explain-protocols/causal-past.ts';
-import { findCausalPast } from './explain-protocols/find-past.ts';
+import {
+  EVENTS_AFTER_VIOLATION,
+  findCausalPast,
+  findLastNeededEvent,
+} from './explain-protocols/find-past.ts';
 import { readSources } from './read-sources.ts';
 import { selectReportedProperties } from './text/run-text.ts';
 import { describeFirstDifference } from './explain-protocols/first-difference.ts';
@@ -33,6 +38,8 @@ interface FailedRun {
   readonly sentence?: string;
   /** With it, the replay need not check the history again. */
   readonly violation?: PropertyResult;
+  /** The time at which the last operation of `violation` ended. */
+  readonly witnessUs?: number;
 }
 
 /** Returns the story of a run with a full trace and its storyteller's `prepare`, or null if it has none. */
@@ -60,9 +67,12 @@ function findViolation(result: RunResult, name?: string): PropertyResult | undef
 export function toFailedRun(result: RunResult, options: RunOptions): FailedRun | null {
   const { scenario, hash, events } = result;
   const violation = findViolation(result);
-  return violation === undefined
-    ? null
-    : { scenario, options, hash, events, property: violation.name, violation };
+  if (violation === undefined) return null;
+  const witnessUs = violation.operations.reduce((latestUs, index) => {
+    const { invokeTimeUs, completeTimeUs } = result.history.operation(index);
+    return Math.max(latestUs, Number.isFinite(completeTimeUs) ? completeTimeUs : invokeTimeUs);
+  }, 0);
+  return { scenario, options, hash, events, property: violation.name, violation, witnessUs };
 }
 
 export function shrunkToFailedRun(shrunk: ShrunkRun): FailedRun {
@@ -78,11 +88,29 @@ export function shrunkToFailedRun(shrunk: ShrunkRun): FailedRun {
   };
 }
 
+/** Returns a test for whether a replay is well past its violation, if its place is known. */
+function createEndTest({
+  scenario,
+  violation,
+  witnessUs = 0,
+}: FailedRun): (world: World) => boolean {
+  if (violation === undefined || scenario.subject.isOpaque === true) return () => false;
+  let event = violation.operations.length > 0 ? 0 : (violation.event ?? Infinity);
+  return ({ simulation: { elapsedUs, trace } }) => {
+    if (elapsedUs <= witnessUs) event = Math.max(event, trace.events);
+    return trace.events > event + 2 * EVENTS_AFTER_VIOLATION;
+  };
+}
+
 /** Repeats a failed run to explain it. Returns null if it is too long, or if the replay differs. */
 export function replayStory(run: FailedRun | null): Explanation | null {
-  if (run === null) return null;
+  return run && replayUntil(run, createEndTest(run));
+}
+
+/** The replay runs to its end, to verify the hash. Its probe only records until `isDone`. */
+function replayUntil(run: FailedRun, isDone: (world: World) => boolean): Explanation | null {
   const storyteller = findStoryteller(run.scenario);
-  const probe = storyteller === undefined ? new RunProbe() : null;
+  const probe = storyteller === undefined ? new RunProbe({ isDone }) : null;
   if (run.events > (probe === null ? MAX_STORY_EVENTS : MAX_PAST_EVENTS)) return null;
   const prepare = probe?.attach ?? storyteller!.prepare;
   const checks =
@@ -98,11 +126,11 @@ export function replayStory(run: FailedRun | null): Explanation | null {
     ) ?? run.violation;
   if (property === undefined) return null;
   const all = [property, ...(property.further ?? [])];
-  const past = findCausalPast(
-    replay,
-    probe,
-    all.find(({ sentence }) => sentence === run.sentence) ?? property,
-  );
+  const selected = all.find(({ sentence }) => sentence === run.sentence) ?? property;
+  // An operation may time out much later, and some violations only show at the end.
+  if (probe.lastEvent < replay.events && probe.lastEvent < findLastNeededEvent(replay, selected))
+    return replayUntil(run, () => false);
+  const past = findCausalPast(replay, probe, selected);
   const sites = past?.steps.flatMap(({ origins = [] }) => origins.flat()) ?? [];
   return past === null || sites.length === 0 ? past : { ...past, sources: readSources(sites) };
 }

@@ -28,7 +28,6 @@ describe('splitbrain report', () => {
     expect(html).not.toMatch(/<(script|img|link|iframe)[^>]+(src|href)=/);
   });
 
-  // A long run is repeated in a worker thread, which must find the source lines too.
   it.each([
     ['', []],
     [' of a long run', ['--set', 'duration=100s']],

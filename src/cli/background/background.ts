@@ -82,7 +82,7 @@ export class Background {
         throw new CommandError(error.message, EXIT.inconclusive);
       if (!isOutOfHeap(error as Error)) throw error;
       if (!isFirst) return this.run(name, input, options);
-      throw new HeapExhaustedError('subject' in input ? input.subject.file : input.file);
+      throw new HeapExhaustedError(input.subject.file);
     }
   }
 

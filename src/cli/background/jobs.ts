@@ -11,7 +11,7 @@ import {
   type VerifyOptions,
 } from '../../search/index.ts';
 import { omit } from '../../util/index.ts';
-import type { Explanation, RowLocations, SavedRun } from '../../report/index.ts';
+import type { Explanation, SavedRun } from '../../report/index.ts';
 import { PROTOCOLS } from '../../scenario/index.ts';
 import { onNextMacrotask } from '../../sim/index.ts';
 
@@ -59,18 +59,6 @@ export interface VerifiedEntry extends Omit<CorpusVerdict, 'result'> {
 export interface RecordInput {
   readonly subject: SubjectData;
   readonly seed: string;
-}
-
-export interface RepeatInput {
-  readonly scenarioText: string;
-  readonly file: string;
-  readonly seed: string;
-}
-
-/** The result of repeating a run, in serializable form. */
-export interface RepeatedRun {
-  readonly hash: string;
-  readonly places: RowLocations;
 }
 
 /** Long, blocking jobs. Their inputs, partial results and results are all serializable. */
@@ -128,18 +116,6 @@ export const JOBS = {
     const { runScenario } = await import('../../scenario/runner/run.ts');
     const scenario = compileDocument(fromSubjectData(subject));
     return onNextMacrotask(() => toSavedRun(runScenario(scenario, { seed })));
-  },
-  repeat: async ({ scenarioText, file, seed }: RepeatInput): Promise<RepeatedRun> => {
-    const { SourceLocationRecorder: SourceLocationRecorder } =
-      await import('../../report/html/source-locations.ts');
-    const { compileScenario } = await import('../../scenario/compile/compile.ts');
-    const { runScenario } = await import('../../scenario/runner/run.ts');
-    const places = new SourceLocationRecorder();
-    const scenario = compileScenario(scenarioText, file, PROTOCOLS);
-    const { hash } = await onNextMacrotask(() =>
-      runScenario(scenario, { seed, prepare: places.attach }),
-    );
-    return { hash, places: places.found() };
   },
 };
 

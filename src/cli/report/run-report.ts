@@ -13,6 +13,7 @@ import {
   formatCommand,
   formatReplayCommand,
   formatSharedScenarioArgument,
+  MAX_PAST_EVENTS,
   MAX_PLAYGROUND_EVENTS,
   RunProbe,
   shareDocument,
@@ -35,7 +36,6 @@ import {
 } from '../../scenario/index.ts';
 import { readSubject } from '../../search/index.ts';
 import { firstDivergence } from '../../sim/index.ts';
-import { Background } from '../background/background.ts';
 import { explainHashMismatch } from '../runs/hash-mismatch.ts';
 import { openRun, type OpenedRun } from '../runs/open-run.ts';
 import { selectRun } from '../runs/select-run.ts';
@@ -43,8 +43,6 @@ import { findLinkedRun, preferShrunkRun } from '../runs/shrunk-runs.ts';
 import { listOverrides, runsInBrowser, toPlaygroundDocument } from './playground-run.ts';
 import { shrinkSchedule } from './shrunk-schedule.ts';
 
-/** Simulated duration from which a second thread is worth its startup time. */
-const MIN_THREADED_DURATION_US = 100_000_000;
 const NOT_LIVE =
   'warning: --live embeds only the built-in protocols, so this report cannot rerun your code.';
 
@@ -69,7 +67,7 @@ export interface TracedRun {
 /** Reruns with a full trace and collects the data for a report. */
 export function traceRun(opened: OpenedRun, extra: ExtraDetails = {}): TracedRun {
   const places = new SourceLocationRecorder();
-  const probed = probeRun(opened, places.attach);
+  const probed = probeRun(opened, new RunProbe(), places.attach);
   return collectReportData(probed, places.found(), extra);
 }
 
@@ -89,8 +87,7 @@ interface ProbedRun {
   readonly probe: RunProbe;
 }
 
-function probeRun(opened: OpenedRun, prepare: (world: World) => void = () => undefined): ProbedRun {
-  const probe = new RunProbe();
+function probeRun(opened: OpenedRun, probe: RunProbe, prepare?: (world: World) => void): ProbedRun {
   const result = runScenario(opened.scenario, {
     seed: opened.seed,
     schedule: opened.schedule,
@@ -98,7 +95,7 @@ function probeRun(opened: OpenedRun, prepare: (world: World) => void = () => und
     prepare: (world) => {
       probe.attach(world);
       findStoryteller(world.scenario)?.prepare(world);
-      prepare(world);
+      prepare?.(world);
     },
   });
   return { opened, result, probe };
@@ -135,38 +132,40 @@ function withPlayground(data: RunData, opened: OpenedRun): RunData {
   return { ...data, head: { ...data.head, playground: toPlaygroundDocument(opened) } };
 }
 
+/** What a run without a trace tells about the traced one. */
+interface Preview {
+  readonly hash: string;
+  readonly places: RowLocations;
+  readonly hasSteps: boolean;
+}
+
+function previewRun({ scenario, seed, schedule }: OpenedRun): Preview {
+  const places = new SourceLocationRecorder();
+  const { hash, events, properties } = runScenario(scenario, {
+    seed,
+    schedule,
+    prepare: places.attach,
+  });
+  const isViolated = properties.some(({ verdict }) => verdict === 'violated');
+  return { hash, places: places.found(), hasSteps: isViolated && events <= MAX_PAST_EVENTS };
+}
+
 /**
- * Traces a long run while a worker repeats it. The worker also collects the source locations, which
- * takes as long as a run.
+ * Makes the run that verifies the hash first, because it shows whether the traced run needs steps.
+ * The user's code may differ in its first run only, so there that one must be traced.
  */
-async function traceTwice(opened: OpenedRun): Promise<readonly [TracedRun, secondHash: string]> {
-  const { scenario, scenarioText, seed } = opened;
-  const background = new Background(new AbortController().signal);
-  try {
-    const repeating = background.run(
-      'repeat',
-      { scenarioText, file: scenario.file ?? scenario.name, seed },
-      { timeMs: null },
-    );
-    // Avoids an unhandled rejection if the run in this thread throws before the `await`.
-    repeating.catch(() => undefined);
-    const probed = probeRun(opened);
-    const end = await repeating;
-    if (end.ended !== 'done') throw new Error('the second run was aborted');
-    const { hash, places } = end.value;
-    return [collectReportData(probed, places, {}), hash];
-  } finally {
-    await background.close();
-  }
+function traceAfterPreview(opened: OpenedRun): readonly [TracedRun, secondHash: string] {
+  const { hash, places, hasSteps } = previewRun(opened);
+  const probed = probeRun(opened, new RunProbe({ recordsSteps: hasSteps }));
+  return [collectReportData(probed, places, {}), hash];
 }
 
 export async function buildRunReport(arg: string, options: ReportOptions): Promise<ReportParts> {
   const named = openRun(arg, options.seed, options);
   const opened = options.shrink === true ? named : preferShrunkRun(named, options);
-  const isLong = opened.scenario.durationUs >= MIN_THREADED_DURATION_US;
   const [first, secondHash] =
-    isLong && needsSecondRun(opened)
-      ? await traceTwice(opened)
+    opened.scenario.subject.isBuiltIn && needsSecondRun(opened)
+      ? traceAfterPreview(opened)
       : ([traceRun(opened), null] as const);
   const shrunk = options.shrink === true ? await shrinkSchedule(opened) : null;
   const difference = findDifference(first, secondHash);

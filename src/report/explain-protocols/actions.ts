@@ -39,12 +39,20 @@ export interface Action {
 const LATE_FACTOR = 5;
 const MIN_USUAL_US = 1_000;
 
-/** Lists the actions of a run, in the order of the trace. */
-export function listActions(result: RunResult, probe: RunProbe, causes: Causes): Action[] {
+/**
+ * Lists the actions of a run, in the order of the trace. After `lastRow`, it lists only the deliveries
+ * and losses of earlier messages, without their effects.
+ */
+export function listActions(
+  result: RunResult,
+  probe: RunProbe,
+  causes: Causes,
+  lastRow = Infinity,
+): Action[] {
   const { trace } = result;
-  const byKey = groupRows(result, causes);
+  const byKey = groupRows(result, causes, lastRow);
   const find = (row: number, node: number): Action | undefined =>
-    byKey.get(`${trace.row(row).event} ${node}`);
+    row > lastRow ? undefined : byKey.get(toKey(trace.row(row).event, node, result));
   // On-demand marks tell an action in full, so they replace its other marks.
   for (const { row, node } of probe.marks) find(row, node)?.marks.splice(0);
   for (const mark of probe.marks) find(mark.row, mark.node)?.marks.push(mark);
@@ -53,7 +61,7 @@ export function listActions(result: RunResult, probe: RunProbe, causes: Causes):
   for (const one of probe.codeActs) find(one.row, one.node)?.code.push(one);
   // The state of an adapter's node only repeats its marks.
   if (result.scenario.subject.isOpaque !== true)
-    visitStateChanges(probe.states(), (row, node, changes) =>
+    visitStateChanges(probe.states(), lastRow, (row, node, changes) =>
       find(row, node)?.changes.push(...changes),
     );
   const actions = [...new Set(byKey.values())];
@@ -65,17 +73,27 @@ export function listActions(result: RunResult, probe: RunProbe, causes: Causes):
   return actions.filter((action) => !isHidden(action));
 }
 
-/** Returns the actions by event and node. */
-function groupRows({ trace, scenario }: RunResult, causes: Causes): Map<string, Action> {
+function toKey(event: number, node: number, { world }: RunResult): number {
+  return event * (world.simulation.hosts.length + 1) + node + 1;
+}
+
+/** Returns the actions by event and node. That of a loss or a fault has a negative key. */
+function groupRows(result: RunResult, causes: Causes, lastRow: number): Map<number, Action> {
+  const { trace, scenario } = result;
   const names = [...scenario.servers, ...scenario.clients];
-  const byKey = new Map<string, Action>();
+  const byKey = new Map<number, Action>();
   const byRow: Action[] = [];
   const latest: (Action | undefined)[] = [];
+  const isArrivalOfEarlier = (index: number): boolean => {
+    const { kind } = trace.row(index);
+    return (kind === Kind.DELIVER || kind === Kind.DROP) && causes.findSend(index) <= lastRow;
+  };
   for (let index = 0; index < trace.rows; index += 1) {
-    const row = { ...trace.row(index), index };
+    if (index > lastRow && !isArrivalOfEarlier(index)) continue;
+    const row = Object.assign(trace.row(index), { index });
     const isSeparate = row.kind === Kind.DROP || row.kind === Kind.FAULT_START;
     if (!isSeparate && row.node < 0) continue;
-    const key = isSeparate ? `${index}` : `${row.event} ${row.node}`;
+    const key = isSeparate ? -1 - index : toKey(row.event, row.node, result);
     const action = getOrCreate(
       byKey,
       key,
@@ -187,24 +205,33 @@ export function isImplied(action: Action): boolean {
 
 /** Returns the time in transit beyond which a message is late. */
 export function findLateUs(transitsUs: readonly number[]): number {
-  const medianUs = transitsUs.toSorted((a, b) => a - b)[transitsUs.length >> 1] ?? 0;
+  const medianUs = Float64Array.from(transitsUs).sort()[transitsUs.length >> 1] ?? 0;
   return LATE_FACTOR * Math.max(MIN_USUAL_US, medianUs);
 }
 
+/** Yields the send row and the time in transit of every delivery of a run. */
+export function* listTransits(
+  trace: Trace,
+  causes: Causes,
+): Generator<{ readonly send: number; readonly transitUs: number }> {
+  for (let index = 0; index < trace.rows; index += 1) {
+    const { kind, timeUs } = trace.row(index);
+    if (kind !== Kind.DELIVER) continue;
+    const send = causes.findSend(index);
+    yield { send, transitUs: timeUs - trace.row(send).timeUs };
+  }
+}
+
 function markIrregularDeliveries(actions: readonly Action[], trace: Trace, causes: Causes): void {
-  const deliveries = actions
-    .filter(({ trigger }) => trigger.kind === Kind.DELIVER)
-    .map((action) => {
-      const send = causes.findSend(action.row);
-      const sentUs = trace.row(send).timeUs;
-      return { action, send, sentUs, transitUs: action.trigger.timeUs - sentUs };
-    });
-  const lateUs = findLateUs(deliveries.map(({ transitUs }) => transitUs));
+  const lateUs = findLateUs(Array.from(listTransits(trace, causes), ({ transitUs }) => transitUs));
   const delivered = new Set<number>();
-  for (const { action, send, sentUs, transitUs } of deliveries) {
-    if (action.trigger.payload instanceof Segment) continue;
+  for (const action of actions) {
+    const { kind, payload, timeUs } = action.trigger;
+    if (kind !== Kind.DELIVER || payload instanceof Segment) continue;
+    const send = causes.findSend(action.row);
+    const sentUs = trace.row(send).timeUs;
     const isCopy = delivered.has(send);
-    if (isCopy || transitUs > lateUs) action.irregular = { sentUs, isCopy };
+    if (isCopy || timeUs - sentUs > lateUs) action.irregular = { sentUs, isCopy };
     delivered.add(send);
   }
 }

@@ -11,7 +11,7 @@ import { listCitedActions, listQuoted, MAX_WITNESS } from './citations.ts';
 import { createSteps } from './create-steps.ts';
 import { listDepartures, type Departure } from './departure.ts';
 import { describeEarlySend, findEarlySend, listUnfinishedWrites } from './early-send.ts';
-import { findFaultEffects } from './fault-effects.ts';
+import { findFaultEffects, findIrregularities } from './fault-effects.ts';
 import {
   findFaultNeeds,
   findWorkNeeds,
@@ -24,6 +24,9 @@ import { listAnswers, selectActions } from './select-actions.ts';
 import { createUnrelatedTest, type Focus } from './subject.ts';
 import { TransferText } from './transfer-text.ts';
 import { listTransfers, type Transfer, type Transfers } from './transfers.ts';
+
+/** The action at a violation may go on for some events. */
+export const EVENTS_AFTER_VIOLATION = 1_000;
 
 /** The part of a run that happened before its violation. */
 interface Past {
@@ -61,9 +64,12 @@ export function findCausalPast(
   );
   const faultNeeds = findFaultNeeds(reruns, begun);
   const relevant = rankFaults(begun, faultNeeds);
-  const messages = { all: transfers, lateUs: past.allTransfers.lateUs };
+  const irregular = findIrregularities(actions, {
+    all: transfers,
+    lateUs: past.allTransfers.lateUs,
+  });
   const faults = new Map(
-    relevant.map((span) => [span, findFaultEffects(span, spans, actions, messages, names)]),
+    relevant.map((span) => [span, findFaultEffects(span, spans, irregular, names)]),
   );
   const crashes = [...new Set(faults.values().flatMap((effects) => effects.crashes))];
   const unfinished = listUnfinishedWrites(past.all, crashes, reruns);
@@ -107,6 +113,15 @@ export function findCausalPast(
   };
 }
 
+/** Returns the last event that the probe must record for {@link findCausalPast}. */
+export function findLastNeededEvent(result: RunResult, property: PropertyResult): number {
+  const { trace, scenario } = result;
+  // The lateness of a TCP write is judged by all the reads of the run.
+  if (scenario.subject.isOpaque === true) return Infinity;
+  const tip = findTip(result, property, [...scenario.servers, ...scenario.clients]);
+  return tip === null ? 0 : trace.row(tip.row).event + EVENTS_AFTER_VIOLATION;
+}
+
 function collectPast(result: RunResult, probe: RunProbe, property: PropertyResult): Past | null {
   const { trace, scenario, world } = result;
   const names = [...scenario.servers, ...scenario.clients];
@@ -117,8 +132,9 @@ function collectPast(result: RunResult, probe: RunProbe, property: PropertyResul
   // A history is wrong as a whole: the results of every client are part of the violation.
   const clients = property.operations.length > 0 ? [...names.keys()].slice(serverCount) : [];
   const cone = new LightCone(trace, causes, names, { ...tip, nodes: [...tip.nodes, ...clients] });
-  const whole = listActions(result, probe, causes);
-  const allTransfers = listTransfers(result, whole, causes);
+  const lastRow = trace.firstRowOf(findLastNeededEvent(result, property) + 1) - 1;
+  const whole = listActions(result, probe, causes, lastRow);
+  const allTransfers = listTransfers(result, whole, causes, lastRow);
   const all = whole.filter(({ row }) => row <= tip.row);
   const { event } = trace.row(tip.row);
   const end = tip.isAct

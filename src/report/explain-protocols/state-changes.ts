@@ -16,10 +16,11 @@ const MAX_LIST_LENGTH = 6;
 /** Calls `visit` with the changes of each node in each event, and the last row of that event. */
 export function visitStateChanges(
   { row, node, deltas }: StateColumns,
+  lastRow: number,
   visit: (row: number, node: number, changes: readonly StateChange[]) => void,
 ): void {
   const states = new Map<number, Map<string, LaneValue | undefined>>();
-  for (let index = 0; index < deltas.count; index += 1) {
+  for (let index = 0; index < deltas.count && row[index]! <= lastRow; index += 1) {
     const state = getOrCreate(states, node[index]!, () => new Map<string, LaneValue | undefined>());
     const { set = {}, tail = {}, gone = [] } = deltas.at(index) as FieldsDelta;
     const changes: StateChange[] = [];
@@ -39,6 +40,8 @@ export function visitStateChanges(
 }
 
 function compare(path: readonly string[], before: unknown, after: unknown): StateChange[] {
+  if (typeof before === 'number' && typeof after === 'number')
+    return before === after ? [] : [{ path, before, after }];
   const [old, now] = [before ?? {}, after ?? {}];
   const isWhole = path.length > 1 && (before == null || after == null);
   if (isMapping(old) && isMapping(now) && !isWhole)

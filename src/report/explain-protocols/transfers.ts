@@ -4,7 +4,7 @@ import type { RunResult } from '../../scenario/index.ts';
 import { Kind, Segment, type Message, type SocketAct } from '../../sim/index.ts';
 import { addToGroup, countLeading, getOrCreate } from '../../util/index.ts';
 import type { Causes } from '../trace/causes.ts';
-import { findLateUs, type Action } from './actions.ts';
+import { findLateUs, listTransits, type Action } from './actions.ts';
 import type { CodeAct } from './causal-past.ts';
 
 /** The messages of one type on one directed link. All TCP data has the type {@link TCP}. */
@@ -40,11 +40,15 @@ export interface Transfers {
   readonly lateUs: number;
 }
 
-/** Also makes the write that a process reads the cause of its action. */
+/**
+ * Also makes the write that a process reads the cause of its action. `lastRow` is that of
+ * `listActions`.
+ */
 export function listTransfers(
   { trace }: RunResult,
   actions: readonly Action[],
   causes: Causes,
+  lastRow: number,
 ): Transfers {
   const all: Transfer[] = [];
   const bySend = new Map<number | SocketAct, Transfer>();
@@ -113,5 +117,12 @@ export function listTransfers(
   const transitsUs = all.flatMap(({ sentUs, receipts: [first] }) =>
     first === undefined ? [] : first.trigger.timeUs - sentUs,
   );
+  // The usual time in transit is that of the whole run.
+  const later = new Set<number>();
+  for (const { send, transitUs } of lastRow < trace.rows - 1 ? listTransits(trace, causes) : []) {
+    if (send <= lastRow || later.has(send)) continue;
+    later.add(send);
+    transitsUs.push(transitUs);
+  }
   return { all, bySend, byRead, lateUs: findLateUs(transitsUs) };
 }

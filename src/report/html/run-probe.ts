@@ -15,6 +15,15 @@ import { createValueList } from './value-list.ts';
 
 const DRIFT_BASE_US = 1_000_000;
 
+interface ProbeOptions {
+  /** Every heartbeat restarts a timer at random, which would make a stored report much larger. */
+  readonly recordsTimers?: boolean;
+  /** Only the steps of a failure need the marks and acts, which cost more than the run itself. */
+  readonly recordsSteps?: boolean;
+  /** Ends the recording of states, marks and acts after the first event for which it is true. */
+  readonly isDone?: (world: World) => boolean;
+}
+
 /**
  * Records the data that a report needs beyond the trace: the state of each affected node after
  * every event, and clock changes. Pass {@link attach} to `runScenario` as `prepare`. It does not
@@ -32,6 +41,8 @@ export class RunProbe {
   readonly codeActs: CodeAct[] = [];
   readonly stations = new StationProbe();
   tiers: TiersProbe | null = null;
+  /** The event at which `isDone` ended the recording. */
+  lastEvent = Infinity;
   readonly #appearanceIndexes = new Map<string, number>();
   readonly #fields: FieldTracker[] = [];
   readonly #current: number[] = [];
@@ -46,10 +57,13 @@ export class RunProbe {
   /** Index of the appearance of a node that is down. */
   #down = -1;
   readonly #recordsTimers: boolean;
+  readonly #isDone: ProbeOptions['isDone'];
+  #recordsSteps: boolean;
 
-  /** Every heartbeat restarts a timer at random, which would make a stored report much larger. */
-  constructor({ recordsTimers = false }: { readonly recordsTimers?: boolean } = {}) {
+  constructor({ recordsTimers = false, recordsSteps = true, isDone }: ProbeOptions = {}) {
     this.#recordsTimers = recordsTimers;
+    this.#recordsSteps = recordsSteps;
+    this.#isDone = isDone;
   }
 
   readonly attach = (world: World): void => {
@@ -67,10 +81,10 @@ export class RunProbe {
     }
     if (scenario.subject.isOpaque === true) CallLog.of(simulation, { sites: true });
     const { trace } = simulation;
-    world.onStepMark = (node, name, detail) => {
-      if (trace.events <= MAX_PAST_EVENTS)
+    if (this.#recordsSteps)
+      world.onStepMark = (node, name, detail) => {
         this.marks.push({ row: trace.rows - 1, node, name, detail });
-    };
+      };
     const record = trace.record.bind(trace);
     trace.record = (timeUs, kind, node, peer, a, digest, payload) => {
       record(timeUs, kind, node, peer, a, digest, payload);
@@ -81,12 +95,11 @@ export class RunProbe {
     simulation.observer = {
       ...observer,
       onAct: (node, act) => {
-        if (trace.events <= MAX_PAST_EVENTS && scenario.subject.isOpaque !== true)
+        if (this.#recordsSteps && scenario.subject.isOpaque !== true)
           this.acts.push({ row: trace.rows - 1, node, act });
       },
       onEvent: (event) => {
-        this.#recordChanges();
-        this.tiers?.onEvent();
+        if (this.lastEvent === Infinity) this.#finishEvent(world);
         observer.onEvent?.(event);
       },
     };
@@ -102,6 +115,17 @@ export class RunProbe {
       look: Int32Array.from(this.#stateAppearances),
       deltas: createValueList(this.#deltas),
     };
+  }
+
+  #finishEvent(world: World): void {
+    this.#recordChanges();
+    this.tiers?.onEvent();
+    const { events } = world.simulation.trace;
+    if (this.#isDone?.(world) === true) this.lastEvent = events;
+    else if (events <= MAX_PAST_EVENTS) return;
+    // A server that starts from now on does not format its marks at all.
+    world.onStepMark = null;
+    this.#recordsSteps = false;
   }
 
   #recordChanges(): void {

@@ -15,27 +15,23 @@ export interface FieldsDelta {
 
 /** Returns null if the fields are equal. */
 export function diffFields(before: Fields, after: Fields): FieldsDelta | null {
-  const set: Record<string, LaneValue> = {};
-  const tail: Record<string, readonly [number, ...LaneValue[]]> = {};
-  let count = 0;
-  for (const name of Object.keys(after)) {
-    const [old, now] = [before[name], after[name]!];
+  // This runs after every event, so it allocates only what has changed.
+  let set: Record<string, LaneValue> | undefined;
+  let tail: Record<string, readonly [number, ...LaneValue[]]> | undefined;
+  let gone: string[] | undefined;
+  for (const name in after) {
+    const old = before[name];
+    const now = after[name]!;
+    if (old === now) continue;
     if (Array.isArray(old) && Array.isArray(now)) {
       const [a, b] = [old as readonly LaneValue[], now as readonly LaneValue[]];
       const keep = commonLength(a, b);
-      if (keep === a.length && keep === b.length) continue;
-      tail[name] = [keep, ...b.slice(keep)];
-    } else if (sameValue(old, now)) continue;
-    else set[name] = now;
-    count += 1;
+      if (keep !== a.length || keep !== b.length) (tail ??= {})[name] = [keep, ...b.slice(keep)];
+    } else if (!sameValue(old, now)) (set ??= {})[name] = now;
   }
-  const gone = Object.keys(before).filter((name) => !(name in after));
-  if (count === 0 && gone.length === 0) return null;
-  return {
-    ...(Object.keys(set).length > 0 ? { set } : {}),
-    ...(Object.keys(tail).length > 0 ? { tail } : {}),
-    ...(gone.length > 0 ? { gone } : {}),
-  };
+  for (const name in before) if (!(name in after)) (gone ??= []).push(name);
+  if (tail === undefined && gone === undefined) return set === undefined ? null : { set };
+  return { ...(set && { set }), ...(tail && { tail }), ...(gone && { gone }) };
 }
 
 function commonLength(a: readonly LaneValue[], b: readonly LaneValue[]): number {

@@ -1,4 +1,11 @@
-import { fact, phrase, markText, type Fact, type FactOrText } from '../../../util/index.ts';
+import {
+  fact,
+  getOrCreate,
+  phrase,
+  markText,
+  type Fact,
+  type FactOrText,
+} from '../../../util/index.ts';
 import type { NodeId } from '../../../sim/index.ts';
 import { describeEntry, type Entry } from './entry.ts';
 import { describeLead } from './log-lead.ts';
@@ -38,6 +45,9 @@ export type RoleChangeCause = keyof typeof CAUSES;
 
 /** The terms of a longer log are not listed. */
 const MAX_LISTED_TERMS = 12;
+
+/** Every server applies the same entries, and applies them all again after each restart. */
+const applyMarks = new WeakMap<Entry, Detail>();
 
 /** Reports the steps of one server as marks. The `text` of each mark is what a run prints. */
 export class StepMarks {
@@ -157,9 +167,12 @@ export class StepMarks {
   }
 
   applied(entry: Entry): void {
-    const { index, term } = entry;
-    const text = fact`applies ${this.#formatEntry(entry)} to its state machine`;
-    this.#mark('apply', markText({ index, term }, text));
+    const detail = getOrCreate(applyMarks, entry, () => {
+      const { index, term } = entry;
+      const text = fact`applies ${this.#formatEntry(entry)} to its state machine`;
+      return markText({ index, term }, text);
+    });
+    this.#mark('apply', detail);
   }
 
   readServed(key: string, leased: boolean): void {
