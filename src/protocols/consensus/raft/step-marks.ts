@@ -47,6 +47,7 @@ export type RoleChangeCause = keyof typeof CAUSES;
 const MAX_LISTED_TERMS = 12;
 
 /** Every server applies the same entries, and applies them all again after each restart. */
+// eslint-disable-next-line determinism/no-module-state -- the mark depends only on its entry
 const applyMarks = new WeakMap<Entry, Detail>();
 
 /** Reports the steps of one server as marks. The `text` of each mark is what a run prints. */
