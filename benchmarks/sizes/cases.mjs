@@ -3,7 +3,7 @@
 const ADAPTER = 'simulation/log/simulation.mjs';
 /** `run` writes the scenario that it generates for the adapter here. */
 const RESOLVED = '.splitbrain/resolved/my-log-1.yaml';
-const SMALL_FAILURE = 'stale.yaml --seed 3 --set duration=5s';
+const SMALL_FAILURE = 'short.yaml --seed 3';
 
 function defineViews(subject, run) {
   const commands = {
@@ -47,10 +47,15 @@ export const CASES = [
     args: (size) =>
       `sweep raft.yaml --set duration=2s --over network.latency=1ms,5ms --metric availability --seeds ${size}`,
   },
-  { name: 'shrink, Raft', args: (size) => `shrink ${SMALL_FAILURE} --runs ${5 * size}` },
+  {
+    name: 'shrink, Raft',
+    args: (size) => `shrink ${SMALL_FAILURE} --runs ${5 * size}`,
+    codes: [1],
+  },
   {
     name: 'likelihood, Raft',
     args: (size) => `likelihood ${SMALL_FAILURE} --points 2 --runs ${size}`,
+    codes: [0, 1],
   },
   { name: 'explore, Raft', args: (size) => `explore raft --states ${1000 * size}`, codes: [0, 2] },
   { name: 'check', args: () => 'check history.jsonl --model cas-register' },

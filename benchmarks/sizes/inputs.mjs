@@ -28,9 +28,11 @@ export function writeInputs(checkout, cwd, size) {
   symlinkSync(checkout, join(cwd, 'node_modules/splitbrain'));
   copyFileSync(join(import.meta.dirname, 'library.mjs'), join(cwd, 'library.mjs'));
   const raft = { ...RAFT, duration: `${5 * size}s` };
+  const stale = { ...raft, config: { reads: 'anyLocal' } };
   const files = {
     'raft.yaml': JSON.stringify(raft),
-    'stale.yaml': JSON.stringify({ ...raft, config: { reads: 'anyLocal' } }),
+    'stale.yaml': JSON.stringify(stale),
+    'short.yaml': JSON.stringify({ ...stale, duration: '5s' }),
     'history.jsonl': formatHistory(2000 * size),
   };
   for (const [name, text] of Object.entries(files)) writeFileSync(join(cwd, name), text);
