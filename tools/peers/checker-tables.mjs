@@ -10,7 +10,7 @@ const ROUNDS = 3;
 const MAX_REPEATED_S = 5;
 /** Without a limit, Porcupine would fill the memory on one of the histories. */
 const PORCUPINE_LIMIT_S = 30;
-const ABOVE_START = 'without the start of Node.js';
+const ABOVE_START = 'without Node.js start-up';
 
 /** The baseline: a program that only parses each line. */
 const PARSE = `
@@ -31,8 +31,11 @@ const PARSED = {
 };
 const UNKNOWN_CAS = { kind: 'cas', clients: 5, crashedPerMille: 20, model: 'cas-register' };
 const LINEARIZED = {
-  '10,000 operations on one register': { operations: 10_000, model: 'register' },
-  'the same with one stale read': { operations: 10_000, staleRead: true, model: 'register' },
+  '10,000 on one register, one stale read': {
+    operations: 10_000,
+    staleRead: true,
+    model: 'register',
+  },
   '30,000 on one register': { operations: 30_000, model: 'register' },
   'a million on 1,000 registers': PARSED['1,000 registers'],
   '10,000 with compare-and-set': { kind: 'cas', operations: 10_000, model: 'cas-register' },
@@ -59,7 +62,6 @@ const LINEARIZED = {
   '20,000 of the same': { ...UNKNOWN_CAS, operations: 20_000 },
 };
 const SERIALIZED = {
-  'list-append, 10,000': { kind: 'list-append', transactions: 10_000 },
   'list-append, 100,000': { kind: 'list-append', transactions: 100_000 },
   'list-append, 10,000, with write skew': {
     kind: 'list-append',
@@ -122,8 +124,7 @@ async function pairs(ours, theirs, { cwd, code = 0, limitS = 300 }) {
     const bare = await cost([process.execPath, '-e', '0'], { cwd });
     const own = await cost(ours, options);
     const other = await cost(theirs, options);
-    if (other === null)
-      return [`the other tool timed out after ${limitS} s`, '', memory(own.mebibytes), ''];
+    if (other === null) return [`peer timed out after ${limitS} s`, '', memory(own.mebibytes), ''];
     all.push({ bare, own, other });
     if (all[0].other.seconds > MAX_REPEATED_S) break;
   }
