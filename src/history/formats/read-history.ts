@@ -6,7 +6,7 @@
 import { Buffer } from 'node:buffer';
 import { statSync } from 'node:fs';
 import { open } from 'node:fs/promises';
-import { TextError } from '../../util/index.ts';
+import { loadBuiltIn, TextError } from '../../util/index.ts';
 import { upgradeCasFail } from '../../upgrade/index.ts';
 import { ChunkDecoder } from './chunk-decoder.ts';
 import { detectFormat, type HistoryFormat } from './detect-format.ts';
@@ -23,9 +23,6 @@ import { JsonReader } from './json/json-reader.ts';
 import { JsonlReader } from './json/jsonl-reader.ts';
 import { PorcupineJsonReader } from './porcupine-json-reader.ts';
 import type { EventTimes } from './positions-by-time.ts';
-
-/** Loading zlib takes as long as reading thousands of lines, so it waits for a gzipped file. */
-const loadOnDemand = process.getBuiltinModule.bind(process);
 
 const COMMAND = /^;+ *splitbrain check((?: --[\w-]+(?: [\w-]+)?)*)/m;
 
@@ -142,8 +139,8 @@ export async function readHistory(path: string, options: ReadOptions = {}): Prom
     const first = await chunks.next();
     if (first.done === true) return parser.finish();
     if (isGzip(first.value)) {
-      const { pipeline, Readable } = loadOnDemand('node:stream');
-      const { createGunzip } = loadOnDemand('node:zlib');
+      const { pipeline, Readable } = loadBuiltIn('node:stream');
+      const { createGunzip } = loadBuiltIn('node:zlib');
       const packed = Readable.from(copyChunks(first.value, chunks));
       // The parser is outside the pipeline, which would replace its error with an AbortError.
       const plain = pipeline(packed, createGunzip({ chunkSize: CHUNK_BYTES }), () => undefined);
@@ -174,7 +171,7 @@ export function parseHistory(text: string | Uint8Array, options: ReadOptions = {
   const parser = new HistoryParser(options);
   const bytes = Buffer.from(text);
   try {
-    parser.push(isGzip(bytes) ? loadOnDemand('node:zlib').gunzipSync(bytes) : bytes);
+    parser.push(isGzip(bytes) ? loadBuiltIn('node:zlib').gunzipSync(bytes) : bytes);
     return parser.finish();
   } catch (error) {
     throw toHistoryError(error, options.file);
