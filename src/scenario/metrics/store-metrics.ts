@@ -84,19 +84,24 @@ function measureAvailabilityBySide(
   const outageUs = { larger: 0, smaller: 0 };
   // The requests are sorted by invocation time.
   const sendTimes = workloadRequests.map(({ sentUs: sentUs }) => sentUs);
+  let pending: readonly ClientRequest[] = [];
+  let next = 0;
   for (const span of run.partitions) {
     const { startUs, endUs } = span;
-    const duringPartition = workloadRequests.slice(
-      firstAtLeast(sendTimes, startUs),
-      firstAtLeast(sendTimes, endUs),
+    const first = firstAtLeast(sendTimes, startUs);
+    const duringPartition = workloadRequests.slice(first, firstAtLeast(sendTimes, endUs));
+    pending = [...pending, ...workloadRequests.slice(next, first)].filter(
+      ({ endedUs }) => endedUs > startUs,
     );
+    next = first;
     const slowestUs = findMaxLatencyUs(duringPartition, endUs);
     for (const side of SIDES) {
-      const requests = duringPartition.filter(
-        (request) => findRequestSide(request, span, run) === side,
-      );
+      const isOfSide = (one: ClientRequest): boolean => findRequestSide(one, span, run) === side;
+      const requests = duringPartition.filter(isOfSide);
+      // A client that is still waiting sends nothing, so its earlier request must show the outage.
+      const waiting = pending.filter(isOfSide).map((one) => ({ ...one, sentUs: startUs }));
       served[side] = addCounts(served[side], countOutcomes(requests, endUs, slowestUs));
-      outageUs[side] = Math.max(outageUs[side], findMaxOutageUs(requests, endUs));
+      outageUs[side] = Math.max(outageUs[side], findMaxOutageUs([...waiting, ...requests], endUs));
     }
   }
   const values: Values = {};

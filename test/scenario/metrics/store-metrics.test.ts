@@ -99,6 +99,22 @@ describe('store metrics', () => {
     });
   });
 
+  it("start a side's outage with the partition if a request was pending then", () => {
+    const run = buildStoreRun(
+      [
+        [0, 'read', null, 90, 170, 'fail'],
+        [0, 'read', null, 175, 180],
+      ],
+      {
+        partitions: [{ startUs: 100_000, endUs: 200_000, sides: ['larger', 'smaller', 'larger'] }],
+      },
+    );
+    expect(measure(run)).toMatchObject({
+      'larger-side-requests': 1,
+      'larger-side-outage-max': 80_000,
+    });
+  });
+
   it('do not count a response that arrives after the partition for its side', () => {
     const run = buildStoreRun([[0, 'write', 1, 110, 300]], {
       partitions: [{ startUs: 100_000, endUs: 200_000, sides: ['larger', 'smaller', 'smaller'] }],
