@@ -245,12 +245,22 @@ const calendar: Theme = {
   },
 };
 
-/** Responses arrive after the timeouts of their callers, or a process stalls. */
+/** Responses or requests arrive after the timeouts of their callers, or a process stalls. */
 const slowness: Theme = {
   applies: always,
   draw(schedule, cycle) {
     const { random, system } = schedule;
     const drawDelayUs = (): number => schedule.drawUs(random.pick([SHORT, MEDIUM, MEDIUM, LONG]));
+    // A request that its sender gave up on can arrive after a newer one.
+    if (cycle % 3 === 2 && system.outgoing.length > 0) {
+      schedule.repeat(1, 3, () => {
+        const call = pickCall(schedule, system.outgoing);
+        const route = { from: select(call.from), to: select(call.to) };
+        const action = { kind: 'jitter', ...route, delayUs: schedule.drawUs(LONG) } as const;
+        schedule.add(schedule.atCall(call, 'sent'), action, schedule.drawUs(MEDIUM));
+      });
+      return;
+    }
     // If only single calls time out, healthy requests inherit the connections that they leave.
     if (cycle % 2 === 1 && system.outgoing.length > 0) {
       schedule.repeat(4, 12, () => {

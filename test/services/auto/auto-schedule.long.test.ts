@@ -83,6 +83,12 @@ describe('the faults that auto draws', () => {
     expect(Math.max(...lengths)).toBeGreaterThan(15 * SECOND);
   });
 
+  it('delay the requests of a service for longer than common timeouts', async () => {
+    const actions = (await drawSeeds(WITH_REDIS, 100)).flat().map(({ action }) => action);
+    const late = actions.filter(({ kind, delayUs }) => kind === 'jitter' && delayUs > 5 * SECOND);
+    expect(late[0]).toMatchObject({ from: { names: ['api'] }, to: { names: ['cache'] } });
+  });
+
   it('include disk faults for a service that writes files, and no DNS fault without a dependency', async () => {
     const seeds = await drawSeeds({ ...WITH_REDIS, services: { api: ORDERS } });
     const kinds = listKinds(seeds.flat());
