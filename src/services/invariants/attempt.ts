@@ -11,7 +11,7 @@ import {
 import { describeLines, isFailedAssertion } from '../../scenario/checks/failed-assertion.ts';
 import { analyzeCheck } from './check-syntax.ts';
 import { ControlRun } from './control-run.ts';
-import { Examination, type ControlResult } from './examination.ts';
+import { Examination, isPlainObject, type ControlResult } from './examination.ts';
 import type { ClientResponse, InvariantContext } from '../spec/invariant-options.ts';
 import type { Check } from './parse-checks.ts';
 import type { Attempt, CheckRead } from './run-state.ts';
@@ -240,7 +240,8 @@ function formatComparison(error: object): FailedAssertion['compared'] {
   // @standard The operators of node:assert
   const relation = /^not|^!/.test(String(operator)) ? 'anything but ' : '';
   const isWhole = (value: unknown): boolean =>
-    formatValue(value) === inspect(value, { breakLength: Infinity, compact: true, depth: 4 });
+    formatValue(value) ===
+    inspect(unwrap(value), { breakLength: Infinity, compact: true, depth: 4 });
   return {
     actual: formatValue(actual),
     expected: relation + formatValue(expected),
@@ -265,13 +266,23 @@ function formatCall({ name, args }: Call): string {
 }
 
 function formatValue(value: unknown): string {
-  const text = inspect(value, {
+  const text = inspect(unwrap(value), {
     breakLength: Infinity,
     compact: true,
     depth: 3,
     maxArrayLength: 10,
   });
   return text.length > MAX_VALUE_LENGTH ? `${text.slice(0, MAX_VALUE_LENGTH)}...` : text;
+}
+
+/** Copies the levels that are shown, because `inspect` would name the proxies that watch a value. */
+function unwrap(value: unknown, depth: number = 5): unknown {
+  if (depth === 0) return value;
+  if (Array.isArray(value)) return Array.from(value, (item) => unwrap(item, depth - 1));
+  if (!isPlainObject(value)) return value;
+  return Object.fromEntries(
+    Object.entries(value).map(([key, field]) => [key, unwrap(field, depth - 1)]),
+  );
 }
 
 /** @standard V8's stack traces */

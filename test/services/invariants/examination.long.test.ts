@@ -289,3 +289,14 @@ test('fails with console.assert', async () => {
     { verdict: 'violated', sentence: expect.stringContaining('not 2') },
   ]);
 });
+
+test('quotes a watched value as the plain value', async () => {
+  const { properties } = await runServices({
+    ...createShop(),
+    client: orderOnce,
+    invariants: { differs: ({ responses }) => assert.deepEqual(responses(ORDERS)[0]!.body, {}) },
+  });
+  const text = JSON.stringify(properties[0]);
+  expect(text).toContain('{ id: 1 }');
+  expect(text).not.toContain('Proxy');
+});
