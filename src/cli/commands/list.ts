@@ -65,6 +65,8 @@ const LISTS: readonly List[] = [
   { word: 'presets', option: 'presets', show: listPresets },
 ];
 
+const SCHEDULED_ONLY = `Only in a schedule: ${SCHEDULED_ONLY_KINDS.join(', ')}`;
+
 /** Implements `splitbrain list`. */
 export async function list(
   pattern: string | undefined,
@@ -118,6 +120,7 @@ function listForSubjects(
       `${index === 0 ? '' : '\n'}The ${word} that apply to ${scenario.name}:${rows.length === 0 ? ' none' : ''}`,
     );
     printRows(rows);
+    if (word === 'faults' && scenario.subject.planner !== undefined) print(SCHEDULED_ONLY);
   }
 }
 
@@ -323,5 +326,5 @@ function listNemesis(pattern: string | undefined, json: boolean): void {
   }
   if (types.length > 0) print('Fault types, for `faults: { weights: { kill: 2, partition: 1 } }`');
   printRows(types, width);
-  if (pattern === undefined) print(`Only in a schedule: ${SCHEDULED_ONLY_KINDS.join(', ')}`);
+  if (pattern === undefined) print(SCHEDULED_ONLY);
 }

@@ -132,7 +132,7 @@ function withPlayground(data: RunData, opened: OpenedRun): RunData {
   return { ...data, head: { ...data.head, playground: toPlaygroundDocument(opened) } };
 }
 
-/** What a run without a trace tells about the traced one. */
+/** The facts about the traced run that a run without a trace gives. */
 interface Preview {
   readonly hash: string;
   readonly places: RowLocations;

@@ -152,7 +152,7 @@ export function formatOutcomeCounts(
   ];
   if (counts.notCarriedOut !== undefined) parts.push(`${counts.notCarriedOut} not carried out`);
   if (counts.missedFault !== undefined)
-    parts.push(`${counts.missedFault} without a scheduled fault`);
+    parts.push(`${counts.missedFault} in which a scheduled fault hit nothing`);
   if (tally.errorCount > 0) parts.push(`${tally.errorCount} not checked`);
   if (tally.divergenceCount > 0) parts.push(`${tally.divergenceCount} non-deterministic`);
   const missing = omissions.filter((one) => one.isIntended !== true);

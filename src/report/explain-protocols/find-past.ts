@@ -116,7 +116,7 @@ export function findCausalPast(
 /** Returns the last event that the probe must record for {@link findCausalPast}. */
 export function findLastNeededEvent(result: RunResult, property: PropertyResult): number {
   const { trace, scenario } = result;
-  // The lateness of a TCP write is judged by all the reads of the run.
+  // The lateness of a TCP write depends on all the reads of the run.
   if (scenario.subject.isOpaque === true) return Infinity;
   const tip = findTip(result, property, [...scenario.servers, ...scenario.clients]);
   return tip === null ? 0 : trace.row(tip.row).event + EVENTS_AFTER_VIOLATION;

@@ -42,6 +42,7 @@ it('the names of entries keep their weights and their order, on which a seed dep
 });
 
 it('a kind that cannot be drawn is rejected with the place where it belongs', () => {
+  expect(() => drawFaults('{ jitter: 1 }')).toThrow('faults.scheduled');
   expect(() => drawFaults('{ full-disk: 1 }')).toThrow('faults.scheduled');
   expect(() => simulation({ nodes: {}, faults: { weights: { 'full-disk': 1 } } } as never)).toThrow(
     'faults.scheduled',
