@@ -1,0 +1,12 @@
+# accepted.yaml with runToEnd=true
+
+name: accepted
+title: A server votes twice in a term
+protocol: raft
+bug: double-vote
+topology: { servers: 5, clients: 2 }
+duration: 3s
+liveness: 5s
+runToEnd: true
+workload: { mix: { read: 1, write: 1 }, keys: 2 }
+faults: default
