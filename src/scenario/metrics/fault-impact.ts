@@ -7,10 +7,10 @@ import {
   isServed,
   listIdlePeriods,
   listWaits,
-  type Period,
   type Wait,
 } from './outages.ts';
-import type { ClientRequest } from './request.ts';
+import { createOverlapSelector, type Period } from './overlaps.ts';
+import { toPeriod, type ClientRequest } from './request.ts';
 
 /** The time in which a fault that had an effect was active. */
 export interface FaultPeriod {
@@ -162,35 +162,14 @@ function isServedInSecondHalf({ requests }: Kind, { startUs, endUs }: Period): b
 
 /** Narrows a kind to what overlaps each fault, so that no fault scans the whole of a long run. */
 function splitByFault(kind: Kind, byStart: readonly FaultPeriod[]): Map<FaultPeriod, Kind> {
-  const selectWaits = createSelector(kind.waits, (wait) => wait);
-  const selectRequests = createSelector(kind.requests, ({ sentUs, endedUs }) => ({
-    startUs: sentUs,
-    endUs: endedUs,
-  }));
+  const selectWaits = createOverlapSelector(kind.waits, (wait) => wait);
+  const selectRequests = createOverlapSelector(kind.requests, toPeriod);
   return new Map(
     byStart.map((fault) => {
       const period = { startUs: fault.startUs, endUs: fault.endUs + kind.thresholdUs };
       return [fault, { ...kind, waits: selectWaits(period), requests: selectRequests(period) }];
     }),
   );
-}
-
-/** Both the items and the periods that the result is called with must be sorted by their start. */
-function createSelector<Item>(
-  items: readonly Item[],
-  toPeriod: (item: Item) => Period,
-): (period: Period) => Item[] {
-  let next = 0;
-  let open: Item[] = [];
-  const getStartUs = (index: number): number =>
-    index < items.length ? toPeriod(items[index]!).startUs : NaN;
-  return ({ startUs, endUs }) => {
-    while (getStartUs(next) < startUs) open.push(items[next++]!);
-    open = open.filter((item) => toPeriod(item).endUs > startUs);
-    let end = next;
-    while (getStartUs(end) <= endUs) end += 1;
-    return [...open, ...items.slice(next, end)];
-  };
 }
 
 /** Returns the longest outage during a fault, without any part that preceded the fault. */

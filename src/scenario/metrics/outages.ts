@@ -1,5 +1,6 @@
 // Finds the periods in which no client was served. docs/reference/metrics.md defines the measure.
 
+import type { Period } from './overlaps.ts';
 import type { ClientRequest } from './request.ts';
 import { percentile } from './store-metrics.ts';
 
@@ -19,11 +20,6 @@ interface WaitLimits {
   readonly idle: readonly Period[];
   /** A request that succeeds within this time did not wait. */
   readonly promptUs: number;
-}
-
-export interface Period {
-  readonly startUs: number;
-  readonly endUs: number;
 }
 
 const WAIT_FACTOR = 2;

@@ -1,4 +1,5 @@
 import { OK, STATUS_NAMES, type History } from '../../history/index.ts';
+import type { Period } from './overlaps.ts';
 
 /** The outcome of a request. A compare-and-set that found another value counts as `answered`. */
 export type RequestOutcome = 'answered' | 'refused' | 'unanswered';
@@ -17,6 +18,10 @@ export interface ClientRequest {
    */
   readonly endedUs: number;
   readonly outcome: RequestOutcome;
+}
+
+export function toPeriod({ sentUs, endedUs }: ClientRequest): Period {
+  return { startUs: sentUs, endUs: endedUs };
 }
 
 const READS = ['read', 'get', 'r'];

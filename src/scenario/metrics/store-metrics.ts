@@ -1,6 +1,6 @@
 import type { Figure } from '../../protocols/index.ts';
-import { firstAtLeast } from '../../util/index.ts';
 import { listMeasuredReads, findRequestSide } from './by-operation.ts';
+import { createOverlapSelector } from './overlaps.ts';
 import {
   listClientRequests,
   findMaxOutageUs,
@@ -8,6 +8,7 @@ import {
   countOutcomes,
   findMaxLatencyUs,
   addCounts,
+  toPeriod,
   type ClientRequest,
   type OutcomeCounts,
 } from './request.ts';
@@ -81,36 +82,31 @@ function measureAvailabilityBySide(
   run: StoreRun,
 ): Values {
   const served = { larger: NO_OUTCOMES, smaller: NO_OUTCOMES };
-  const outageUs = { larger: 0, smaller: 0 };
-  // The requests are sorted by invocation time.
-  const sendTimes = workloadRequests.map(({ sentUs: sentUs }) => sentUs);
-  let pending: readonly ClientRequest[] = [];
-  let next = 0;
+  const outageUs: Partial<Record<(typeof SIDES)[number], number>> = {};
+  const selectRequests = createOverlapSelector(workloadRequests, toPeriod);
   for (const span of run.partitions) {
     const { startUs, endUs } = span;
-    const first = firstAtLeast(sendTimes, startUs);
-    const duringPartition = workloadRequests.slice(first, firstAtLeast(sendTimes, endUs));
-    pending = [...pending, ...workloadRequests.slice(next, first)].filter(
-      ({ endedUs }) => endedUs > startUs,
-    );
-    next = first;
-    const slowestUs = findMaxLatencyUs(duringPartition, endUs);
+    const overlapping = selectRequests(span).filter(({ sentUs }) => sentUs < endUs);
+    const isNew = ({ sentUs }: ClientRequest): boolean => sentUs >= startUs;
+    const slowestUs = findMaxLatencyUs(overlapping.filter(isNew), endUs);
     for (const side of SIDES) {
-      const isOfSide = (one: ClientRequest): boolean => findRequestSide(one, span, run) === side;
-      const requests = duringPartition.filter(isOfSide);
+      const requests = overlapping.filter((one) => findRequestSide(one, span, run) === side);
+      if (requests.length === 0) continue;
+      const counts = countOutcomes(requests.filter(isNew), endUs, slowestUs);
+      served[side] = addCounts(served[side], counts);
       // A client that is still waiting sends nothing, so its earlier request must show the outage.
-      const waiting = pending.filter(isOfSide).map((one) => ({ ...one, sentUs: startUs }));
-      served[side] = addCounts(served[side], countOutcomes(requests, endUs, slowestUs));
-      outageUs[side] = Math.max(outageUs[side], findMaxOutageUs([...waiting, ...requests], endUs));
+      const waits = requests.map((one) => (isNew(one) ? one : { ...one, sentUs: startUs }));
+      outageUs[side] = Math.max(outageUs[side] ?? 0, findMaxOutageUs(waits, endUs));
     }
   }
   const values: Values = {};
   for (const side of SIDES) {
-    if (served[side].sent === 0) continue;
-    values[`${side}-side-requests`] = served[side].sent;
-    values[`${side}-side-answered`] = served[side].answered;
+    const { sent, answered } = served[side];
+    if (outageUs[side] !== undefined) values[`${side}-side-outage-max`] = outageUs[side];
+    if (sent === 0) continue;
+    values[`${side}-side-requests`] = sent;
+    values[`${side}-side-answered`] = answered;
     values[`${side}-side-availability`] = computeSuccessPercent(served[side]);
-    values[`${side}-side-outage-max`] = outageUs[side];
   }
   return values;
 }

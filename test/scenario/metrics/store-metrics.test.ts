@@ -115,6 +115,13 @@ describe('store metrics', () => {
     });
   });
 
+  it('have the outage of a side whose only request was pending throughout', () => {
+    const run = buildStoreRun([[0, 'write', 1, 90, 300]], {
+      partitions: [{ startUs: 100_000, endUs: 200_000, sides: ['larger', 'smaller', 'larger'] }],
+    });
+    expect(measure(run)['larger-side-outage-max']).toBe(100_000);
+  });
+
   it('do not count a response that arrives after the partition for its side', () => {
     const run = buildStoreRun([[0, 'write', 1, 110, 300]], {
       partitions: [{ startUs: 100_000, endUs: 200_000, sides: ['larger', 'smaller', 'smaller'] }],
