@@ -103,11 +103,12 @@ test('a failure of belief alone opens without the globals of Node.js', () => {
 
 test('a pass with settings of a lock names what it assumed, on the page and in the terminal', async () => {
   const scenarios = runDefaultSearch(createSearchSubject(toInput(openBundled('zk-happy').document)))
-    .take(1)
     .map(({ result }) => result.scenario)
+    .filter(({ config, durationUs }) => config.sessionTimeoutUs > durationUs)
+    .take(1)
     .toArray();
   expect(factText(addAssumptions(fact``, scenarios))).toMatch(/never paused.*sessionTimeout/);
-  const line = 'fuzz zookeeper --set config.fence=none --seeds 1 --workers 0';
+  const line = 'fuzz zookeeper --set config.fence=none --seeds 1..1 --workers 0';
   const { stdout } = await workshop.cli(line.split(' '));
   expect(stdout).toMatch(/assumed .*never paused[^]*not applicable .*expired lock/);
 });
@@ -122,4 +123,13 @@ test.each([
   const { head } = open({ document }).run.model.data;
   expect(head.properties).toHaveLength(properties.length);
   expect([head.outcome, getOutcome(properties)]).toEqual([outcome, outcome]);
+});
+
+test.each([
+  ['keep', 1],
+  ['deadline', 0],
+])('sessions expire with onSuspended: %s, which exits with %i', async (setting, code) => {
+  const settings = `--set config.fence=none --set config.onSuspended=${setting}`;
+  const line = `fuzz zookeeper ${settings} --seeds 53..53 --workers 0 --no-shrink`;
+  expect(await workshop.cli(line.split(' '))).toMatchObject({ code });
 });

@@ -137,6 +137,11 @@ export interface CampaignHints {
    * own `config:`, or does not compile with it.
    */
   readonly suiteVariants?: CampaignHints['variants'];
+  /**
+   * Whether the durations of a variant are sound without its other settings. They then still apply
+   * if the scenario's own settings rule the variant out. @internal
+   */
+  readonly hasIndependentDurations?: boolean;
   /** Returns other settings, focuses and small runs, if the protocol has several suites. @internal */
   readonly select?: (scenario: SuiteTraits) => CampaignHints | undefined;
   /** The `config:` keys that a suite never varies and the faults that it never draws, with reasons. */

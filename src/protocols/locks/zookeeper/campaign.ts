@@ -17,6 +17,8 @@ export const campaign: CampaignHints = {
   smallRuns,
   smallRunVariants,
   variants: [],
+  // Sessions must also expire under a user's own `fence` and `onSuspended`.
+  hasIndependentDurations: true,
   suiteVariants: [
     [
       {},
