@@ -132,7 +132,7 @@ function withPlayground(data: RunData, opened: OpenedRun): RunData {
   return { ...data, head: { ...data.head, playground: toPlaygroundDocument(opened) } };
 }
 
-/** The facts about the traced run that a run without a trace gives. */
+/** The result of the cheap run without a trace, which comes before the traced one. */
 interface Preview {
   readonly hash: string;
   readonly places: RowLocations;

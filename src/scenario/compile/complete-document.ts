@@ -4,7 +4,7 @@ import { listMetricNames } from '../metrics/metric-definitions.ts';
 import type { Problems } from '../spec/problems.ts';
 import type { Draft } from '../spec/spelling/draft.ts';
 import { respellConfig } from '../spec/spelling/respell-config.ts';
-import { listFaultPaths, respellFaults } from '../spec/spelling/respell-faults.ts';
+import { adviseOnWeights, listFaultPaths, respellFaults } from '../spec/spelling/respell-faults.ts';
 import { respellProtocolNames, respellTargets } from '../spec/spelling/respell-names.ts';
 import { respellBySchema, respellSections } from '../spec/spelling/respell-schema.ts';
 import {
@@ -79,6 +79,7 @@ export function completeDocument(
   addName(draft, file);
   respellFaults(draft, problems);
   respellBySchema(draft, problems);
+  adviseOnWeights(problems);
   const written = String(draft.get(['protocol']));
   const subject = findProtocol(draft, protocols, problems);
   draft.upgrade(subject === null ? undefined : listOwnNames(subject));

@@ -30,7 +30,7 @@ import {
   type ServiceEntry,
   type ServiceFile,
 } from '../spec/service-schema.ts';
-import { respellFaults } from '../../scenario/spec/spelling/respell-faults.ts';
+import { adviseOnWeights, respellFaults } from '../../scenario/spec/spelling/respell-faults.ts';
 import { readLifecycleOptions } from '../lifecycle/origin.ts';
 import type { NodeBuilder } from '../../scenario/model/node-source.ts';
 import { openSource, type ScenarioSource } from '../../scenario/spec/scenario-source.ts';
@@ -63,6 +63,7 @@ export function compileServicesFile(source: ScenarioSource, file: string): Simul
   problems.throwIfAny();
   rejectComposeFile(draft.value, problems);
   respellFaults(draft, problems);
+  adviseOnWeights(problems);
   draft.upgrade();
   const parsed = serviceSchema.safeParse(draft.value, PARSE_OPTIONS);
   const issues = parsed.error?.issues ?? [];

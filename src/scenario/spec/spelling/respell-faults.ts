@@ -48,10 +48,9 @@ export function respellFaults(draft: Draft, problems: Problems): void {
       draft.move([...at('when'), 'event'], [...at('when'), 'mark']);
   }
   for (const list of LISTS) foldEndings(draft, list);
-  adviseOnWeights(problems);
 }
 
-/** Explains the error for a weight of a kind that cannot be drawn at random. */
+/** Explains the error for a weight of a kind that cannot be drawn. It replaces earlier advice. */
 export function adviseOnWeights(problems: Problems): void {
   for (const section of ['faults', 'nemesis'])
     for (const kind of SCHEDULED_ONLY_KINDS)

@@ -65,7 +65,7 @@ export function respellBySchema(draft: Draft, problems: Problems, path: Path = [
     const standard = findStandardWord(key, known, SYNONYMS.keys);
     const advice =
       standard === undefined
-        ? findAdvice(key, path.at(-1) === 'weights' ? {} : ADVICE.keys)
+        ? findAdvice(key, ADVICE.keys)
         : `it means the same as "${standard}": keep one of them`;
     if (known.length > 0 && standard !== key && advice !== undefined)
       problems.advise([...path, key], advice);
