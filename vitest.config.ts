@@ -19,7 +19,7 @@ for (const pattern of skipped) console.warn(`skipped on Windows: ${pattern}`);
 export default mergeConfig(shared, {
   test: {
     include: ['test/**/*.test.ts'],
-    exclude: [...configDefaults.exclude, '**/*.{long,soak,release}.test.ts', ...skipped],
+    exclude: [...configDefaults.exclude, '**/*.{long,release}.test.ts', ...skipped],
     testTimeout: 120_000,
     hookTimeout: 120_000,
   },

@@ -1,29 +1,57 @@
 import { configDefaults, mergeConfig } from 'vitest/config';
 
-import { BROWSER_TESTS } from './browser/vitest.config.ts';
-import long from './long.config.ts';
+import shared from './support/shared-config.ts';
 
-const QUICK_PROJECT = {
-  extends: true,
-  test: {
-    name: 'quick',
-    include: ['test/**/*.test.ts'],
-    exclude: [...configDefaults.exclude, '**/*.{long,soak,release}.test.ts'],
-  },
-};
+export const ISOLATED = [
+  // It interrupts programs at any point. Node.js may then refuse new async hooks until the process
+  // ends, and `AsyncLocalStorage` needs them.
+  'test/services/runtime/watchdog.long.test.ts',
+  // A thread remembers the shell's variables that Compose files have read, and saves them with runs.
+  'test/services/project/compose/{files,simulation}.long.test.ts',
+  // Its replacements of the globals stay installed until the process ends.
+  'test/sim/guard/guard-in-place.long.test.ts',
+  // These load large packages, whose garbage collection would slow down the later files.
+  'test/experiments/**/*.long.test.ts',
+  'test/renaming/*.long.test.ts',
+  'test/packages/{correct,lock,postgres,races}.long.test.ts',
+  // It compares CPU times, which would include collecting the heap that earlier files leave.
+  'test/checker/workloads/growth.long.test.ts',
+];
 
-const BROWSER_PROJECT = { extends: true, test: { name: 'browser', ...BROWSER_TESTS } };
+/** These files mock or reset modules, so vitest must load `src` for them, and for no other file. */
+export const MOCKING = [
+  'test/compat/playground.long.test.ts',
+  'test/cli/exit-codes.long.test.ts',
+  'test/util/secrets/mask-secrets.long.test.ts',
+];
 
-const OTHER_PROJECT = {
-  extends: true,
-  test: {
-    name: 'other',
-    include: ['test/**/*.{soak,release}.test.ts', 'test/**/*.soak.browser.ts'],
+const setupFiles = ['test/support/unload-user-code.ts'];
+
+/** `npm run test:long` selects the names that begin with `long`. */
+const PROJECTS = {
+  quick: { include: ['test/**/*.test.ts'], exclude: ['**/*.{long,release}.test.ts'] },
+  long: { include: ['test/**/*.long.test.ts'], exclude: [...ISOLATED, ...MOCKING], setupFiles },
+  'long-browser': { include: ['test/browser/**/*.browser.ts'], setupFiles },
+  'long-isolated': { include: ISOLATED, isolate: true },
+  'long-mocking': {
+    include: MOCKING,
     isolate: true,
+    server: { deps: { inline: [/\/src\/.*\.ts$/] } },
   },
+  release: { include: ['test/**/*.release.test.ts'], isolate: true },
 };
 
-/** Runs the test files of any tier. The gate, the soak and the release check name the files. */
-export default mergeConfig(long, {
-  test: { projects: [QUICK_PROJECT, BROWSER_PROJECT, OTHER_PROJECT] },
+/** Runs the test files of any tier. See "Tests" in CONTRIBUTING.md. */
+export default mergeConfig(shared, {
+  test: {
+    // One more than CI has processors, because many of these tests wait for a server or a timer.
+    maxWorkers: 3,
+    // Mocking loads `src` in another way. With a shared server, it could get both copies.
+    sharedViteServer: false,
+    exclude: configDefaults.exclude,
+    projects: Object.entries(PROJECTS).map(([name, test]) => ({
+      extends: true,
+      test: { name, ...test },
+    })),
+  },
 });

@@ -1,13 +1,12 @@
 import { configDefaults, mergeConfig } from 'vitest/config';
 
-import { ISOLATED, MOCKING } from './long.config.ts';
+import { ISOLATED, MOCKING } from './all.config.ts';
 import shared from './support/shared-config.ts';
 
 /** These mostly run the built package or a copy of the source, which coverage does not see. */
 const UNSEEN = [
   'test/{benchmarks,compat,services/discovery,e2e,examples,experiments,packages}/**',
   'test/{release,renaming,runners,specs}/**',
-  'test/checker/mutation/**',
   'test/cli/fuzz/{cli,heap}.long.test.ts',
 ];
 
@@ -30,7 +29,7 @@ export default mergeConfig(shared, {
         test: {
           name: 'quick',
           include: ['test/**/*.test.ts'],
-          exclude: [...configDefaults.exclude, '**/*.{long,soak,release}.test.ts'],
+          exclude: [...configDefaults.exclude, '**/*.{long,release}.test.ts'],
         },
       },
       { extends: true, test: { name: 'mocking', include: MOCKING, isolate: true } },

@@ -12,7 +12,7 @@ import { hasReplicas, STORE_ROWS } from '../../src/bench/stores/store-rows.ts';
 import { readSubject } from '../../src/search/documents/document.ts';
 import { listSeeds } from '../support/seeds.ts';
 
-const SEEDS = listSeeds({ gate: 1, soak: 12 }).map(String);
+const SEEDS = listSeeds(1).map(String);
 
 const read = (path: string): string =>
   readFileSync(new URL(`../../${path}`, import.meta.url), 'utf8');

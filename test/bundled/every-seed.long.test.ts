@@ -17,7 +17,7 @@ const PROFILES: Readonly<Record<string, number>> = {
 };
 
 it.each(Object.entries(PROFILES))('%s has no false positive', (name, runs) => {
-  const seeds = listSeeds({ gate: 3, soak: runs }).map(String);
+  const seeds = listSeeds(3).map(String);
   expect(listUnexpectedVerdicts(bundled(name), seeds)).toEqual([]);
 });
 

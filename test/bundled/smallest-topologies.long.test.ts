@@ -43,7 +43,7 @@ function listSmallestSizes(protocol, config) {
 
 /** Faults can make every operation of a run fail. At most one run in twelve may be lost that way. */
 function expectToPass(scenario, label) {
-  const seeds = listSeeds({ gate: 1, soak: 24 }).map(String);
+  const seeds = listSeeds(1).map(String);
   const unexercised = [];
   for (const seed of seeds) {
     const result = runScenario(scenario, { seed });
@@ -93,7 +93,7 @@ describe.each(subjects)('$document.protocol', (subject) => {
   });
 
   it('accepts every topology that swarm testing draws', () => {
-    for (const seed of listSeeds({ gate: 20, soak: 40 }).map(String))
+    for (const seed of listSeeds(20).map(String))
       expect(() =>
         compileDocument(withDocument(subject, swarmDocument(subject, seed))),
       ).not.toThrow();

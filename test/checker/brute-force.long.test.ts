@@ -6,7 +6,7 @@ import { ORACLE_TYPES } from './oracle/data-types.ts';
 import { drawFrom, randomHistory } from './oracle/random-histories.ts';
 import { listSeeds } from '../support/seeds.ts';
 
-const SEEDS = listSeeds({ gate: 300, soak: 2_000 });
+const SEEDS = listSeeds(300);
 const each = SEEDS.length;
 
 describe(`the checker agrees with brute force on small random histories (${each} per data type)`, () => {

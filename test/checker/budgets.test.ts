@@ -180,7 +180,7 @@ it.each(CHECKERS)(
       return [exact!, limited[0]!];
     };
     expect(compare(hardSeed)).toEqual(['violated', 'inconclusive']);
-    for (const seed of listSeeds({ gate: 2, soak: 300 })) compare(seed);
+    for (const seed of listSeeds(2)) compare(seed);
   },
 );
 

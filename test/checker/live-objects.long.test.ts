@@ -5,10 +5,10 @@ import { writeJsonl } from '../../src/history/formats/write-jsonl.ts';
 import { bruteForce, inClientOrder } from './oracle/brute-force.ts';
 import { LIVE_OBJECTS, liveHistory, createRole, createStep } from './oracle/live-objects.ts';
 import { drawFrom } from './oracle/random-histories.ts';
-import { countCases, FIRST_SEED } from '../support/seeds.ts';
+import { FIRST_SEED } from '../support/seeds.ts';
 
 /** The total number of histories. */
-const total = countCases({ gate: 3_000, soak: 20_000 });
+const total = 3_000;
 const each = Math.ceil(total / LIVE_OBJECTS.length);
 
 describe(`the checker agrees with brute force on slightly corrupted histories (${each} per data type)`, () => {

@@ -102,7 +102,7 @@ function follow(history: History, model: Model): IncrementalChecker {
 }
 
 describe('random user-defined models', () => {
-  const seeds = listSeeds({ gate: 70, soak: 3_000 });
+  const seeds = listSeeds(70);
 
   it.each(Object.keys(PARTITIONS))(
     'get the verdicts of brute force, partitioned by %s',

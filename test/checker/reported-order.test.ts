@@ -5,9 +5,8 @@ import { checkAll } from '../../src/checker/consistency/lattice/check-all.ts';
 import type { ModelVerdict } from '../../src/checker/consistency/lattice/model-verdict.ts';
 import { HistoryBuilder } from '../../src/history/history-builder.ts';
 import { matchMessage } from '../message.ts';
-import { countCases } from '../support/seeds.ts';
 
-const RUNS = countCases({ gate: 150, soak: 1000 });
+const RUNS = 150;
 
 /**
  * Checks sequential consistency of consecutive operations on a store with lagging replicas.

@@ -12,7 +12,7 @@ import { findModel, selectVariant } from '../../src/checker/models/catalogue.ts'
 import { listEventsInOrder } from '../../src/history/formats/write-jsonl.ts';
 import { HistoryBuilder, type History } from '../../src/history/index.ts';
 import { RandomStream } from '../../src/sim/engine/random.ts';
-import { countCases, listSeeds } from '../support/seeds.ts';
+import { listSeeds } from '../support/seeds.ts';
 import { oracle } from './consistency/causal/memory-oracle.ts';
 import { randomMemory } from './consistency/causal/random-memory.ts';
 import { bruteForce, inClientOrder } from './oracle/brute-force.ts';
@@ -34,7 +34,7 @@ import { isolationOracle } from './transactions/isolation-oracle.ts';
 import { randomTransactions } from './transactions/random-transactions.ts';
 import { compareWithOracle, ORACLES } from './workloads/oracles/compare.ts';
 
-const SEEDS = listSeeds({ gate: 24, soak: 600 });
+const SEEDS = listSeeds(24);
 const toVerdict = (holds: boolean) => (holds ? 'holds' : 'violated');
 
 /** Both verdicts must occur, or the comparison proves little. */
@@ -131,32 +131,29 @@ const MEMORY_LEVELS = {
 } as const;
 
 it.each([true, false])('the levels of registers (unique values: %s)', (unique) => {
-  compareSeeds(
-    (seed) => {
-      const random = new RandomStream(String(seed), 'registers');
-      const shape = { steps: 3 + random.below(3), processes: 2, keys: 1 + random.below(2) };
-      const drawn = randomMemory(random, { ...shape, unique, cas: 80, optional: 0 });
-      const times = Int32Array.from(drawn.process.keys());
-      const memory = { ...drawn, invoke: times, complete: times };
-      const builder = new HistoryBuilder();
-      for (const [step, process] of memory.process.entries()) {
-        const [read, write] = [memory.read[step], memory.write[step]];
-        const f = read === NO_VALUE ? 'write' : write === NO_VALUE ? 'read' : 'cas';
-        builder.invoke(process, f, memory.key[step], { write, cas: [read, write] }[f] ?? null);
-        builder.complete(process, 'ok', f === 'read' ? read : undefined);
-      }
-      const { verdicts } = checkAll(builder.build(), {
-        model: 'kv',
-        initial: memory.initial,
-        only: Object.keys(MEMORY_LEVELS),
-        independently: seed % 4 > 0,
-      });
-      for (const { consistency, verdict } of verdicts)
-        expect(verdict, consistency).toBe(toVerdict(oracle(memory, MEMORY_LEVELS[consistency])));
-      return verdicts[0]!.verdict === 'holds';
-    },
-    listSeeds({ gate: 50, soak: 1200 }),
-  );
+  compareSeeds((seed) => {
+    const random = new RandomStream(String(seed), 'registers');
+    const shape = { steps: 3 + random.below(3), processes: 2, keys: 1 + random.below(2) };
+    const drawn = randomMemory(random, { ...shape, unique, cas: 80, optional: 0 });
+    const times = Int32Array.from(drawn.process.keys());
+    const memory = { ...drawn, invoke: times, complete: times };
+    const builder = new HistoryBuilder();
+    for (const [step, process] of memory.process.entries()) {
+      const [read, write] = [memory.read[step], memory.write[step]];
+      const f = read === NO_VALUE ? 'write' : write === NO_VALUE ? 'read' : 'cas';
+      builder.invoke(process, f, memory.key[step], { write, cas: [read, write] }[f] ?? null);
+      builder.complete(process, 'ok', f === 'read' ? read : undefined);
+    }
+    const { verdicts } = checkAll(builder.build(), {
+      model: 'kv',
+      initial: memory.initial,
+      only: Object.keys(MEMORY_LEVELS),
+      independently: seed % 4 > 0,
+    });
+    for (const { consistency, verdict } of verdicts)
+      expect(verdict, consistency).toBe(toVerdict(oracle(memory, MEMORY_LEVELS[consistency])));
+    return verdicts[0]!.verdict === 'holds';
+  }, listSeeds(50));
 });
 
 it.each(['list-append', 'rw-register'] as const)('the isolation levels of %s', (kind) => {
@@ -229,10 +226,7 @@ it.each([
 });
 
 it.each(ORACLES)('the workload $model', (workload) => {
-  const { holds, violated, differences } = compareWithOracle(
-    workload,
-    countCases({ gate: 30, soak: 600 }),
-  );
+  const { holds, violated, differences } = compareWithOracle(workload, 30);
   expect(differences.slice(0, 1)).toEqual([]);
   expect(Math.min(holds, violated)).toBeGreaterThan(0);
 });

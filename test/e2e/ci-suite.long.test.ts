@@ -2,7 +2,6 @@ import { mkdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, expect, it } from 'vitest';
 
-import { countCases } from '../support/seeds.ts';
 import { Workshop, type CliResult } from './cli.ts';
 
 const SUITES = ['2pc', 'causal', 'leaderless', 'raft', 'redlock', 'sequential', 'tcc', 'zookeeper'];
@@ -26,7 +25,7 @@ function follow(line: string, seeds = 1): Promise<CliResult> {
 it('the pull request job passes the eight suites, also beside a source folder named core', async () => {
   mkdirSync(workshop.path('core'));
   expect(pullRequest).toHaveLength(1);
-  const seeds = countCases({ gate: 10, soak: 50 });
+  const seeds = 10;
   const { code, stdout } = await follow(`${pullRequest![0]!} --json`, seeds);
   const { tally } = JSON.parse(stdout);
   expect(code).toBe(0);

@@ -5,7 +5,6 @@ import { join } from 'node:path';
 import { afterEach, beforeEach, expect, it } from 'vitest';
 
 import { copyPackage } from '../runners/installed.ts';
-import { countCases } from '../support/seeds.ts';
 import { requireBuild } from './cli.ts';
 
 const ROOT = join(import.meta.dirname, '../..');
@@ -36,7 +35,7 @@ function commandsOf(page: string): string[] {
 
 /** The default of `fuzz --seeds`. */
 const DEFAULT_SEEDS = 100;
-const SHRINK_RUNS = countCases({ gate: 5, soak: 100 });
+const SHRINK_RUNS = 5;
 
 /**
  * Drops `npx`, which takes as long to start as many of the commands. A campaign runs without
@@ -44,14 +43,14 @@ const SHRINK_RUNS = countCases({ gate: 5, soak: 100 });
  */
 function shorten(command: string, seeds: number): string {
   const written = Number(/--seeds (?:1\.\.)?(\d+)/.exec(command)?.[1] ?? DEFAULT_SEEDS);
-  const count = countCases({ gate: Math.min(seeds, written), soak: Math.min(20, written) });
+  const count = Math.min(seeds, written);
   return command
     .replace(/ --seeds \S+/, '')
     .replace('splitbrain fuzz', `$& --seeds ${count} -j 0`)
     .replace(/splitbrain fuzz(?!.*--no-shrink)/, `$& --shrink-runs ${SHRINK_RUNS}`)
     .replace('splitbrain shrink', `$& --runs ${SHRINK_RUNS}`)
     .replace('splitbrain mutants', '$& -j 0')
-    .replace('node --test', `SPLITBRAIN_SEEDS=${countCases({ gate: 2, soak: 20 })} $&`)
+    .replace('node --test', `SPLITBRAIN_SEEDS=${2} $&`)
     .replace('npx ', 'node_modules/.bin/');
 }
 

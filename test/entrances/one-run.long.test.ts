@@ -84,7 +84,7 @@ describe.each([
   it('has one run for a seed', () => {
     const suite = readSuite(name);
     const runner = new SeedRunner(suite, PLAN);
-    for (const seed of listSeeds({ gate: 2, soak: 12 })) expectOneRun(suite, String(seed), runner);
+    for (const seed of listSeeds(2)) expectOneRun(suite, String(seed), runner);
   });
 
   it(`has one run for a seed that fails with ${bug}`, () => {
@@ -148,7 +148,7 @@ describe.each([
   it('has one run for a seed', async () => {
     const subject = await define(adapter, options);
     const runner = new SeedRunner(subject, PLAN);
-    for (const seed of listSeeds({ gate: 2, soak: 6 }))
+    for (const seed of listSeeds(2))
       await onNextMacrotask(() => expectOneRun(subject, String(seed), runner));
   });
 

@@ -6,10 +6,8 @@ import { promisify } from 'node:util';
 
 import { expect, it, onTestFinished } from 'vitest';
 
-import { countCases } from '../support/seeds.ts';
-
 const ROOT = join(import.meta.dirname, '../..');
-const PROCESSES = countCases({ gate: 2, soak: 6 });
+const PROCESSES = 2;
 const AT_ONCE = 2;
 const run = promisify(execFile);
 

@@ -5,7 +5,7 @@ import { useCliProcess } from '../e2e/cli-process.ts';
 import { listSeeds } from '../support/seeds.ts';
 
 const ROOT = join(import.meta.dirname, '../..');
-const SEEDS = listSeeds({ gate: 3, soak: 20 });
+const SEEDS = listSeeds(3);
 
 const cli = useCliProcess();
 

@@ -3,14 +3,13 @@ import { join } from 'node:path';
 import { expect, test } from 'vitest';
 
 import { writeFiles } from '../services/project/inspect/project-folder.ts';
-import { countCases } from '../support/seeds.ts';
 import { createLocalProject } from './local-project.ts';
 
 const read = (path: string): string => readFileSync(join(import.meta.dirname, path), 'utf8');
 const [FRAME, ...CLIENTS] = [
   ...read('../../docs/guides/clients.md').matchAll(/```js\n([^]*?)```/g),
 ].map(([, block]) => block!);
-const SEEDS = String(countCases({ gate: 3, soak: 10 }));
+const SEEDS = String(3);
 
 test.each([
   ['webhook', 0, '401'],

@@ -7,7 +7,6 @@ import {
   WITHOUT_EXPERIMENTS,
   type Report as BaseReport,
 } from '../renaming/verdicts.ts';
-import { countCases, selectSlice } from '../support/seeds.ts';
 
 interface Report extends BaseReport {
   readonly coverage: {
@@ -20,13 +19,13 @@ interface Report extends BaseReport {
 const ALL = readdirSync(new URL('correct', import.meta.url))
   .filter((file) => file.endsWith('.js'))
   .map((file) => file.replace('.js', ''));
-const RUNS = countCases({ gate: 3, soak: 100 });
+const RUNS = 3;
 
 test('the suite has at least 32 services', () => {
   expect(ALL.length).toBeGreaterThanOrEqual(32);
 });
 
-test.for(selectSlice(ALL, 5))('%s raises no alarm', async (name) => {
+test.for(ALL)('%s raises no alarm', async (name) => {
   const scenario = `test/packages/correct.sim.js:${name}`;
   const search = ['--seeds', String(RUNS), ...WITHOUT_EXPERIMENTS];
   const report = (await fuzzAndReport(scenario, search)).report as Report;

@@ -11,7 +11,7 @@ it("a holder that outlives its lease overwrites the next holder's write", async 
   expect(await runSeed(`${FILE}:lock`, `${LATE_WRITE}`)).toContain('a worker overwrote version');
 });
 
-it.for([LATE_WRITE, ...listSeeds({ gate: 1, soak: 24 })])(
+it.for([LATE_WRITE, ...listSeeds(1)])(
   'a resource that checks the version of each write loses none with seed %i',
   async (seed) => {
     expect(await runSeed(`${FILE}:lock-fenced`, `${seed}`)).toContain(

@@ -45,7 +45,7 @@ test.each([
 /** Expects seed 1 to show the bug, and the fixed variant to pass. */
 async function expectBugAndFix(simulation: string, evidence: string): Promise<void> {
   expect(await runSeed(simulation, '1')).toContain(evidence);
-  for (const seed of listSeeds({ gate: 1, soak: 5 }))
+  for (const seed of listSeeds(1))
     expect(await runSeed(`${simulation}-fixed`, `${seed}`)).toContain('1 passed, 0 failed');
 }
 

@@ -12,14 +12,13 @@ import type { Service } from '../../src/services/project/service.ts';
 import { waitForServices } from '../../src/services/lifecycle/service-runtime.ts';
 import { compileDocument } from '../../src/search/documents/document.ts';
 import { onNextMacrotask } from '../../src/sim/engine/promise-jobs.ts';
-import { countCases } from '../support/seeds.ts';
 
 type Faults = NonNullable<SimulationDefinition['faults']>;
 type Env = Record<string, string>;
 
 const entry = new URL('services/sqlite-items.cjs', import.meta.url);
-const KILL_SEEDS = countCases({ gate: 1, soak: 3 });
-const POWER_LOSS_SEEDS = countCases({ gate: 2, soak: 6 });
+const KILL_SEEDS = 1;
+const POWER_LOSS_SEEDS = 2;
 
 /** Returns a function that runs one seed, in which clients add items and then list them. */
 async function compile(app: Omit<Service, 'entry'>, faults: Faults) {

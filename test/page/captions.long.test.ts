@@ -64,7 +64,7 @@ describe.each([
   ['tcc', 'cancels-deadlock'],
 ])('the suite of %s', (suite, bug) => {
   it('has true captions in random runs', () => {
-    for (const seed of listSeeds({ gate: 1, soak: 5 })) expectTrueCaptions(runSuite(suite, seed));
+    for (const seed of listSeeds(1)) expectTrueCaptions(runSuite(suite, seed));
   });
 
   it(`shows what the heading names when it finds ${bug}`, () => {

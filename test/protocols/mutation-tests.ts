@@ -41,13 +41,12 @@ export function describeMutants(
     );
 
     it('correct code violates no property', () => {
-      for (const seed of listSeeds({ gate: 5, soak: 30 }))
-        expect(listViolations(base, `zoo-${seed}`)).toEqual([]);
+      for (const seed of listSeeds(5)) expect(listViolations(base, `zoo-${seed}`)).toEqual([]);
     });
 
     it("correct code violates none of a bug's expected properties under that bug's setup", () => {
       for (const { setup, caughtBy } of bugs.filter(({ setup }) => setup !== undefined))
-        for (const seed of listSeeds({ gate: 2, soak: 30 })) {
+        for (const seed of listSeeds(2)) {
           const names = listViolations(withSetup(base, setup), `zoo-${seed}`).map(getPropertyName);
           expect(names.filter((name) => caughtBy.includes(name))).toEqual([]);
         }

@@ -161,7 +161,7 @@ it('passes a step of tests only if each file ran one, and adds up the tests', as
 
 it('soaks the files that say so, and those that generate their cases, also through a helper', () => {
   const files = listSoakFiles();
-  expect(files).toContain('test/conformance/redis/redis-real.soak.test.ts');
+  expect(files).toContain('test/conformance/redis/redis-real.release.test.ts');
   expect(files).toContain('test/sim/engine/clock.test.ts');
   expect(files).toContain('test/protocols/replication/mutants.long.test.ts');
   expect(files).not.toContain('test/release/hosts.test.ts');

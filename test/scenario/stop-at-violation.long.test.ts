@@ -34,7 +34,7 @@ describe('stopAtViolation', () => {
   it('gives the same verdicts as a check after the run, and does not change passing runs', () => {
     const faulty = scenario('default-faults', (text) => text.replace('readIndex', 'leaderLocal'));
     let violated = 0;
-    for (const seed of [STALE_READ, ...listSeeds({ gate: 4, soak: 120 })]) {
+    for (const seed of [STALE_READ, ...listSeeds(4)]) {
       const whole = runScenario(faulty, { seed: String(seed) });
       const stopped = runScenario(faulty, { seed: String(seed), stopAtViolation: true });
       const { verdict, event } = property(stopped, 'linearizable');

@@ -1,19 +1,30 @@
-import { relative } from 'node:path';
+import { writeFileSync } from 'node:fs';
+import { relative, sep } from 'node:path';
 import type { Reporter, TestModule } from 'vitest/node';
 
-import { listSkipReasons } from '../../tools/release/result-reporter.mjs';
+function summarizeFile(module: TestModule) {
+  const select = (state) => [...module.children.allTests(state)];
+  const failures = select('failed').map((test) => test.fullName);
+  // A failed import, hook or budget fails the file, but no test.
+  if (failures.length === 0 && (module.state() === 'failed' || select('pending').length > 0))
+    failures.push(module.errors()[0]?.message.split('\n')[0] ?? 'the file did not finish');
+  return {
+    file: relative('.', module.moduleId).replaceAll(sep, '/'),
+    passed: select('passed').length,
+    failures,
+    skips: select('skipped').map(
+      (test) => test.result().note ?? test.meta().skipReason ?? 'no reason given',
+    ),
+    ...module.meta(),
+  };
+}
 
-/** A quick test file that takes longer belongs in the long suite. */
-const SLOW_FILE_MS = 2_000;
-
-/** Prints the lines that `.ci/run` collects for its summary. A slow file never fails the run. */
+/** Writes the result of each test file to SPLITBRAIN_TEST_RESULTS, for the gate and the release check. */
 export default class CiReporter implements Reporter {
   onTestRunEnd(modules: readonly TestModule[]): void {
-    for (const module of modules) {
-      for (const line of listSkipReasons(module)) console.log(line);
-      const { duration } = module.diagnostic();
-      if (duration > SLOW_FILE_MS && /(?<!\.long)\.test\.ts$/.test(module.moduleId))
-        console.log(`slow: ${(duration / 1000).toFixed(1)} s in ${relative('.', module.moduleId)}`);
-    }
+    writeFileSync(
+      process.env['SPLITBRAIN_TEST_RESULTS']!,
+      JSON.stringify(modules.map(summarizeFile)),
+    );
   }
 }

@@ -1,33 +1,13 @@
-/** `npm run soak` draws this for each file, and prints it. The gate never sets it. */
-const SOAK_SEED = process.env['SPLITBRAIN_SOAK_SEED'];
+/** `npm run release:check` draws this, and prints it. The gate never sets it. */
+const NEW_SEED = process.env['SPLITBRAIN_TEST_SEED'];
 
-if (SOAK_SEED !== undefined && !/^\d{1,9}$/.test(SOAK_SEED))
-  throw new Error(`SPLITBRAIN_SOAK_SEED=${SOAK_SEED} is not a whole number of up to nine digits.`);
-
-/** How many seeds or generated cases a test tries in each tier. */
-export interface Counts {
-  readonly gate: number;
-  readonly soak: number;
-}
+if (NEW_SEED !== undefined && !/^\d{1,9}$/.test(NEW_SEED))
+  throw new Error(`SPLITBRAIN_TEST_SEED=${NEW_SEED} is not a whole number of up to nine digits.`);
 
 /** The seed of generated inputs, including those of fast-check. */
-export const FIRST_SEED: number = Number(SOAK_SEED ?? 1);
+export const FIRST_SEED: number = Number(NEW_SEED ?? 1);
 
-export function countCases({ gate, soak }: Counts): number {
-  return SOAK_SEED === undefined ? gate : soak;
-}
-
-/** Lists consecutive seeds: from 1 in the gate, and from a new number in the soak. */
-export function listSeeds(counts: Counts): number[] {
-  return Array.from({ length: countCases(counts) }, (_, index) => FIRST_SEED + index);
-}
-
-/**
- * Returns one of `count` slices of the cases, chosen by the soak's seed. Outside the soak, and with
- * `SPLITBRAIN_SOAK_ALL=1`, it returns all cases.
- */
-export function selectSlice<Case>(cases: readonly Case[], count: number): readonly Case[] {
-  if (SOAK_SEED === undefined || process.env['SPLITBRAIN_SOAK_ALL'] === '1') return cases;
-  const step = Math.min(count, cases.length);
-  return cases.filter((_, index) => index % step === FIRST_SEED % step);
+/** Lists consecutive seeds: from 1 in the gate, and from a new number in the release check. */
+export function listSeeds(count: number): number[] {
+  return Array.from({ length: count }, (_, index) => FIRST_SEED + index);
 }

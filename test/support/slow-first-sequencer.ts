@@ -25,8 +25,8 @@ const FIRST_FILES = [
 function rank({ moduleId, project }: TestSpecification): number {
   const index = FIRST_FILES.findIndex((part) => moduleId.includes(part));
   if (index !== -1) return index;
-  // The project `all` has the most short files, which fill the gaps at the end.
-  return FIRST_FILES.length + (project.name === 'all' ? 1 : 0);
+  // The project `long` has the most short files, which fill the gaps at the end.
+  return FIRST_FILES.length + (project.name === 'long' ? 1 : 0);
 }
 
 /**

@@ -30,7 +30,7 @@ const EXCLUDED = [
 
 /** These long files mostly run the build or a copy of the source, or compare CPU times. */
 const SKIPPED_TESTS = [
-  'test/checker/{mutation/*,workloads/growth.*}',
+  'test/checker/workloads/growth.*',
   'test/search/campaign/{cli,heap}.*',
 ];
 
@@ -60,7 +60,7 @@ export function listTestFiles(tier, { suites }) {
   const options = { cwd: ROOT, ignore: ['**/node_modules', ...SKIPPED_TESTS] };
   const nearest = (suffix) => suites.map((folder) => `test/${folder}/**/*${suffix}`);
   if (tier === 'long') return globSync(nearest('.long.test.ts'), options).sort();
-  options.ignore.push('**/*.{long,soak,release}.test.ts');
+  options.ignore.push('**/*.{long,release}.test.ts');
   if (tier === 'nearest') return globSync(nearest('.test.ts'), options).sort();
   options.ignore.push(...nearest('.test.ts'));
   return globSync('test/**/*.test.ts', options).sort();

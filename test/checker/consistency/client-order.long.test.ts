@@ -1,7 +1,6 @@
-import { countCases } from '../../support/seeds.ts';
 import { testAppends, testMixedValues } from './compare-mixed-values.ts';
 
-const HISTORIES = countCases({ gate: 250, soak: 2_000 });
+const HISTORIES = 250;
 
 testMixedValues(HISTORIES);
 testAppends(HISTORIES);

@@ -12,7 +12,7 @@ import {
   type Plain,
   type Step,
 } from './causal-oracle.ts';
-import { countCases, FIRST_SEED } from '../../support/seeds.ts';
+import { FIRST_SEED } from '../../support/seeds.ts';
 
 interface Shape {
   readonly name: string;
@@ -116,7 +116,7 @@ function restrict(all: readonly Plain[], core: readonly number[]) {
 describe('causal and sequential consistency, compared with a brute force', () => {
   it.each(SHAPES)('agrees on $name', (shape) => {
     const { name, type, isSingle = false, repeats = false } = shape;
-    const histories = countCases({ gate: 500, soak: shape.histories });
+    const histories = 500;
     const counts = { violations: 0, onlyCausal: 0, sequential: 0 };
     for (let seed = FIRST_SEED; seed < FIRST_SEED + histories; seed += 1) {
       const all = generate(new RandomStream(String(seed), name), shape);

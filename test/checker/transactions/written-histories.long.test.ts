@@ -9,9 +9,9 @@ import { RandomStream } from '../../../src/sim/engine/random.ts';
 import { WRITERS, type GeneratedEvent } from '../../history/formats/written-formats.ts';
 import { isolationOracle } from './isolation-oracle.ts';
 import { describeTransactions, randomTransactions } from './random-transactions.ts';
-import { countCases, FIRST_SEED } from '../../support/seeds.ts';
+import { FIRST_SEED } from '../../support/seeds.ts';
 
-const HISTORIES = countCases({ gate: 400, soak: 3_000 });
+const HISTORIES = 400;
 
 function eventsOf(history: History): GeneratedEvent[] {
   return [...listEventsInOrder(history)].map((event, position) => {

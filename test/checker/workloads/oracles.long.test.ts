@@ -2,9 +2,8 @@ import { expect, it } from 'vitest';
 
 import { WORKLOADS } from '../../../src/checker/workloads/catalogue.ts';
 import { compareWithOracle, ORACLES } from './oracles/compare.ts';
-import { countCases } from '../../support/seeds.ts';
 
-const HISTORIES = countCases({ gate: 500, soak: 5_000 });
+const HISTORIES = 500;
 
 it('every workload has an oracle', () => {
   expect(new Set(ORACLES.map(({ model }) => model))).toEqual(

@@ -2,9 +2,8 @@ import { expect, it } from 'vitest';
 
 import { LOAD_CHECKS } from '../../../src/cli/selfcheck/load-checks.ts';
 import { checkTheory } from '../../../src/cli/selfcheck/theory-check.ts';
-import { countCases } from '../../support/seeds.ts';
 
-const SAMPLES = countCases({ gate: 4, soak: 12 });
+const SAMPLES = 4;
 
 it.each(LOAD_CHECKS.map((check) => [check.what, check] as const))('%s', (_, check) => {
   const { holds, measured, standardError, theory } = checkTheory(check, SAMPLES);

@@ -4,7 +4,7 @@ import { expect, it } from 'vitest';
 import { SEQUENCES, simulated } from './etcd-sequences.ts';
 import { unpack } from '../packed.ts';
 
-/** The responses of etcd 3.4.23 (Debian 12's package), recorded by etcd-real.soak.test.ts. */
+/** The responses of etcd 3.4.23 (Debian 12's package), recorded by etcd-real.release.test.ts. */
 const golden = unpack(
   readFileSync(new URL('../../golden/etcd-3.4.23.json', import.meta.url), 'utf8'),
 );

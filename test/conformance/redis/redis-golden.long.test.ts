@@ -1,4 +1,4 @@
-// The recordings are those of Redis 7.0.15 (Debian 12's package), from redis-real.soak.test.ts.
+// The recordings are those of Redis 7.0.15 (Debian 12's package), from redis-real.release.test.ts.
 import { expect, it } from 'vitest';
 
 import { RedisStore } from '../../../src/redis/store.ts';

@@ -4,7 +4,7 @@ import { readRecording } from '../recordings.ts';
 import { EXPIRY_DIALOGUES, EXPIRY_RECORDING, listExpiryCommands } from './redis-expiry.ts';
 import { sequenceOf, getSimulatedReplies, transcript } from './redis-wire.ts';
 
-/** The replies of Redis 7.0.12, recorded by redis-wire.soak.test.ts. */
+/** The replies of Redis 7.0.12, recorded by redis-wire.release.test.ts. */
 test.each(['2', '3'])(
   'the simulated Redis server for services sends the recorded bytes in RESP %s',
   async (protocol) => {

@@ -18,7 +18,7 @@ const STALE_READ = 1;
 const READ_GOES_BACK = 26;
 const STAMP_REUSED = 93;
 const WRITE_ERASED = 244;
-const SEEDS = listSeeds({ gate: 20, soak: 300 });
+const SEEDS = listSeeds(20);
 
 /** Client c0 is repeatedly disconnected and reconnected. */
 const flapping: Setup['faults'] = [

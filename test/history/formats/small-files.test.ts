@@ -14,7 +14,6 @@ import {
   readHistory,
   writeJsonl,
 } from '../../../src/history/index.ts';
-import { countCases } from '../../support/seeds.ts';
 import { events, expectedOperations, WRITERS } from './written-formats.ts';
 
 const read = (text: string | Buffer, options = {}) =>
@@ -27,7 +26,7 @@ it.each(WRITERS)('a random history is read back unchanged from %s', async (_, wr
     fc.property(events, (generated) => {
       expect(read(write(generated))).toMatchObject(expectedOperations(generated, hasTimes));
     }),
-    { numRuns: countCases({ gate: 6, soak: 200 }) },
+    { numRuns: 6 },
   );
 });
 

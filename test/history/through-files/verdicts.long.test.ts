@@ -15,7 +15,7 @@ import {
 import { generate, separateTimes, type Generated, type Kind } from './generate.ts';
 import { writeLayouts } from './layouts.ts';
 
-const SEEDS = listSeeds({ gate: 24, soak: 300 });
+const SEEDS = listSeeds(24);
 const KINDS: readonly Kind[] = ['registers', 'register transactions', 'list transactions'];
 
 /** Omits a real-time level if it depends on whether a client's touching operations are ordered. */

@@ -10,7 +10,6 @@ import { compileSource, PROTOCOLS, runScenario } from '../../../src/scenario/ind
 import { Kind, RandomStream } from '../../../src/sim/index.ts';
 import { applyRandomActions, openBundled } from './random-actions.ts';
 import { findCursorAt } from '../../../src/page/model/cursor.ts';
-import { countCases } from '../../support/seeds.ts';
 
 /** Repeats a run up to an event, and returns the running servers as its monitor sees them. */
 function readMonitor(document, untilEvent: number) {
@@ -39,7 +38,7 @@ it.each(['leader-fail-reelect', 'figure8-bug', 'consensus-agreement'])(
     for (const {
       document,
       run: { model },
-    } of applyRandomActions(name, 1, countCases({ gate: 2, soak: 5 }))) {
+    } of applyRandomActions(name, 1, 2)) {
       const cluster = new Cluster(model, RAFT);
       for (let sample = 0; sample < 4; sample += 1) {
         const { row, replicas } = cluster.atRow(model.lastRowOfEvent[random.below(model.count)]);

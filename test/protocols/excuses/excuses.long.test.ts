@@ -36,7 +36,7 @@ describe.each(ROWS)('$name', (row) => {
   });
 
   it('raises no false alarm', () => {
-    for (const seed of listSeeds({ gate: 1, soak: 15 })) {
+    for (const seed of listSeeds(1)) {
       const violated = violatedOf(runExample(row, seed));
       expect(
         violated.filter((name) => row.excuses.includes(name)),

@@ -114,7 +114,7 @@ it.each([
 
 it.each(['sequential', 'causal', 'leaderless'])('the checkers decide the runs of %s', (suite) => {
   const subject = readSuite(suite);
-  for (const seed of listSeeds({ gate: 15, soak: 100 })) {
+  for (const seed of listSeeds(15)) {
     const undecided = runSeed(subject, seed).filter(
       ({ verdict }) => verdict === 'inconclusive' || verdict === 'violated',
     );

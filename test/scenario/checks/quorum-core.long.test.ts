@@ -27,7 +27,7 @@ const buggy = withDocument(subject, { ...document, bug: 'commit-needs-everyone' 
 const seeds = Array.from({ length: 30 }, (_, index) => `core-${index}`);
 /** Together, these leave servers isolated, down and paused. Each of them exposes the bug. */
 const PINNED_SEEDS = ['core-0', 'core-1', 'core-2'];
-const RUN_SEEDS = [...PINNED_SEEDS, ...listSeeds({ gate: 2, soak: 30 }).map(String)];
+const RUN_SEEDS = [...PINNED_SEEDS, ...listSeeds(2).map(String)];
 
 const violated = ({ properties }: RunResult): string[] =>
   properties.filter(({ verdict }) => verdict === 'violated').map(({ name }) => name);

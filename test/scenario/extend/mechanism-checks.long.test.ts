@@ -7,7 +7,7 @@ import { extend, run } from './variants.ts';
 import { listSeeds } from '../../support/seeds.ts';
 
 /** A safe change passes any seed. */
-const SEEDS = listSeeds({ gate: 2, soak: 8 });
+const SEEDS = listSeeds(2);
 const FAULTS = 'faults: default\n';
 const ONE_BY_ONE = `${FAULTS}topology: { servers: 3 }\nconfig: { entriesPerAppend: 1 }`;
 const LEASE = 'config: { reads: lease, checkQuorum: true, stickyLeader: true, preVote: true }\n';

@@ -13,7 +13,6 @@ import {
 import { ExploredCluster } from '../../../src/search/explore/explored-cluster.ts';
 import { createSmallWorld } from '../../../src/search/explore/small-world.ts';
 import { PROTOCOLS } from '../../../src/scenario/model/registry.ts';
-import { countCases } from '../../support/seeds.ts';
 
 const BOUNDS = 'requests=2,timeouts=2,clientTimeouts=1,crashes=1,messages=20';
 
@@ -48,7 +47,7 @@ it.each([
   'load/stampede',
 ])('exploring %s gives the same result with and without the cache', (name) => {
   const subject = loadSubject(name);
-  const maxStates = countCases({ gate: 60, soak: 150 });
+  const maxStates = 60;
   for (const order of ['depth-first', 'breadth-first'] as const)
     expect(runExploration(subject, order, maxStates)).toEqual(
       runExploration(asUserDefined(subject), order, maxStates),

@@ -14,7 +14,6 @@ import { TransitionCache, type Reached } from '../../../src/search/explore/trans
 import { PathReplayer } from '../../../src/search/explore/path-replayer.ts';
 import { PROTOCOLS } from '../../../src/scenario/model/registry.ts';
 import { RandomStream } from '../../../src/sim/engine/random.ts';
-import { countCases } from '../../support/seeds.ts';
 
 const RAFT = readSubject(
   [
@@ -81,11 +80,7 @@ describe('a restored cluster equals a fresh one', () => {
     'for Raft with %s',
     (more) => {
       const bounds = `requests=2,timeouts=6,clientTimeouts=2,messages=30,${more}`;
-      const [replayed, executed] = walkRandomly(
-        createExploration(RAFT, bounds),
-        more,
-        countCases({ gate: 120, soak: 250 }),
-      );
+      const [replayed, executed] = walkRandomly(createExploration(RAFT, bounds), more, 120);
       expect(replayed).toBeLessThan(executed / 4);
     },
   );
@@ -142,7 +137,7 @@ it.each([
     const options = {
       order,
       stopAtFirst: false,
-      maxStates: countCases({ gate: 300, soak: 800 }),
+      maxStates: 300,
       prune: true,
     };
     for (const progress of explore(createExploration(subject, bounds), options)) reached = progress;

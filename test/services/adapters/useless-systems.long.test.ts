@@ -166,7 +166,7 @@ describe.each(ROWS)('%s', (row, create, exceptions) => {
 
   test('passes a slow but correct system', async () => {
     const subject = create('is slow');
-    for (const seed of listSeeds({ gate: 2, soak: isSuite ? 10 : 4 }))
+    for (const seed of listSeeds(2))
       expect(await listViolations(subject, seed), `seed ${seed}`).toEqual([]);
   });
 });

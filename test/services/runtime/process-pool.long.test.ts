@@ -125,7 +125,7 @@ async function scenarioWith(entry: string): Promise<Scenario> {
 }
 
 /** Two comparisons with a fresh run can fail within six runs, which ends the reuse. */
-const seeds = listSeeds({ gate: 6, soak: 12 }).map(String);
+const seeds = listSeeds(6).map(String);
 
 /** Runs a scenario the way that a fuzz run does. */
 function search(

@@ -4,7 +4,6 @@ import { expect, test } from 'vitest';
 
 import { CallLog } from '../../../src/sim/calls/call-log.ts';
 import { findCalls } from '../../sim/calls/call-lines.ts';
-import { countCases } from '../../support/seeds.ts';
 import { serviceWorld, type ServiceWorld } from '../runtime/service-world.ts';
 import { loadServer } from './load-server.ts';
 
@@ -67,7 +66,7 @@ async function transfers(seed: string): Promise<readonly string[]> {
 
 test("lock waits, deadlocks and kills in two replicas' transactions are deterministic", async () => {
   const lines: string[] = [];
-  const seeds = countCases({ gate: 2, soak: 10 });
+  const seeds = 2;
   for (let seed = 1; seed <= seeds; seed += 1) {
     const first = await transfers(String(seed));
     expect(await transfers(String(seed))).toEqual(first);

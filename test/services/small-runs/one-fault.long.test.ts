@@ -9,7 +9,6 @@ import {
   readBundled,
   SMALL_SCENARIOS,
 } from '../../search/systematic/enumerate.ts';
-import { countCases } from '../../support/seeds.ts';
 import { definePayment } from './payment.ts';
 
 const CHEAPEST = 'small/tcc-one-transfer';
@@ -22,7 +21,7 @@ it('a scenario survives every single fault', async () => {
 it.each(SMALL_SCENARIOS.filter((name) => name !== CHEAPEST))(
   '%s survives a share of the single faults',
   async (name) => {
-    const shard = { index: 1, of: countCases({ gate: 12, soak: 1 }) };
+    const shard = { index: 1, of: 12 };
     expectPassed(await enumerate(readBundled(name), { depth: 1, shard }));
   },
 );

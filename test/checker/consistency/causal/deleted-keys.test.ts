@@ -9,7 +9,7 @@ import {
 } from '../../../../src/checker/consistency/sequential/sequential-consistency.ts';
 import { searchWriters } from '../../../../src/checker/consistency/sequential/writer-search.ts';
 import { RandomStream } from '../../../../src/sim/engine/random.ts';
-import { countCases, FIRST_SEED } from '../../../support/seeds.ts';
+import { FIRST_SEED } from '../../../support/seeds.ts';
 import { causalStoreHistory } from './causal-store.ts';
 import { oracle } from './memory-oracle.ts';
 import { describe, randomMemory } from './random-memory.ts';
@@ -36,7 +36,7 @@ function* generateMemories(name: string, count: number, maxSteps: number) {
 it('the causal checks agree with brute force', () => {
   const models = ['CC', 'CCv', 'CM', 'PRAM'] as const;
   const verdicts = new Set<string>();
-  for (const memory of generateMemories('causal', countCases({ gate: 80, soak: 3_000 }), 5))
+  for (const memory of generateMemories('causal', 80, 5))
     for (const [model, { verdict }] of checkMemoryModels(
       memory,
       models,
@@ -54,7 +54,7 @@ it('the causal checks agree with brute force', () => {
 });
 
 it('the search over writers agrees with the search over interleavings', () => {
-  const count = countCases({ gate: 400, soak: 30_000 });
+  const count = 400;
   const decided = { holds: 0, violated: 0 };
   for (const memory of generateMemories('sequential', count, 12)) {
     const outcome = searchWriters(memory, DEFAULT_SEQUENTIAL_BUDGET);

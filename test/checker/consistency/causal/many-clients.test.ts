@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { checkAll } from '../../../../src/checker/index.ts';
 import { parseHistory } from '../../../../src/history/index.ts';
 import { RandomStream } from '../../../../src/sim/engine/random.ts';
-import { countCases, FIRST_SEED } from '../../../support/seeds.ts';
+import { FIRST_SEED } from '../../../support/seeds.ts';
 
 interface Row {
   readonly client: number;
@@ -53,7 +53,7 @@ function generate(random: RandomStream, faultAt: number) {
 test('causal consistency is exact with more clients than one node of a clock holds', () => {
   const random = new RandomStream(`oracle ${FIRST_SEED}`, 'many clients');
   const seen = new Set<string>();
-  for (let round = 0; round < countCases({ gate: 60, soak: 600 }); round += 1) {
+  for (let round = 0; round < 60; round += 1) {
     const { text, isViolated } = generate(random, 50 + random.below(OPERATIONS));
     const { verdict } = checkAll(parseHistory(text).history, { only: ['causal'] }).verdicts[0]!;
     expect(verdict, `round ${round}`).toBe(isViolated ? 'violated' : 'holds');

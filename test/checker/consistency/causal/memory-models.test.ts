@@ -1,7 +1,6 @@
-import { countCases } from '../../../support/seeds.ts';
 import { agree, CHEAP } from './compare-memory-models.ts';
 
-const COMPARISONS = countCases({ gate: 60, soak: 1_500 });
+const COMPARISONS = 60;
 
 agree('unique values, up to 8 steps', CHEAP, 8, true, COMPARISONS);
 agree('repeated values, up to 7 steps', CHEAP, 7, false, COMPARISONS);

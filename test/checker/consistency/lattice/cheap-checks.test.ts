@@ -5,7 +5,6 @@ import { checkMemoryModels } from '../../../../src/checker/consistency/lattice/c
 import { check } from '../../../../src/checker/index.ts';
 import { parseHistory, type History } from '../../../../src/history/index.ts';
 import { RandomStream } from '../../../../src/sim/engine/random.ts';
-import { countCases } from '../../../support/seeds.ts';
 import { randomMemory } from '../causal/random-memory.ts';
 
 type Row = readonly [client: number, op: string, key: string, value: unknown];
@@ -64,9 +63,7 @@ it.each([1, 2])('passes causal if sequential passes, with seed %i', (seed) => {
 it('finds an unexplained read only where every reads-from relation is refuted', () => {
   const random = new RandomStream('unexplained reads', 'test');
   const options = { steps: 9, processes: 3, keys: 2, unique: false, cas: 150, optional: 150 };
-  const memories = Array.from({ length: countCases({ gate: 500, soak: 20_000 }) }, () =>
-    randomMemory(random, options),
-  );
+  const memories = Array.from({ length: 500 }, () => randomMemory(random, options));
   const refuted = memories.filter((memory) => hasUnexplainedRead(memory, Infinity));
   expect(refuted.length).toBeGreaterThan(10);
   expect(

@@ -5,9 +5,9 @@ import { HistoryBuilder } from '../../../../src/history/history-builder.ts';
 import type { History } from '../../../../src/history/history.ts';
 import { RandomStream } from '../../../../src/sim/engine/random.ts';
 import { randomTransactions } from '../../transactions/random-transactions.ts';
-import { countCases, FIRST_SEED } from '../../../support/seeds.ts';
+import { FIRST_SEED } from '../../../support/seeds.ts';
 
-const HISTORIES = countCases({ gate: 300, soak: 1_500 });
+const HISTORIES = 300;
 
 /**
  * Generates concurrent reads, writes and compare-and-sets with plausible but unchecked results.

@@ -7,9 +7,9 @@ import { NO_VALUE, type Memory } from '../../../../src/checker/consistency/causa
 import { RandomStream } from '../../../../src/sim/engine/random.ts';
 import { oracle } from '../causal/memory-oracle.ts';
 import { describe as words, randomMemory } from '../causal/random-memory.ts';
-import { countCases, FIRST_SEED } from '../../../support/seeds.ts';
+import { FIRST_SEED } from '../../../support/seeds.ts';
 
-const COMPARISONS = countCases({ gate: 4_000, soak: 20_000 });
+const COMPARISONS = 4_000;
 
 /**
  * Whether an order respects program order, omits only writes with unknown outcomes, and explains

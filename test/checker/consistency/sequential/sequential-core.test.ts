@@ -5,9 +5,8 @@ import { checkAll } from '../../../../src/checker/consistency/lattice/check-all.
 import { HistoryBuilder } from '../../../../src/history/history-builder.ts';
 import type { History } from '../../../../src/history/history.ts';
 import { matchMessage } from '../../../message.ts';
-import { countCases } from '../../../support/seeds.ts';
 
-const RUNS = countCases({ gate: 40, soak: 400 });
+const RUNS = 40;
 
 type Step = readonly [client: number, f: string, input: unknown, output?: unknown];
 

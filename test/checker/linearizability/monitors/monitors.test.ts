@@ -18,7 +18,7 @@ const MONITORED = LIVE_OBJECTS.filter(
 
 // These histories are too long for brute force.
 it.each(MONITORED)('the monitor of $name agrees with the search', (object) => {
-  const truths = listSeeds({ gate: 40, soak: 1_000 }).map((seed) => {
+  const truths = listSeeds(40).map((seed) => {
     const history = liveHistory(drawFrom(seed + 66_000), object, {
       operations: 12,
       clients: 2 + (seed % 3),

@@ -3,7 +3,7 @@ import { runCampaign } from './campaign.ts';
 import type { CampaignOptions } from './campaign.ts';
 import { listSeeds } from '../../../support/seeds.ts';
 
-const SEEDS = listSeeds({ gate: 1, soak: 6 });
+const SEEDS = listSeeds(1);
 
 const churn = { transferEvery: '300ms', reconfigureEvery: '200ms' };
 

@@ -80,7 +80,7 @@ describe('pairwise option coverage of correct Raft under the default faults', ()
   });
 
   it.each(rows.map((row) => [row.join(''), row] as const))('%s passes all checks', (name, row) => {
-    for (const seed of listSeeds({ gate: 1, soak: 3 })) {
+    for (const seed of listSeeds(1)) {
       const { world, found } = runCampaign(`pair/${name}/${seed}`, { config: toConfig(row) });
       expect({ found, violations: world.violations, config: toConfig(row) }).toEqual({
         found: null,

@@ -7,7 +7,7 @@ import { violatedOf } from '../../run-text.ts';
 import { readScenario } from './marks.ts';
 import { listSeeds } from '../../../support/seeds.ts';
 
-const SEEDS = listSeeds({ gate: 6, soak: 40 });
+const SEEDS = listSeeds(6);
 
 /** Shortens a scenario's liveness bound so that the run ends with operations in progress. */
 function endsEarly(name: string, liveness: string): string {

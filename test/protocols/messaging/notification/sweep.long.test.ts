@@ -2,9 +2,8 @@ import { describe, expect, it } from 'vitest';
 
 import { notification } from '../../../../src/protocols/messaging/notification/index.ts';
 import { crashSweep } from '../../monitored-run.ts';
-import { countCases } from '../../../support/seeds.ts';
 
-const MAX_EVENTS = countCases({ gate: 12, soak: Infinity });
+const MAX_EVENTS = 12;
 
 /**
  * Returns a scenario with one change, in which the first receiver is down for `awayMs` (0 for

@@ -2,9 +2,8 @@ import { describe, expect, it } from 'vitest';
 
 import { messaging } from '../../../../src/protocols/messaging/queue/index.ts';
 import { crashSweep } from '../../monitored-run.ts';
-import { countCases } from '../../../support/seeds.ts';
 
-const MAX_EVENTS = countCases({ gate: 16, soak: Infinity });
+const MAX_EVENTS = 16;
 
 /** Returns a scenario with one transfer on these servers. */
 function oneTransfer(servers: string, config: string, faults: string): string {

@@ -56,6 +56,6 @@ config: { system: ${system} }
 duration: 4s
 workload: { mix: { transfer: 3, order: 1, audit: 2, read: 1 }, keys: 4 }
 faults: default`;
-  for (const seed of listSeeds({ gate: 2, soak: 100 }))
+  for (const seed of listSeeds(2))
     expect(violatedOf(run(text, String(seed))), `seed ${seed}`).toEqual([]);
 });

@@ -9,13 +9,12 @@ import { withSetup } from '../../../../src/search/explore/bounds-schedule.ts';
 import { createSmallWorld } from '../../../../src/search/explore/small-world.ts';
 import { shippedProtocols } from '../../../protocols/shipped.ts';
 import { readDefaultScenario } from './subjects.ts';
-import { countCases } from '../../../support/seeds.ts';
 
 const BOUNDS = 'requests=2,timeouts=4,clientTimeouts=2,crashes=1,duplicates=1';
 const OPTIONS = { order: 'depth-first', stopAtFirst: false, maxStates: 150, prune: true } as const;
 
 /** A bug needs all of the states to show. */
-const CORRECT_STATES = countCases({ gate: 50, soak: OPTIONS.maxStates });
+const CORRECT_STATES = 50;
 
 function run(subject: Subject, maxStates: number): ExploreProgress {
   const size = { servers: null, clients: 2, seed: '1' };

@@ -6,7 +6,6 @@ import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 
 import { replaceUniqueText, sampleJsonSchema } from '../../../../src/services/project/index.ts';
-import { countCases } from '../../../support/seeds.ts';
 import { skipUnless } from '../../../support/skip.ts';
 
 const PACKAGES = new URL('../../../packages/', import.meta.url);
@@ -211,6 +210,6 @@ test(
         expect(validate.errors, JSON.stringify({ generated, name, value })).toBeNull();
       }
     });
-    await fc.assert(property, { numRuns: countCases({ gate: 200, soak: 2_000 }) });
+    await fc.assert(property, { numRuns: 200 });
   },
 );

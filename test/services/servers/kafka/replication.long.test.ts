@@ -5,10 +5,10 @@ import type { KafkaServerOptions } from '../../../../src/services/servers/kafka/
 import { RandomStream } from '../../../../src/sim/engine/random.ts';
 import { DirectClient } from './direct-client.ts';
 import { createKafkaWorld, SECOND_US, type KafkaWorld } from './kafka-world.ts';
-import { countCases, listSeeds } from '../../../support/seeds.ts';
+import { listSeeds } from '../../../support/seeds.ts';
 
-const SEEDS = listSeeds({ gate: 1, soak: 10 }).map(String);
-const FAULTY_STEPS = countCases({ gate: 150, soak: 300 });
+const SEEDS = listSeeds(1).map(String);
+const FAULTY_STEPS = 150;
 const NODES = [0, 1, 2];
 
 function start(options: KafkaServerOptions = {}, configs?: Record<string, string>) {

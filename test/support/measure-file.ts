@@ -1,13 +1,18 @@
-// Vitest runs this before each test file. It gives the reporters the CPU time of that file.
+// Vitest runs this before each test file. It measures the file for the reporter, and enforces its budget.
 
 // Node.js binds the named exports at the first import, which must precede the guard's wrappers.
 import 'node:process';
-import { readFileSync } from 'node:fs';
+import { readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
 import { afterAll } from 'vitest';
+
+import { checkBudget, sumWork, type Work } from './budget.ts';
 
 declare module 'vitest' {
   interface TaskMeta {
     cpuSeconds?: number;
+    work?: Work;
   }
 }
 
@@ -24,8 +29,16 @@ function readCpuSeconds(): number {
   return fields.slice(11, 15).reduce((sum, ticks) => sum + Number(ticks), 0) / TICKS_PER_SECOND;
 }
 
+// A thread that an earlier file started keeps its environment, so the name stays the same.
+const log = join(tmpdir(), `splitbrain-work-${process.pid}.log`);
+process.env['SPLITBRAIN_TEST_WORK_LOG'] = log;
+writeFileSync(log, '');
 const startSeconds = readCpuSeconds();
+
 // eslint-disable-next-line no-empty-pattern -- Vitest requires a pattern here.
 afterAll(({}, file) => {
-  file.meta.cpuSeconds = readCpuSeconds() - startSeconds;
+  const work = sumWork(readFileSync(log, 'utf8'));
+  rmSync(log);
+  Object.assign(file.meta, { cpuSeconds: readCpuSeconds() - startSeconds, work });
+  checkBudget(file.name, work);
 });

@@ -1,0 +1,19 @@
+import { it } from 'vitest';
+
+import {
+  CHECKOUT,
+  createProject,
+  expectOnlySplitbrain,
+  GIT_URL,
+  PACKED,
+  run,
+} from './install-project.ts';
+
+it.for([GIT_URL, CHECKOUT])('builds a fresh clone, and installs it with %s', (line) => {
+  const project = createProject();
+  run(project, 'git clone "$ROOT" ../splitbrain');
+  // This builds everything but the declarations.
+  if (line === CHECKOUT) run(project, 'cd ../splitbrain && npm ci');
+  run(project, line!);
+  expectOnlySplitbrain(project);
+});
