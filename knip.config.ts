@@ -1,4 +1,4 @@
-// `npm run unused` runs knip twice. The first run finds unused files and exports anywhere. The
+// `npm run lint` runs knip twice. The first run finds unused files and exports anywhere. The
 // second follows only the entries marked with `!`, and finds source files that only tests import.
 import type { KnipConfig } from 'knip';
 
@@ -20,7 +20,7 @@ export default {
     ...productEntries.map((file) => `src/${file}!`),
     // Vitest loads these.
     'test/**/*.{test,browser,config}.ts',
-    'test/support/{ci-reporter.ts,measure-cpu.ts,register-hooks.ts,seed-fast-check.ts,source-hooks.mjs,unload-user-code.ts}',
+    'test/support/{ci-reporter.ts,measure-file.ts,preload.cjs,register-hooks.ts,seed-fast-check.ts,source-hooks.mjs,unload-user-code.ts}',
     'test/entrances/project/*.mjs',
     'test/services/campaign/defaults/*.mjs',
     'test/services/checks/places/*.js',
@@ -42,10 +42,14 @@ export default {
     'tools/docs/{config,consensus,gallery,locks,readme,reference,replication,scenario-index}.mjs',
     // VitePress loads these.
     'site/.vitepress/{config,theme/index}.mjs',
+    // oxlint loads these.
+    'tools/lint/*.js',
     // The build runs this by path.
     'tools/build/assets.mjs',
     // Scripts that have no npm script.
     'tools/release/gate.mjs',
+    'tools/test/{bindings,nodes}.mjs',
+    'test/browser/figures.mjs',
     'tools/bench/*.mjs',
     'tools/compat/record.mjs',
     'tools/compat/record-old-names.mjs',

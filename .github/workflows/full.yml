@@ -12,9 +12,9 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        command: [sh .ci/run, npm run soak, npm run coverage]
+        command: [sh .ci/run, npm run release:check]
     runs-on: ubuntu-latest
-    timeout-minutes: 120
+    timeout-minutes: 90
     # The tests compare with Debian's servers, and installing those needs root.
     container:
       image: node:26-bookworm
@@ -26,12 +26,7 @@ jobs:
       - uses: mamba-org/setup-micromamba@v2
         with:
           init-shell: none
-      - name: Install what .ci/run would install
-        if: matrix.command != 'sh .ci/run'
-        run: |
-          .ci/install-programs gate
-          npm ci
-          npm run setup
+      - run: npm ci
       # splitbrain behaves differently in CI. The tests of that behaviour set these themselves.
       - run: env -u CI -u GITHUB_ACTIONS -u GITHUB_WORKSPACE ${{ matrix.command }}
       - uses: actions/upload-artifact@v7
@@ -42,5 +37,4 @@ jobs:
           include-hidden-files: true
           path: |
             .cache/gate
-            .cache/release/soak
-            coverage
+            .cache/release/steps

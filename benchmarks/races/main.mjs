@@ -1,4 +1,4 @@
-// `npm run bench:races`. See benchmarks/races/README.md.
+// `npm run bench -- races`. See benchmarks/races/README.md.
 import { spawn } from 'node:child_process';
 import { existsSync, mkdirSync, readdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -20,7 +20,7 @@ function parseCount(value) {
   return Number(value);
 }
 
-const program = new Command('npm run bench:races --')
+const program = new Command('npm run bench -- races')
   .description('Measures which races `splitbrain fuzz` finds, and what it reports on correct code.')
   .argument('[names...]', 'services, or the beginnings of their names (default: all)')
   .addOption(new Option('--only <variant>', 'run only this variant').choices(Object.keys(FOLDERS)))

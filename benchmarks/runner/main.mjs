@@ -1,4 +1,4 @@
-// `npm run bench:bugs`. See benchmarks/bugs/README.md.
+// `npm run bench -- bugs`. See benchmarks/bugs/README.md.
 import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { availableParallelism } from 'node:os';
 import { join, resolve } from 'node:path';
@@ -23,7 +23,7 @@ const atLeast = (minimum) => (text) => {
 const SEARCHING = ['profiles', 'runs', 'fixedRuns'];
 const MEASURING = [...SEARCHING, 'json', 'explanations'];
 
-const program = new Command('npm run bench:bugs --')
+const program = new Command('npm run bench -- bugs')
   .description('Measures how soon `splitbrain fuzz` finds publicly reported bugs.')
   .argument('[names...]', 'bugs, or the beginnings of their names (default: all)')
   .option('--profiles <names>', 'fault profiles, separated by commas', 'auto,default')

@@ -1,6 +1,6 @@
 // Times the commands and library entries on a usual input, and on one ten times as large.
 //
-//   npm run bench:sizes -- [BUILT_CHECKOUT] [--only REGEXP] [--restart]
+//   npm run bench -- sizes [BUILT_CHECKOUT] [--only REGEXP] [--restart]
 
 import { spawnSync } from 'node:child_process';
 import { hash } from 'node:crypto';

@@ -1,6 +1,6 @@
 // Compares the CPU time and the peak memory of this checkout with those of an earlier commit.
 //
-//   npm run bench:compare -- COMMIT_OR_BUILT_CHECKOUT [--pairs 3] [--seeds N] [--only core,ci,fuzz,run]
+//   npm run bench -- compare COMMIT_OR_BUILT_CHECKOUT [--pairs 3] [--seeds N] [--only core,ci,fuzz,run]
 //
 // `--only log,store,lock,transactions` measures the templates of `init --adapter`.
 // It needs GNU `time`.
@@ -137,7 +137,7 @@ if (
   !/^[1-9]\d*$/.test(values.pairs)
 ) {
   console.error(
-    'usage: npm run bench:compare -- COMMIT_OR_BUILT_CHECKOUT [--pairs 3] [--seeds N] [--only core,ci,fuzz,run]',
+    'usage: npm run bench -- compare COMMIT_OR_BUILT_CHECKOUT [--pairs 3] [--seeds N] [--only core,ci,fuzz,run]',
   );
   process.exit(2);
 }

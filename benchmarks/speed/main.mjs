@@ -1,6 +1,6 @@
 // Compares `splitbrain fuzz` with real Node.js on examples/shop, in CPU time of all processes.
 //
-//   npm run bench:speed -- [--seeds 20] [--splitbrain CHECKOUT]
+//   npm run bench -- speed [--seeds 20] [--splitbrain CHECKOUT]
 //
 // It needs Linux, Debian's PostgreSQL and `npm run setup`.
 

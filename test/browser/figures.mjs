@@ -1,6 +1,6 @@
 // Benchmarks the report at 100,000 and 1,000,000 events: generation time, file size, and in
 // Chromium the time to first paint, per frame while panning, and per causal cone. Usage:
-// `npm run bench:report [-- EVENTS...]`.
+// `npm run bench -- report [EVENTS...]`.
 import { spawnSync } from 'node:child_process';
 import { mkdtempSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';

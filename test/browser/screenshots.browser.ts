@@ -9,7 +9,7 @@ import { Browser, type PageOptions } from './browser.ts';
 import { compareScreenshots } from './compare-screenshots.ts';
 import { getFixturePath, Reports } from './reports.ts';
 
-/** The reference screenshots. `UPDATE_SCREENSHOTS=1 npm run test:browser` regenerates them. */
+/** The reference screenshots. `UPDATE_SCREENSHOTS=1 npm run test:long screenshots` regenerates them. */
 const SCREENSHOTS = fileURLToPath(new URL('screenshots/', import.meta.url));
 
 /** Tall enough for the opening picture and the timeline below it. */

@@ -4,19 +4,17 @@ import { runScenario } from '../../src/scenario/runner/run.ts';
 import { BUNDLED, bundled, listUnexpectedVerdicts } from './bundled.ts';
 import { listSeeds } from '../support/seeds.ts';
 
-/** The scenarios with random faults, and the number of seeds on which each must pass in the soak. */
-const PROFILES: Readonly<Record<string, number>> = {
-  'raft/default-faults': 200,
-  'redlock/redlock-faults': 60,
-  'redlock/fair-lock-faults': 60,
-  'etcd/etcd-faults': 25,
-  'etcd/etcd-faults-lock-delay': 25,
-  ...Object.fromEntries(
-    BUNDLED.filter((name) => name.startsWith('zookeeper/zk-faults')).map((name) => [name, 25]),
-  ),
-};
+/** The scenarios with random faults. */
+const PROFILES = [
+  'raft/default-faults',
+  'redlock/redlock-faults',
+  'redlock/fair-lock-faults',
+  'etcd/etcd-faults',
+  'etcd/etcd-faults-lock-delay',
+  ...BUNDLED.filter((name) => name.startsWith('zookeeper/zk-faults')),
+];
 
-it.each(Object.entries(PROFILES))('%s has no false positive', (name, runs) => {
+it.each(PROFILES)('%s has no false positive', (name) => {
   const seeds = listSeeds(3).map(String);
   expect(listUnexpectedVerdicts(bundled(name), seeds)).toEqual([]);
 });

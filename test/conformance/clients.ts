@@ -3,7 +3,7 @@ import { createRequire } from 'node:module';
 const require = createRequire(import.meta.url);
 
 /**
- * Client libraries for real servers, loaded lazily. Only `npm run conformance` installs them, and
+ * Client libraries for real servers, loaded lazily. Only `npm run setup` installs them, and
  * the tests that use recordings do not need them.
  */
 export const ioredis = (): typeof import('ioredis') =>

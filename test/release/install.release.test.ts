@@ -1,13 +1,6 @@
 import { it } from 'vitest';
 
-import {
-  CHECKOUT,
-  createProject,
-  expectOnlySplitbrain,
-  GIT_URL,
-  PACKED,
-  run,
-} from './install-project.ts';
+import { CHECKOUT, createProject, expectOnlySplitbrain, GIT_URL, run } from './install-project.ts';
 
 it.for([GIT_URL, CHECKOUT])('builds a fresh clone, and installs it with %s', (line) => {
   const project = createProject();

@@ -1,4 +1,4 @@
-// These depend on the Node.js release, so `releases.config.ts` repeats them on each.
+// These depend on the Node.js release, so the release check repeats them on each.
 import { afterAll, expect, it } from 'vitest';
 
 import { Workshop } from '../e2e/cli.ts';

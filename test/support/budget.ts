@@ -22,7 +22,6 @@ export function sumWork(log: string): Work {
 }
 
 export function checkBudget(file: string, work: Work): void {
-  if (file.endsWith('.release.test.ts')) return;
   const limits = { ...BUDGET, ...ALLOWANCES[file.replace(/^test\//, '')] };
   const excess = Object.entries(work)
     .filter(([kind, count]) => count > limits[kind])

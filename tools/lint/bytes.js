@@ -1,11 +1,10 @@
 // A lint rule that needs type information.
+import { getType } from './types.js';
 
 const BYTE_TYPES = new Set(['Uint8Array', 'Buffer']);
 
 function mayBeBuffer(type) {
-  if (type.isUnionOrIntersection()) return type.types.some(mayBeBuffer);
-  if (type.isTypeParameter())
-    return type.getConstraint() !== undefined && mayBeBuffer(type.getConstraint());
+  if (type.isUnionType() || type.isIntersectionType()) return type.getTypes().some(mayBeBuffer);
   return BYTE_TYPES.has(type.getSymbol()?.name);
 }
 
@@ -17,7 +16,7 @@ const noSlice = {
   },
   create: (context) => ({
     "MemberExpression[property.name='slice']"(node) {
-      if (!mayBeBuffer(context.sourceCode.parserServices.getTypeAtLocation(node.object))) return;
+      if (!mayBeBuffer(getType(context, node.object))) return;
       context.report({
         node: node.property,
         message:

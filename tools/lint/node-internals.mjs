@@ -1,5 +1,5 @@
 // Fails on a use of private parts of Node.js outside src/services/node-internals, so that a new release can
-// only break that folder. Run by `npm run layers`; `node tools/lint/node-internals.mjs <folder>`
+// only break that folder. Run by `npm run lint`; `node tools/lint/node-internals.mjs <folder>`
 // checks another source folder.
 import { readdirSync, readFileSync } from 'node:fs';
 import { join, sep } from 'node:path';

@@ -1,5 +1,5 @@
 // Fails when a test expects a sentence of the product, because rewording it would break the test.
-// Use `matchMessage()` from test/message.ts instead. Run by `npm run prose`;
+// Use `matchMessage()` from test/message.ts instead. Run by `npm run lint`;
 // `node tools/lint/prose-assertions.mjs <folder>` checks another checkout.
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join, relative } from 'node:path';

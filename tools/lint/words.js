@@ -3,6 +3,8 @@
 
 import { parseRegExpLiteral, visitRegExpAST } from '@eslint-community/regexpp';
 
+import { getType } from './types.js';
+
 /** Apart from `id`, two letters are usually a keyword or a unit. */
 const WORD = /\p{L}{3}|id/iu;
 const MARK = /@(?:standard|own|guess) +\w/;
@@ -49,8 +51,7 @@ const noWordLists = {
 
     /** A union of literals is our own vocabulary, such as the kinds of fault. */
     function isText(node) {
-      const type = sourceCode.parserServices.getTypeAtLocation(node).getNonNullableType();
-      return type.intrinsicName === 'string';
+      return getType(context, node).intrinsicName === 'string';
     }
 
     /** Follows a constant of this file, a cast or `new Set()` to an array of words. */

@@ -3,20 +3,15 @@ import { writeFileSync } from 'node:fs';
 
 import { DEFAULT_CACHE, listBugNames, readBug, readFinds } from '../../benchmarks/runner/bugs.mjs';
 import { findBugAgain, fuzzFixed, prepareProjects } from '../../benchmarks/runner/measure.mjs';
-import { SIMULATOR } from './inputs.mjs';
 
 const PROFILE = 'auto';
 const SEARCH_RUNS = 100;
 const FIXED_RUNS = 10;
-const RUNNER = ['benchmarks/common', 'benchmarks/runner', 'tools/release/bug-steps.mjs'];
 
 export function listBugSteps() {
   const finds = readFinds();
   return listBugNames().map((name) => ({
     name: `bugs/${name}`,
-    inputs: [SIMULATOR, RUNNER, [`benchmarks/bugs/${name}`]],
-    // The last failing run only saves a search, so it is no input.
-    settings: finds[name]?.property,
     async run(log) {
       const known = finds[name];
       if (known === undefined) throw new Error('add the bug to benchmarks/bugs/finds.json');

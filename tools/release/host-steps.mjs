@@ -93,5 +93,5 @@ async function checkArm64(project) {
 }
 
 export const HOST_STEPS = Object.entries({ wine: checkWindows, arm64: checkArm64 }).map(
-  ([name, check]) => createProjectStep(`hosts/${name}`, ['tools/release/host-steps.mjs'], check),
+  ([name, check]) => createProjectStep(`hosts/${name}`, check),
 );

@@ -85,5 +85,5 @@ const CHECKS = {
 };
 
 export const INSTALLER_STEPS = Object.entries(CHECKS).map(([name, check]) =>
-  createProjectStep(`installers/${name}`, ['tools/release/installer-steps.mjs'], check),
+  createProjectStep(`installers/${name}`, check),
 );

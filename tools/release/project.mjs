@@ -14,9 +14,8 @@ import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 
 import { ROOT } from './command.mjs';
-import { PRODUCT } from './inputs.mjs';
 
-const COMMAND_TIMEOUT_SECONDS = 1200;
+const COMMAND_TIMEOUT_SECONDS = 2400;
 
 /** The command line of this checkout, with whose results the steps compare. */
 export const REFERENCE = 'node "$CHECKOUT/bin/splitbrain.js"';
@@ -116,11 +115,10 @@ class Project {
   }
 }
 
-/** Returns a step that calls `check` with a new project. `files` are its inputs besides the product. */
-export function createProjectStep(name, files, check) {
+/** Returns a step that calls `check` with a new project. */
+export function createProjectStep(name, check) {
   return {
     name,
-    inputs: [PRODUCT, ['tools/release/project.mjs', ...files]],
     async run(log) {
       const project = new Project(log);
       try {

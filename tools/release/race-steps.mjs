@@ -9,11 +9,9 @@ import {
   SHORTFALLS,
 } from '../../benchmarks/races/finds.mjs';
 import { installPackages } from '../../benchmarks/races/install.mjs';
-import { ROOT, runScript } from './command.mjs';
-import { SIMULATOR } from './inputs.mjs';
+import { ROOT, runLogged } from './command.mjs';
 
 const RACES = 'benchmarks/races';
-const RUNNER = [`:(glob)${RACES}/*.mjs`, `${RACES}/services`, 'tools/release/race-steps.mjs'];
 
 export function listRaceSteps() {
   return ['buggy', 'fixed', 'correct'].flatMap((variant) => {
@@ -23,8 +21,6 @@ export function listRaceSteps() {
     );
     return names.map((name) => ({
       name: `races/${variant}/${name}`,
-      inputs: [SIMULATOR, RUNNER, [`${folder}/${name}.sim.mjs`]],
-      settings: variant === 'buggy' ? FINDS[name]?.property : SHORTFALLS[`${variant}/${name}`],
       run: (log) => runRace(log, name, variant),
     }));
   });
@@ -34,7 +30,8 @@ async function runRace(log, name, variant) {
   if (variant === 'buggy' && FINDS[name] === null)
     return { status: 'missed', notes: ['known miss, not searched'] };
   installPackages();
-  await runScript(log, 'bench:races', name, '--only', variant, '--json', `${log}.json`);
+  const options = ['--only', variant, '--json', `${log}.json`];
+  await runLogged(log, [process.execPath, `${RACES}/main.mjs`, name, ...options]);
   const { results } = JSON.parse(readFileSync(`${log}.json`, 'utf8'));
   return checkRace(results.find((result) => result.name === name));
 }

@@ -4,12 +4,10 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 
 import { installProgram } from '../test/node-binaries.mjs';
-import { PROGRAMS, ROOT, runLogged } from './command.mjs';
+import { listFiles, PROGRAMS, ROOT, runLogged } from './command.mjs';
 import { waitFor, withControlPlane } from './control-plane.mjs';
-import { listFiles } from './inputs.mjs';
 import { createProjectStep } from './project.mjs';
 
-const THIS_FILE = 'tools/release/template-steps.mjs';
 const JOB = 'docs/guides/kubernetes-campaign.yaml';
 const WORKFLOWS = ['docs/guides/github-workflow.yml', '.github/workflows'];
 /** The shards whose pods meet with a fault. */
@@ -90,18 +88,21 @@ async function checkJob(project) {
   assert.equal((await project.readJson(collect.at(-1))).passed, 16);
 }
 
+export const NIGHTLY_STEP = createProjectStep('nightly', async (project) => {
+  const guide = readFileSync(join(ROOT, 'docs/guides/ci.md'), 'utf8');
+  await project.install();
+  await project.run(/^Every night.*\n\n```shell\n(.+)/m.exec(guide)[1]);
+});
+
 export const TEMPLATE_STEPS = [
   {
     name: 'templates/actionlint',
-    inputs: [THIS_FILE, ...WORKFLOWS].map((path) => [path]),
     async run(log) {
       const actionlint = installProgram(PROGRAMS, 'actionlint=1.7', 'actionlint');
-      await runLogged(log, [actionlint, ...listFiles(ROOT, WORKFLOWS)]);
+      await runLogged(log, [actionlint, ...listFiles(WORKFLOWS)]);
     },
   },
-  createProjectStep(
-    'templates/kubernetes',
-    [JOB, THIS_FILE, 'tools/release/control-plane.mjs'],
-    (project) => withControlPlane(project, () => checkJob(project)),
+  createProjectStep('templates/kubernetes', (project) =>
+    withControlPlane(project, () => checkJob(project)),
   ),
 ];

@@ -1,10 +1,8 @@
-// Sorts the test files into tiers. See "Tests" in CONTRIBUTING.md.
+// Selects the files of the gate that the release check repeats.
 import { existsSync, readFileSync } from 'node:fs';
 import { join, posix } from 'node:path';
 
-import { ROOT } from './command.mjs';
-import { listFiles } from './inputs.mjs';
-import { SOAK_VARIANTS } from './soak-variants.mjs';
+import { listFiles, ROOT } from './command.mjs';
 
 const RELATIVE_IMPORT = /\b(?:from |import[ (])'(\.[^']+\.[cm]?[jt]s)'/g;
 const FAST_CHECK_IMPORT = / from '(?:fast-check|@fast-check\/vitest)';/;
@@ -32,7 +30,7 @@ export function readWithHelpers(file, sources = new Map()) {
 }
 
 /** Whether a file generates its cases, so that another seed gives it other ones. */
-export function usesSeeds(file) {
+function usesSeeds(file) {
   const sources = readWithHelpers(file);
   return (
     sources.has('test/support/seeds.ts') ||
@@ -40,13 +38,12 @@ export function usesSeeds(file) {
   );
 }
 
-/** Lists the files that the gate runs after the quick tests. */
-export const listLongFiles = () =>
-  listFiles(ROOT, ['test/*.long.test.ts', 'test/*.browser.ts', ':!*.soak.browser.ts']);
+export const listSeededFiles = () =>
+  listFiles(['test/*.test.ts', ':!*.release.test.ts']).filter(usesSeeds);
 
 /** Lists the files whose results depend on the Node.js release. */
 export const listNodeDependentFiles = () =>
-  listFiles(ROOT, [
+  listFiles([
     'test/services/node-internals/*.test.ts',
     'test/services/runtime/*.test.ts',
     'test/runners/node-release.long.test.ts',
@@ -56,13 +53,3 @@ export const listNodeDependentFiles = () =>
     ':!test/services/runtime/memory.long.test.ts',
     ':!test/services/runtime/process-pool.long.test.ts',
   ]);
-
-export const listReleaseFiles = () => listFiles(ROOT, ['test/*.release.test.ts']);
-
-/** Lists the files that only the soak runs, and those of the gate that have variants or take new seeds. */
-export function listSoakFiles() {
-  return listFiles(ROOT, ['test/*.test.ts', 'test/*.browser.ts', ':!*.release.test.ts']).filter(
-    (file) =>
-      /\.soak\.(?:test|browser)\.ts$/.test(file) || SOAK_VARIANTS.has(file) || usesSeeds(file),
-  );
-}

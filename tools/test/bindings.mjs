@@ -1,5 +1,5 @@
 // Lists the bindings, binding members and internal modules that a Node.js release's library uses
-// and splitbrain lacks. Usage: npm run test:bindings [-- path/to/node ...]. The default is the
+// and splitbrain lacks. Usage: node tools/test/bindings.mjs [path/to/node ...]. The default is the
 // running release. Exits with 1 if a gap is not listed in test/services/node-internals/known-gaps.ts.
 import { spawnSync } from 'node:child_process';
 import { join } from 'node:path';

@@ -1,4 +1,4 @@
-// `npm run test:nodes`: compares trace hashes across the supported Node.js major versions. It
+// Compares trace hashes across the supported Node.js major versions. It
 // installs them from conda-forge into a temporary folder, unless binaries are given as arguments or
 // in SPLITBRAIN_TEST_NODES. Exits with code 1 on a mismatch, and 69 if a binary is missing.
 import { execFileSync, spawnSync } from 'node:child_process';
@@ -52,7 +52,7 @@ function runOn(binary, scenario, seed) {
 
 function main() {
   if (!existsSync(join(root, 'dist'))) {
-    console.error("dist/ is missing: run 'npm run build' first, then 'npm run test:nodes' again.");
+    console.error("dist/ is missing: run 'npm run build' first.");
     return UNAVAILABLE;
   }
   const nodes = [{ name: `${process.version} (this)`, binary: process.execPath }];

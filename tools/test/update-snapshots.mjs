@@ -4,13 +4,6 @@ import { spawnSync } from 'node:child_process';
 import { existsSync, readFileSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
 
-const TIERS = [
-  { config: 'vitest.config.ts', pattern: /(?<!\.(?:long|soak|release))\.test\.ts$/ },
-  { config: 'test/long.config.ts', pattern: /\.long\.test\.ts$/ },
-  { config: 'test/browser/vitest.config.ts', pattern: /(?<!\.soak)\.browser\.ts$/ },
-  { config: 'test/all.config.ts', pattern: /\.(?:soak|release)\.\w+\.ts$/ },
-];
-
 function hasSnapshots(file) {
   return (
     existsSync(join(dirname(file), '__snapshots__', `${basename(file)}.snap`)) ||
@@ -24,18 +17,14 @@ const { stdout } = spawnSync('git', ['ls-files', '-co', '--exclude-standard', '-
 });
 const files = stdout.split('\n').filter((file) => existsSync(file));
 
-let hasRun = false;
-for (const { config, pattern } of TIERS) {
-  const tests = files.filter((file) => pattern.test(file) && hasSnapshots(file));
-  if (tests.length === 0) continue;
-  hasRun = true;
-  const args = ['node_modules/vitest/vitest.mjs', 'run', '--config', config, ...tests, '--update'];
-  // With CONFORMANCE=record, a test would overwrite its recording.
-  const env = { ...process.env, CONFORMANCE: undefined, SPLITBRAIN_SOAK_ALL: '1' };
-  if (spawnSync(process.execPath, args, { stdio: 'inherit', env }).status !== 0)
-    process.exitCode = 1;
-}
-if (!hasRun) {
+const tests = files.filter((file) => /\.(?:test|browser)\.ts$/.test(file) && hasSnapshots(file));
+if (tests.length === 0) {
   console.error(`No test in ${paths.join(', ')} has snapshots. Pass a test file or a folder.`);
-  process.exitCode = 1;
+  process.exit(1);
 }
+const vitest = ['node_modules/vitest/vitest.mjs', 'run', '--config', 'test/all.config.ts'];
+// With CONFORMANCE=record, a test would overwrite its recording.
+const env = { ...process.env, CONFORMANCE: undefined };
+process.exitCode =
+  spawnSync(process.execPath, [...vitest, ...tests, '--update'], { stdio: 'inherit', env })
+    .status ?? 1;

@@ -101,13 +101,11 @@ export class StoreClient implements ClientProgram {
   }
 
   /** One token covers all keys, because sequential consistency is not local (Herlihy & Wing 1990). */
-  // eslint-disable-next-line @typescript-eslint/no-unused-vars -- an override needs the key
   protected getToken(_key: string): Seen | null {
     return this.#seen;
   }
 
   /** Both reads and writes advance the token (Terry et al. 1994). */
-  // eslint-disable-next-line @typescript-eslint/no-unused-vars -- an override needs the key
   protected keepToken(seen: Seen | null, _writtenKey: string | null): void {
     this.#seen = seen;
   }

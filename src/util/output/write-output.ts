@@ -1,5 +1,5 @@
 // Overview: The one writer of files. It checks the path (`check-output.ts`), masks secrets, and
-// replaces the file atomically. ESLint rejects other writes, except for locks and scratch files.
+// replaces the file atomically. The linter rejects other writes, except for locks and scratch files.
 
 import { closeSync, openSync, statSync } from 'node:fs';
 import { dirname } from 'node:path';

@@ -3,10 +3,10 @@ import { expect, it } from 'vitest';
 
 import { measureEtcdTiming } from './etcd-timing.ts';
 import { RealEtcd } from './real-etcd.ts';
-import { IS_RECORDING, REAL_TIMING } from '../mode.ts';
+import { IS_RECORDING } from '../mode.ts';
 import { expectTimes, GOLDEN, recorded } from './expected-timing.ts';
 
-it('a real etcd server has the same lease timing', REAL_TIMING, async () => {
+it('a real etcd server has the same lease timing', async () => {
   const server = new RealEtcd(19_043);
   try {
     await server.start();

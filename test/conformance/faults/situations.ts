@@ -1,5 +1,5 @@
 // Overview: A situation is one client program under one fault. Each outcome of the real system must
-// be among the outcomes of our seeds. The soak runs the real side, and the gate uses its recordings.
+// be among the outcomes of our seeds. The release check runs the real side, and the gate uses its recordings.
 
 import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { expect } from 'vitest';

@@ -1,6 +1,5 @@
 import { expect, it } from 'vitest';
 
-import { REAL_TIMING } from '../mode.ts';
 import { updateRecording } from '../recordings.ts';
 import { ALL_INDICES, findDifferences, playSequences, useRealZooKeeper } from './real-zookeeper.ts';
 
@@ -9,12 +8,8 @@ const WAVE = 100;
 
 useRealZooKeeper();
 
-it(
-  'a real ZooKeeper server expires sessions at the same time as the simulated one',
-  REAL_TIMING,
-  async () => {
-    const real = await playSequences(ALL_INDICES, WAVE);
-    updateRecording('zookeeper-3.8.0', real);
-    expect(findDifferences(ALL_INDICES, real)).toEqual([]);
-  },
-);
+it('a real ZooKeeper server expires sessions at the same time as the simulated one', async () => {
+  const real = await playSequences(ALL_INDICES, WAVE);
+  updateRecording('zookeeper-3.8.0', real);
+  expect(findDifferences(ALL_INDICES, real)).toEqual([]);
+});

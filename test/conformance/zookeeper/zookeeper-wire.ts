@@ -33,7 +33,7 @@ interface Manager {
 }
 
 const require = createRequire(import.meta.url);
-/** The client's internals, loaded lazily because only `npm run conformance` installs it. */
+/** The client's internals, loaded lazily because only `npm run setup` installs it. */
 const internals = {
   get jute() {
     return require('node-zookeeper-client/lib/jute') as Jute;

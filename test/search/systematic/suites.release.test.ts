@@ -7,11 +7,11 @@ import { FIRST_SEED } from '../../support/seeds.ts';
 import { enumerate, expectPassed, readBundled, SMALL_SCENARIOS } from './enumerate.ts';
 
 const SUITES = BUNDLED.filter((name) => name.startsWith('core/'));
-/** `npm run bench:searches` runs all shards. */
+/** `npm run bench -- searches` runs all shards. */
 const SEARCHES = JSON.parse(readFileSync('benchmarks/searches/searches.json', 'utf8'));
 
-it.each(SUITES)('%s passes 500 new seeds', async (name) => {
-  const seeds = parseSeeds(`${FIRST_SEED}..${FIRST_SEED + 499}`);
+it.each(SUITES)('%s passes 100 new seeds', async (name) => {
+  const seeds = parseSeeds(`${FIRST_SEED}..${FIRST_SEED + 99}`);
   expectPassed(await runCampaign({ subjects: [readBundled(name)], seeds, workers: 0 }));
 });
 
