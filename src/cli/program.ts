@@ -37,7 +37,13 @@ import { addReplay } from './registration/replay.ts';
 import { addReport, addUi } from './registration/report.ts';
 import { addInspectionCommands } from './registration/inspection.ts';
 import { packageVersion } from '../report/index.ts';
-import { forgetInputs, formatTable, setNoFiles } from '../util/index.ts';
+import {
+  addPublicNames,
+  forgetInputs,
+  formatTable,
+  listGenerated,
+  setNoFiles,
+} from '../util/index.ts';
 import { needsCode, PROJECT_SCENARIOS } from './runs/service-files.ts';
 
 interface ProgressFlags {
@@ -97,6 +103,8 @@ export function createProgram(setExit: SetExit, isDryRun = false): Command {
       if (isDryRun) throw new CommanderError(EXIT.ok, 'dry-run', '');
       await expandArguments(command);
       checkDeclaredFiles(command);
+      // A seed may be the hash of a commit, which the shell has too.
+      addPublicNames(listGenerated(command.opts<{ seed?: string }>().seed ?? ''));
       setChosenProtocol(null);
       suiteReplacements.clear();
       suiteLevels.clear();

@@ -59,22 +59,36 @@ export {
 } from './package-paths.ts';
 export { reportPhase, runPhase, setPhaseListener } from './phases.ts';
 export { Replacements } from './replacements.ts';
-export { findSecrets, isOrdinaryText, SECRET_REFERENCE } from './secrets/find-secrets.ts';
 export {
+  findSecrets,
+  isOrdinaryText,
+  isSecretName,
+  listUrlPasswords,
+  SECRET_REFERENCE,
+} from './secrets/find-secrets.ts';
+export { listGenerated } from './secrets/generated-text.ts';
+export {
+  addCredential,
+  addMaskingRules,
   addPublicNames,
+  addSecrets,
   addVariables,
   isMasked,
+  keepReadable,
   listKnownVariables,
+  listMaskingRules,
   MASK,
   maskData,
   maskSecrets,
-  takeNewVariables,
+  takeNewMaskingRules,
   type EnvEntry,
+  type MaskingRule,
 } from './secrets/mask-secrets.ts';
 export { fingerprintSecret, hasSecret } from './secrets/fingerprint.ts';
 export { listArguments, listValues, toVariableName } from './secrets/list-variables.ts';
+export { isWrittenInSource, listNamedLiterals } from './secrets/scan-text.ts';
 export { maskYaml } from './secrets/mask-yaml.ts';
-export { listShellSecrets } from './secrets/shell-secrets.ts';
+export { addShellSecrets, listShellSecrets } from './secrets/shell-secrets.ts';
 export { addFileSecrets, addFolderSecrets } from './secrets/secret-files.ts';
 export { hashFnv, hashKey, hashWithSeed, mixFnv, rehash, sortByHash } from './seeded-hash.ts';
 export { compareText } from './text/compare.ts';

@@ -6,6 +6,7 @@ import { isAbsolute, relative } from 'node:path';
 
 import type { ChangedFile, Changes } from '../../search/index.ts';
 import { CommandError } from '../io/exit-codes.ts';
+import { addPublicNames } from '../../util/index.ts';
 
 /** GitHub Actions and GitLab CI name the target branch of a pull request in these variables. */
 const TARGET_VARIABLES = ['GITHUB_BASE_REF', 'CI_MERGE_REQUEST_TARGET_BRANCH_NAME'];
@@ -29,6 +30,7 @@ export function readGitChanges(
   for (const file of simulations) requireVisible(root, file);
   const revision = requested ?? findDefaultRevision(root);
   const commit = findMergeBase(root, revision);
+  addPublicNames([revision, commit]);
   return { revision, commit, root, files: listChangedFiles(root, commit) };
 }
 

@@ -2,6 +2,7 @@
 // fault, liveness and idle phases. run.ts has the entry points, and makes the further runs that
 // checks ask for, such as those of control-runs.ts.
 
+import { keepReadable } from '../../util/index.ts';
 import { onNextMacrotask, CHECKPOINT_EVENTS } from '../../sim/index.ts';
 import { MeasuredRun } from '../run/run-metrics.ts';
 import type { RunResult } from '../run/run-result.ts';
@@ -92,6 +93,7 @@ function* followUp(finished: RunResult, options: RunOptions): FollowUps {
   let result = finished;
   if (options.defersChecks !== true) result = yield* confirmMissedBound(result, options);
   if (services !== undefined) result = yield* services.followUp(result, options);
+  keepReadable(result.seed, result.hash);
   return yield* checkPlantedBugs(result, options, finished.hash);
 }
 

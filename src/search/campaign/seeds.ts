@@ -1,4 +1,4 @@
-import { compareText } from '../../util/index.ts';
+import { addPublicNames, compareText, listGenerated } from '../../util/index.ts';
 
 /** An error in a campaign's options or input files. */
 export class CampaignError extends Error {
@@ -60,6 +60,8 @@ export function parseSeedLines(text: string, name: string): SeedList {
 }
 
 export function listedSeeds(seeds: readonly string[], text: string): SeedList {
+  // A seed may be the hash of a commit, which the shell has too.
+  addPublicNames(seeds.filter((seed) => listGenerated(seed).length > 0));
   return { count: seeds.length, at: (position) => seeds[position]!, text };
 }
 

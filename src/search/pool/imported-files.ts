@@ -13,6 +13,10 @@ const READERS: readonly (readonly [owner: object, name: string, kind: InputKind]
   [fs, 'readFile', 'content'],
   [fs, 'createReadStream', 'content'],
   [fs.promises, 'readFile', 'content'],
+  [fs, 'openSync', 'content'],
+  [fs, 'open', 'content'],
+  [fs.promises, 'open', 'content'],
+  [process, 'loadEnvFile', 'content'],
   [fs, 'readdirSync', 'listing'],
   [fs, 'readdir', 'listing'],
   [fs.promises, 'readdir', 'listing'],
@@ -44,7 +48,7 @@ export async function recordWhileLoading<T>(load: () => Promise<T>): Promise<T> 
   const restores = READERS.map(([owner, name, kind]) => {
     const original = Reflect.get(owner, name) as (...args: unknown[]) => unknown;
     const recording = (...args: unknown[]): unknown => {
-      recordPath(kind, args[0]);
+      if (!name.startsWith('open') || isOpenedToRead(args)) recordPath(kind, args[0]);
       return original(...args);
     };
     Reflect.set(owner, name, recording);
@@ -59,6 +63,17 @@ export async function recordWhileLoading<T>(load: () => Promise<T>): Promise<T> 
     for (const restore of restores) restore();
     syncBuiltinESMExports();
     recordImportedFiles();
+  }
+}
+
+/** A log is no input, and a device or a pipe cannot be read twice. */
+function isOpenedToRead([path, flags]: readonly unknown[]): boolean {
+  const writes =
+    typeof flags === 'number' ? flags !== 0 : typeof flags === 'string' && flags !== 'r';
+  try {
+    return !writes && fs.statSync(path as string).isFile();
+  } catch {
+    return false;
   }
 }
 

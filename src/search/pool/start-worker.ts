@@ -3,14 +3,14 @@ import { parentPort, Worker, workerData } from 'node:worker_threads';
 import { IsolatedWorker, type WorkerLike } from './isolated-worker.ts';
 import { listUserModules } from './loaded-modules.ts';
 import {
+  addMaskingRules,
   addMemoryFiles,
-  addVariables,
-  listKnownVariables,
+  listMaskingRules,
   listMemoryFiles,
   reportPhase,
   setPhaseListener,
-  takeNewVariables,
-  type EnvEntry,
+  takeNewMaskingRules,
+  type MaskingRule,
 } from '../../util/index.ts';
 import { AmbientGuard } from '../../sim/index.ts';
 import { switchVariables } from '../../scenario/index.ts';
@@ -20,7 +20,7 @@ export interface PhaseMessage {
   readonly phase: string | null;
 }
 
-type WorkerMessage = Partial<PhaseMessage> & { readonly variables?: readonly EnvEntry[] };
+type WorkerMessage = Partial<PhaseMessage> & { readonly masking?: readonly MaskingRule[] };
 
 /**
  * Starts a worker and passes it the user's modules (see {@link receiveModules}). The user's code can
@@ -32,7 +32,7 @@ export function startWorker(url: URL, data: object = {}): WorkerLike {
     ...data,
     modules: listUserModules(),
     memoryFiles: listMemoryFiles(),
-    variables: listKnownVariables(),
+    masking: listMaskingRules(),
   };
   // The worker inherits the environment, and must not start with that of a test file.
   const current = switchVariables({});
@@ -41,8 +41,8 @@ export function startWorker(url: URL, data: object = {}): WorkerLike {
       ? new Worker(url, { workerData: shared })
       : new IsolatedWorker(url, shared);
   switchVariables(current);
-  worker.on('message', ({ variables = [], phase }: WorkerMessage) => {
-    addVariables(variables);
+  worker.on('message', ({ masking = [], phase }: WorkerMessage) => {
+    addMaskingRules(masking);
     if (phase !== undefined) reportPhase(phase);
   });
   return worker;
@@ -50,18 +50,18 @@ export function startWorker(url: URL, data: object = {}): WorkerLike {
 
 /** Returns the modules that this worker must load, and makes those in memory readable. */
 export function receiveModules(): readonly string[] {
-  const { modules, memoryFiles, variables } = workerData as {
+  const { modules, memoryFiles, masking } = workerData as {
     readonly modules: readonly string[];
     readonly memoryFiles: readonly [string, string][];
-    readonly variables: readonly EnvEntry[];
+    readonly masking: readonly MaskingRule[];
   };
   // A copy of a services file may refer to a secret that only `--set` has given.
-  addVariables(variables);
+  addMaskingRules(masking);
   addMemoryFiles(memoryFiles);
   return modules;
 }
 
-/** Sends a worker's reply, with the variables that the parent needs in order to mask it. */
+/** Sends a worker's reply, with the rules that the parent needs in order to mask it. */
 export function replyToParent(reply: object): void {
   if (isForwarding) post({ phase: null });
   isForwarding = false;
@@ -82,5 +82,5 @@ export function forwardPhases(): void {
 }
 
 function post(message: object): void {
-  parentPort!.postMessage({ ...message, variables: takeNewVariables() });
+  parentPort!.postMessage({ ...message, masking: takeNewMaskingRules() });
 }

@@ -5,12 +5,12 @@ import { posix } from 'node:path';
 
 import {
   addPublicNames,
+  addShellSecrets,
   addVariables,
-  findSecrets,
   getValueAt,
   isMapping,
+  isSecretName,
   listArguments,
-  listShellSecrets,
   listValues,
   toPosixPath,
   toVariableName,
@@ -31,7 +31,8 @@ export function addWrittenSecrets(options: unknown): void {
     getValueAt(options, ['compose']),
   ];
   addPublicNames([process.cwd()]);
-  addVariables([...listShellSecrets(), ...programs.flatMap(listProgramVariables)]);
+  addShellSecrets();
+  addVariables(programs.flatMap(listProgramVariables));
 }
 
 /** @param program The options of a service or an adapter, or a process that a command starts. */
@@ -52,7 +53,7 @@ export function listMountVariables(mounts: readonly MountRequest[]): EnvEntry[] 
     if (mount.kind !== 'content' && !isFile) return [];
     const text = isFile ? readFileSync(mount.source, 'utf8') : mount.source;
     const name = toVariableName(posix.basename(path));
-    const needsLabel = isSecret && findSecrets(name, 'x').length === 0;
+    const needsLabel = isSecret && !isSecretName(name);
     return [[needsLabel ? `${name}_SECRET` : name, text.trim()]];
   });
 }

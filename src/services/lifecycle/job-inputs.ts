@@ -2,16 +2,9 @@
 // cached per thread, so the inputs are everything that the thread has read, and not only the jobs.
 
 import { createHash } from 'node:crypto';
-import { lstatSync, readdirSync, readFileSync, readlinkSync, realpathSync } from 'node:fs';
+import { lstatSync, readdirSync, readlinkSync, realpathSync } from 'node:fs';
 
-import {
-  getInputs,
-  MISSING,
-  recordInput,
-  takeFingerprint,
-  type HostInput,
-} from '../../sim/index.ts';
-import { addFileSecrets } from '../../util/index.ts';
+import { getInputs, recordInput, takeFingerprint, type HostInput } from '../../sim/index.ts';
 import { runtime } from './service-runtime.ts';
 
 export interface JobInputs {
@@ -54,10 +47,7 @@ export function areInputsUnchanged({ files, compiled }: JobInputs): boolean {
 
 /** Has the effects of reading the files: campaigns notice changes, and secrets are masked. */
 export function adoptJobInputs({ files }: JobInputs): void {
-  for (const { kind, path, fingerprint } of files) {
-    recordInput(kind, path);
-    if (kind === 'content' && fingerprint !== MISSING) addFileSecrets(path, readFileSync(path));
-  }
+  for (const { kind, path } of files) recordInput(kind, path);
 }
 
 function isCurrent({ kind, path, fingerprint }: HostInput): boolean {

@@ -13,6 +13,7 @@ export {
   shorten,
 } from './calls/call-text.ts';
 export { ConnectionDecoder } from './calls/connection-decoder.ts';
+export { addPassword, addPlainLogin } from './calls/credentials.ts';
 export {
   describePreparation,
   describeStatement,

@@ -33,6 +33,8 @@ export interface CallSink {
   readonly keepsBodies: boolean;
   /** Present if the server has a `succeeded` function. */
   readonly judge?: ResponseJudge | undefined;
+  /** Whether an earlier HTTP response of the run contains this text. */
+  hasIssued(text: string): boolean;
   add(description: CallDescription): Call;
   /** Records a whole response. */
   answer(call: Call, text: string, isError?: boolean, facts?: ResponseFacts): void;

@@ -43,6 +43,7 @@ export class CallLog {
   /** Listeners may reset a connection, so they are called only after a decoder has returned. */
   readonly #unannounced: (readonly [CallStage, Call])[] = [];
   readonly #recorder: CallRecorder;
+  readonly #issued = new Set<string>();
   /** A busy process has called `connect` and `write` before the segments leave. */
   readonly #origins = new Map<number, CallOrigins>();
 
@@ -69,6 +70,7 @@ export class CallLog {
       findDecoder: (server) =>
         simulation.serverDecoders.get(server) ?? simulation.createCallDecoder,
       findJudge: (server) => this.findJudge(server),
+      hasIssued: (text) => this.#hasIssued(text),
       record: (stage, call) => {
         if (stage === 'sent') this.calls.push(call);
         if (this.#listeners.length > 0) this.#unannounced.push([stage, call]);
@@ -150,6 +152,17 @@ export class CallLog {
   /** The socket will receive nothing more. `isLocal` means that its own process or machine did it. */
   onEnded({ connection, fromClient }: Route, end: CallEnd, isLocal: boolean): void {
     if (fromClient) this.#connections.get(connection)?.onEnded(end, isLocal);
+  }
+
+  #hasIssued(text: string): boolean {
+    const issues = ({ http, response }: Call): boolean =>
+      http?.response !== undefined &&
+      [response?.text ?? '', ...Object.values(http.response.headers)].some((one) =>
+        one.includes(text),
+      );
+    if (!this.#issued.has(text) && this.calls.findLast(issues) !== undefined)
+      this.#issued.add(text);
+    return this.#issued.has(text);
   }
 
   #announce(): void {

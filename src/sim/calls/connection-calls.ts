@@ -26,6 +26,7 @@ export interface CallRecorder {
   /** Returns the decoder for a connection to this node. */
   findDecoder(server: NodeId): CallDecoderFactory | null;
   findJudge?(server: NodeId): ResponseJudge | undefined;
+  hasIssued?(text: string): boolean;
   record(stage: CallStage, call: Call): void;
 }
 
@@ -96,6 +97,10 @@ export class ConnectionCalls implements CallSink {
 
   get keepsBodies(): boolean {
     return this.#recorder.keptNodes.has(this.#client);
+  }
+
+  hasIssued(text: string): boolean {
+    return this.#recorder.hasIssued?.(text) === true;
   }
 
   add(description: CallDescription): Call {

@@ -3,7 +3,7 @@ import { readdirSync, readFileSync, statSync } from 'node:fs';
 
 import wildcardMatch from 'wildcard-match';
 
-import { compareText, findSecrets, fingerprintSecret } from '../../util/index.ts';
+import { addFileSecrets, compareText, findSecrets, fingerprintSecret } from '../../util/index.ts';
 import { AmbientGuard } from './guard.ts';
 
 /**
@@ -40,7 +40,10 @@ export function collectListings<T>(folders: Set<string>, work: () => T): T {
   }
 }
 
-/** Records the current state of an absolute path, the first time this thread uses it. */
+/**
+ * Records the current state of an absolute path, the first time this thread uses it. Every file that
+ * can reach a run passes through here, so this also masks its secrets.
+ */
 export function recordInput(kind: InputKind, path: string): void {
   if (kind === 'listing') listed?.add(path);
   const key = `${kind} ${path}`;
@@ -49,7 +52,7 @@ export function recordInput(kind: InputKind, path: string): void {
   inputs.push({
     kind,
     path,
-    fingerprint: AmbientGuard.runUnguarded(() => takeFingerprint(kind, path)),
+    fingerprint: AmbientGuard.runUnguarded(() => takeFingerprint(kind, path, addFileSecrets)),
   });
 }
 
@@ -62,11 +65,18 @@ export function getInputs(): readonly HostInput[] {
  * Returns a fingerprint of a path. It depends only on content, so a copy of the project has the
  * same ones.
  */
-export function takeFingerprint(kind: InputKind, path: string): string {
+export function takeFingerprint(
+  kind: InputKind,
+  path: string,
+  onRead?: (path: string, bytes: Uint8Array) => void,
+): string {
   try {
     switch (kind) {
-      case 'content':
-        return hash(readFileSync(path));
+      case 'content': {
+        const bytes = readFileSync(path);
+        onRead?.(path, bytes);
+        return hash(bytes);
+      }
       case 'type':
         return statSync(path).isDirectory() ? 'directory' : 'file';
       case 'variables': {

@@ -1,6 +1,8 @@
 // Decides which parts of an environment variable are secret. The rules are in
 // docs/reference/environment.md.
 
+import { isCode, listGenerated, UUID } from './generated-text.ts';
+
 const SECRET_NAME =
   /secret|passw|passphrase|token|credential|(?:api|access|private|master|auth)key|(?:^|_)(?:pg|db)?(?:pass|requirepass|masterauth|pwd?|keys?|auth|authorization|bearer|jwt|private|salt|pepper|hmac|sig|signature|cookie|license|pin)(?:_|$)/;
 /** Names of settings that describe a secret or only sound like one: `TOKEN_TTL`, `CACHE_KEY`. */
@@ -15,33 +17,55 @@ const FILE_PATH = /^(?:\/[a-z\d_./-]+$|\.{1,2}\/|\/[A-Z]?[a-z]{2,12}\/|[A-Z]:\\)
 const SWITCH = /^(?:true|false|yes|no|on|off|none)$/i;
 /** Replaces a secret in a copy of a services file. */
 export const SECRET_REFERENCE: RegExp = /^<secret:(\w+):([\da-f]+)>$/;
-const UUID = /[\da-f]{8}(?:-[\da-f]{4}){3}-[\da-f]{12}/i;
+const URL_PASSWORD = /:\/\/[^\s/:@"'`]{0,256}:([^\s/"'`]{1,256})@/g;
 const WORD_OR_NUMBER =
   /^(?:[A-Za-z][a-z]{0,11}|[A-Z]{1,12}|[\d.]{1,11}|\d+[a-z]{1,2}|[^A-Za-z\d]+)$/;
 
-/** Returns the value if it is a secret, and the secrets inside it. */
-export function findSecrets(name: string, value: string): string[] {
+/**
+ * Returns the value if it is a secret, and the secrets inside it. A name can add secrets, but what
+ * looks generated is secret under any name.
+ * @param guesses Whether to include values that merely resemble a code or mention a secret.
+ */
+export function findSecrets(name: string, value: string, guesses = true): string[] {
   if (SECRET_REFERENCE.test(value)) return [];
   const addresses = [...value.matchAll(ADDRESS)];
   const inParameters = [...value.matchAll(PARAMETER)].flatMap(([, key, plain, json]) =>
-    listEncodings(plain ?? json!).flatMap((text) => findInText(key!, text)),
+    listEncodings(plain ?? json!).flatMap((text) => findByName(key!, text, guesses)),
   );
   const isAddress = addresses[0]?.index === 0 || value.startsWith('jdbc:');
-  return [
-    ...(isAddress || /^[[{]\s*["{]/.test(value) ? [] : findInText(name, value)),
+  const secrets = [
+    ...(isAddress || /^[[{]\s*["{]/.test(value) ? [] : findByName(name, value, guesses)),
     ...addresses.flatMap(findInAddress).flatMap(listEncodings),
     ...inParameters,
-  ].filter((secret) => secret !== '');
+    ...listGenerated(value),
+  ];
+  return [...new Set(secrets)].filter((secret) => secret !== '');
 }
 
-function findInText(name: string, value: string): string[] {
-  const words = name.replaceAll(/(?<=[a-z])(?=[A-Z])|[.-]/g, '_').toLowerCase();
-  if (SETTING_NAME.test(words) || FILE_PATH.test(value) || SWITCH.test(value)) return [];
+/** Whether a name makes any value a secret. */
+export function isSecretName(name: string): boolean {
+  const words = toWords(name);
+  return SECRET_NAME.test(words) && !SETTING_NAME.test(words);
+}
+
+/** Lists the passwords of the URLs in any text, except those that a template fills in. */
+export function listUrlPasswords(text: string): string[] {
+  return [...text.matchAll(URL_PASSWORD)].flatMap(([, password]) =>
+    /\$\{|\{\{/.test(password!) ? [] : listEncodings(password!),
+  );
+}
+
+function toWords(name: string): string {
+  return name.replaceAll(/(?<=[a-z])(?=[A-Z])|[.-]/g, '_').toLowerCase();
+}
+
+function findByName(name: string, value: string, guesses: boolean): string[] {
+  if (FILE_PATH.test(value) || SWITCH.test(value)) return [];
   // A program may use one item of a list, one line of a key, or the part after `Bearer`.
   const parts = value.split(/\\n|[\s,;:@"]+/);
-  return SECRET_NAME.test(words)
-    ? [value, ...parts.filter(isToken)]
-    : parts.filter((part) => part.length >= 12 && isRandom(part));
+  if (isSecretName(name)) return [value, ...parts.filter(isToken)];
+  if (!guesses || SETTING_NAME.test(toWords(name))) return [];
+  return parts.filter((part) => part.length >= 12 && mayBeSecret(part));
 }
 
 function findInAddress([, scheme, user = '', password, path]: RegExpExecArray): string[] {
@@ -59,20 +83,19 @@ function listEncodings(text: string): string[] {
   }
 }
 
-/** Whether a text looks generated, even where no secret is expected. */
-function isRandom(text: string): boolean {
+/** A wider test than `listGenerated`, which `SCRAM-SHA-256` and `db-secret` pass too. */
+function mayBeSecret(text: string): boolean {
   const hasMixedRun = (text.match(/[a-z\d]{16,}/gi) ?? []).some(
     (run) => /\d/.test(run) && /[a-z]/i.test(run),
   );
-  const isCode = /^[\w+/=-]+$/.test(text) && /[A-Z]{2}/.test(text) && /\d/.test(text);
-  return hasMixedRun || isCode || UUID.test(text) || /[-_]secret|secret[-_]/i.test(text);
+  return hasMixedRun || isCode(text) || UUID.test(text) || /[-_]secret|secret[-_]/i.test(text);
 }
 
 /** Whether a text is unlike the words of a route, such as `sendMessage` and `v1beta1`. */
 function isToken(text: string): boolean {
   if (text.length < 8 || /^(?:v\d[a-z\d]{0,8}|oauth2\D*)$/.test(text)) return false;
   const isMixed = /\d/.test(text) && /[a-z]/i.test(text);
-  return isMixed || isRandom(text) || /[A-Z]{4}|\d{12}|[a-z]{20}|(?:[a-z][A-Z].*){4}/.test(text);
+  return isMixed || mayBeSecret(text) || /[A-Z]{4}|\d{12}|[a-z]{20}|(?:[a-z][A-Z].*){4}/.test(text);
 }
 
 /** Whether a secret could also be unrelated text in the output, as `postgres` and `123456` could. */
@@ -83,5 +106,6 @@ export function isOrdinaryText(secret: string): boolean {
 
 /** Whether a variable names something that output is about, such as a user or a database. */
 export function isPublicName(name: string, value: string): boolean {
-  return /(?:USER|NAME|DB|DATABASE|HOST)$/.test(name) && /^[a-z_-]+$/.test(value);
+  const isName = /(?:USER|NAME|DB|DATABASE|HOST)$/.test(name) && /^[a-z_-]+$/.test(value);
+  return isName && findSecrets(name, value, false).length === 0;
 }

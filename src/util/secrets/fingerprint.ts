@@ -1,7 +1,7 @@
 // Stored files hold a fingerprint in place of a secret, so that a replay can tell if it has changed.
 
 import { findSecrets } from './find-secrets.ts';
-import { isMasked, type EnvEntry } from './mask-secrets.ts';
+import { hasSecretOfVariable, type EnvEntry } from './mask-secrets.ts';
 
 /** One in 4,096 values has the same fingerprint, so a search for the secret finds many others. */
 const DIGITS = 3;
@@ -20,5 +20,5 @@ export function fingerprintSecret([name, value]: EnvEntry): string {
 
 /** Whether a variable has a secret by the rules, or contains the secret of another one. */
 export function hasSecret(variable: EnvEntry): boolean {
-  return findSecrets(...variable).length > 0 || isMasked(variable);
+  return findSecrets(...variable).length > 0 || hasSecretOfVariable(variable);
 }

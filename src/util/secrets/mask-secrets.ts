@@ -1,31 +1,79 @@
 // Overview: Keeps secrets out of all output. Whatever reads a setting passes it to `addVariables`,
-// `find-secrets.ts` picks the secrets, and the functions that print or write call `maskSecrets`.
-// A run itself always sees the real values, and a stored run has their fingerprints.
-
-import escapeRegExp from 'escape-string-regexp';
+// and `find-secrets.ts` picks the secrets. Those of files and calls go to `addSecrets`. The functions
+// that print or write call `maskSecrets`. A run itself always sees the real values, and a stored
+// run has the fingerprints of its variables.
 
 import { findSecrets, isOrdinaryText, isPublicName } from './find-secrets.ts';
-import { listEncodedForms, SecretMatcher } from './secret-matcher.ts';
+import { listGenerated } from './generated-text.ts';
+import { isWrittenInSource, MAX_ALIKE_VALUES } from './scan-text.ts';
+import { listEncodedForms, SecretMatcher, type Span } from './secret-matcher.ts';
 
 export const MASK = '***';
 
 export type EnvEntry = readonly [name: string, value: string];
 
+/** What one thread tells another, so that both mask the same text. */
+export type MaskingRule = EnvEntry | { readonly secret: string } | { readonly publicName: string };
+
 /** Matching takes time in proportion to a secret's length. A private key is shorter than this. */
 const MAX_SECRET_LENGTH = 16_384;
 const MIN_LABELLED_LENGTH = 3;
-/** The text before a password in a URL or a command line. */
-const PREFIX = String.raw`:\/\/[^\s/:@]{0,64}:(?=[^\s/@]*@)|--[a-z-]{0,20}(?:pass(?:word)?|secret|token) `;
+/** The text before a password in a URL, a command line or a header. */
+const PREFIX = String.raw`:\/\/[^\s/:@]{0,64}:(?=[^\s/@]*@)|--[a-z-]{0,20}(?:pass(?:word)?|secret|token) |\bbearer `;
 const LABELS = ['pass(?:word|wd)?', 'pwd', 'secret', 'token', 'api[_-]?key'];
 /** The text after a label in a form or JSON. An unquoted JSON value is never masked. */
 const SEPARATOR = String.raw`=|\\{0,8}["']?: ?\\{0,8}["']`;
 
-// This state is per thread, like the module cache. Workers and their parent exchange entries.
+class SecretSet {
+  readonly secrets = new Set<string>();
+  /** Most secrets never reach any output, so they are indexed on first use. */
+  readonly #unindexed: string[] = [];
+  readonly #anywhere = new SecretMatcher(isPublic);
+  readonly #labelled = new SecretMatcher(isPublic);
+
+  /** Returns whether the secret is new. */
+  add(whole: string): boolean {
+    // A mask that covered a quote or a backslash at the edge could break the syntax around it.
+    const secret = whole
+      .slice(0, MAX_SECRET_LENGTH)
+      .replace(/^[\s"'\\]+/, '')
+      .replace(/(?<![\s"'\\])[\s"'\\]+$/, '');
+    if (secret.length < MIN_LABELLED_LENGTH || secret === MASK || this.secrets.has(secret))
+      return false;
+    this.secrets.add(secret);
+    this.#unindexed.push(secret);
+    return true;
+  }
+
+  mask(text: string): string {
+    if (this.secrets.size === 0) return text;
+    for (const secret of this.#unindexed.splice(0)) {
+      this.#labelled.add(secret);
+      if (!isOrdinaryText(secret)) this.#anywhere.add(secret);
+      for (const form of listEncodedForms(secret)) this.#anywhere.add(form);
+    }
+    const masked = replaceSpans(text, this.#anywhere.find(text));
+    const spans = [...masked.matchAll(getLabelPattern())].flatMap(({ 0: label, index }): Span[] => {
+      const start = index + label.length;
+      const end = this.#labelled.findWhole(masked, start);
+      return end === start || /[\w-]/.test(masked[end] ?? '') ? [] : [[start, end]];
+    });
+    return replaceSpans(masked, spans);
+  }
+}
+
+// This state is per thread, like the module cache. Workers and their parent exchange rules.
+const rules: MaskingRule[] = [];
 const entries = new Map<string, EnvEntry>();
-const secrets = new Set<string>();
+const all = new SecretSet();
+/** The other secrets depend on the shell and on how far a run has come, so they get no fingerprint. */
+const ofVariables = new SecretSet();
 const publicNames = new Set<string>();
+const labels = new Set(LABELS);
+const credentialCounts = new Map<string, number>();
 let takenCount = 0;
-let mask: ((text: string) => string) | null = null;
+let publicText = '';
+let labelPattern: RegExp | null = null;
 
 /** Masks the secrets among these variables from now on. */
 export function addVariables(variables: Iterable<EnvEntry>): void {
@@ -33,34 +81,84 @@ export function addVariables(variables: Iterable<EnvEntry>): void {
     const value = whole.slice(0, MAX_SECRET_LENGTH);
     if (entries.has(`${name}=${value}`)) continue;
     entries.set(`${name}=${value}`, [name, value]);
-    // A mask that covered a quote or a backslash at the edge could break the syntax around it.
-    for (const secret of findSecrets(name, value))
-      secrets.add(secret.replace(/^[\s"'\\]+/, '').replace(/(?<![\s"'\\])[\s"'\\]+$/, ''));
-    addPublicNames(isPublicName(name, value) ? [name, value] : [name]);
-    mask = null;
+    rules.push([name, value]);
+    const secrets = findSecrets(name, value);
+    for (const secret of secrets) for (const set of [all, ofVariables]) set.add(secret);
+    // The padding of base64 makes a key look like the name in an assignment.
+    if (value !== '' || listGenerated(name).length === 0) addPublicNames([name]);
+    if (isPublicName(name, value)) addPublicNames([value]);
+    // A name of one word, such as `KEY`, could be any field.
+    const needsLabel = secrets.includes(value) && listGenerated(value).length === 0;
+    if (needsLabel && /^\w+_\w+$/.test(name)) {
+      labels.add(name);
+      labelPattern = null;
+    }
   }
+}
+
+/** Masks these values from now on. */
+export function addSecrets(secrets: Iterable<string>): void {
+  for (const secret of secrets) if (all.add(secret)) rules.push({ secret });
+}
+
+/**
+ * Masks a credential that a call carries. One that is signed anew for each call would fill the
+ * memory, so only the first of each name and length count.
+ */
+export function addCredential(name: string, value: string, isOfRun?: () => boolean): void {
+  if (all.secrets.has(value)) return;
+  const group = `${name} ${value.length}`;
+  const count = credentialCounts.get(group) ?? 0;
+  if ((count >= MAX_ALIKE_VALUES && !isWrittenInSource(value)) || isOfRun?.() === true) return;
+  credentialCounts.set(group, count + 1);
+  addSecrets([value]);
 }
 
 export function listKnownVariables(): EnvEntry[] {
   return [...entries.values()];
 }
 
-/** Returns the variables that were added since the last call. */
-export function takeNewVariables(): EnvEntry[] {
-  const added = takenCount === entries.size ? [] : [...entries.values()].slice(takenCount);
-  takenCount = entries.size;
+export function listMaskingRules(): readonly MaskingRule[] {
+  return rules;
+}
+
+/** Returns the rules that were added since the last call. */
+export function takeNewMaskingRules(): MaskingRule[] {
+  const added = rules.slice(takenCount);
+  takenCount = rules.length;
   return added;
 }
 
-/** Keeps these names readable, even if a password is a part of one. */
+export function addMaskingRules(added: readonly MaskingRule[]): void {
+  for (const rule of added)
+    if ('secret' in rule) addSecrets([rule.secret]);
+    else if ('publicName' in rule) addPublicNames([rule.publicName]);
+    else addVariables([rule]);
+}
+
+/** Keeps these names readable, even if a secret is a part of one. */
 export function addPublicNames(names: Iterable<string>): void {
-  const { size } = publicNames;
-  for (const name of names) publicNames.add(name.toLowerCase());
-  if (publicNames.size > size) mask = null;
+  for (const name of names) {
+    const publicName = name.toLowerCase();
+    if (publicNames.has(publicName)) continue;
+    publicNames.add(publicName);
+    publicText += `${publicName}\n`;
+    rules.push({ publicName });
+  }
+}
+
+/** Keeps a seed or a trace hash readable, although a variable of the shell may have it too. */
+export function keepReadable(...values: readonly string[]): void {
+  addPublicNames(values.filter((value) => maskSecrets(value) !== value));
 }
 
 export function maskSecrets(text: string): string {
-  return secrets.size === 0 ? text : (mask ??= createMask())(text);
+  return all.mask(text);
+}
+
+/** Whether a variable's value contains the secret of any variable. */
+export function hasSecretOfVariable([name, value]: EnvEntry): boolean {
+  return !ofVariables.mask(`${name}=${value}`).endsWith(`=${value}`);
 }
 
 /** Whether any part of a variable's value is masked, at least next to its name. */
@@ -70,7 +168,7 @@ export function isMasked([name, value]: EnvEntry): boolean {
 
 /** Masks the strings in arrays and plain objects. Any other object is returned as it is. */
 export function maskData<Value>(value: Value): Value {
-  return secrets.size === 0 ? value : (maskValue(value, new Map()) as Value);
+  return all.secrets.size === 0 ? value : (maskValue(value, new Map()) as Value);
 }
 
 function maskValue(value: unknown, copies: Map<object, object>): unknown {
@@ -89,36 +187,23 @@ function maskValue(value: unknown, copies: Map<object, object>): unknown {
   return copies.get(value);
 }
 
-function createMask(): (text: string) => string {
-  const names = [...publicNames].join('\n');
-  const isPublic = (text: string): boolean => names.includes(text.toLowerCase());
-  const ordinary = new Set([...secrets].filter((one) => isOrdinaryText(one) || isPublic(one)));
-  const matcher = new SecretMatcher(
-    [...secrets].flatMap((secret) => [
-      ...(ordinary.has(secret) ? [] : [secret]),
-      ...listEncodedForms(secret),
-    ]),
-    isPublic,
-  );
-  const words = [...ordinary]
-    .filter((secret) => secret.length >= MIN_LABELLED_LENGTH)
-    .map(escapeRegExp);
-  // A name of one word, such as `KEY`, could be any field.
-  const ownLabels = [...entries.values()].flatMap(([name, value]) =>
-    ordinary.has(value) && findSecrets(name, value).length > 0 && /^\w+_\w+$/.test(name)
-      ? name
-      : [],
-  );
-  const label = `${PREFIX}|(?:${[...LABELS, ...ownLabels].join('|')})(?:${SEPARATOR})`;
-  const labelled = new RegExp(`(${label})(?:${words.join('|')})(?![\\w-])`, 'gi');
-  return (text) => {
-    let masked = '';
-    let at = 0;
-    for (const [start, end] of matcher.find(text)) {
-      masked += text.slice(at, start) + MASK;
-      at = end;
-    }
-    masked += text.slice(at);
-    return words.length === 0 ? masked : masked.replace(labelled, `$1${MASK}`);
-  };
+function isPublic(text: string): boolean {
+  return publicText.includes(text.toLowerCase());
+}
+
+function getLabelPattern(): RegExp {
+  return (labelPattern ??= new RegExp(
+    `${PREFIX}|(?:${[...labels].join('|')})(?:${SEPARATOR})`,
+    'gi',
+  ));
+}
+
+function replaceSpans(text: string, spans: readonly Span[]): string {
+  let masked = '';
+  let at = 0;
+  for (const [start, end] of spans) {
+    if (start >= at) masked += text.slice(at, start) + MASK;
+    at = Math.max(at, end);
+  }
+  return masked + text.slice(at);
 }

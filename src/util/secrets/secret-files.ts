@@ -1,25 +1,43 @@
-// Finds the environment files that splitbrain does not parse for a run, because the user's code does.
+// Finds the secrets in the files that a run depends on.
 import { readdirSync, readFileSync, statSync } from 'node:fs';
 import { basename, join, sep } from 'node:path';
 
 import { parse } from 'dotenv';
 
 import { decodeLeniently } from '../text/decode-text.ts';
-import { addVariables } from './mask-secrets.ts';
+import { listGenerated } from './generated-text.ts';
+import { addPublicNames, addSecrets, addVariables } from './mask-secrets.ts';
+import { scanData, scanSource } from './scan-text.ts';
 
-const MAX_BYTES = 1_000_000;
+const MAX_ENV_FILE_BYTES = 1_000_000;
+/** A larger file is searched in parts, which overlap so that no secret is cut in two. */
+const PART_BYTES = 1 << 24;
+const OVERLAP_BYTES = 1 << 14;
 const ENV_FILE_NAME = /^\.env(?:$|[._-])|\.env$/;
-const SOURCE_FILE_NAME = /\.(?:[cm]?[jt]sx?|json|map)$/;
+/** The names of packages and scripts, such as `cookie` and `auth`, do not make their values secret. */
+const SOURCE_FILE_NAME = /\.[cm]?[jt]sx?$|^package\.json$/;
 /** Comments and section headers may precede the first assignment. */
 const FIRST_ASSIGNMENT = /^(?:[ \t]*(?:[#;[].*)?\r?\n)*(?:export )?[A-Z][A-Z\d_]* ?=/;
 
-/** Masks the secrets in a file that a service has read, if it is an environment file. */
+/** Masks the secrets in a file of any format. Installed packages and source maps have none. */
 export function addFileSecrets(file: string, bytes: Uint8Array): void {
-  if (bytes.length > MAX_BYTES || SOURCE_FILE_NAME.test(file)) return;
-  if (file.includes(`${sep}node_modules${sep}`)) return;
-  const text = decodeLeniently(bytes);
-  if (!ENV_FILE_NAME.test(basename(file)) && !FIRST_ASSIGNMENT.test(text)) return;
-  addVariables(Object.entries(parse(text, { fast: true })));
+  if (file.includes(`${sep}node_modules${sep}`) || /\.(?:[cm]?[jt]s|css)\.map$/.test(file)) return;
+  const name = basename(file);
+  for (let at = 0; at < bytes.length; at += PART_BYTES) {
+    const text = decodeLeniently(bytes.subarray(at, at + PART_BYTES + OVERLAP_BYTES));
+    if (text.includes('\0')) return;
+    if (SOURCE_FILE_NAME.test(name)) {
+      // Stacks and replay commands need the path, which a bundler or a CI job may have generated.
+      if (listGenerated(file).length > 0) addPublicNames([file]);
+      addSecrets(scanSource(text));
+      continue;
+    }
+    addSecrets(scanData(name.replace(/(?<=.)\.\w+$/, ''), text));
+    // Variables have fingerprints, and their names are labels.
+    const isEnvFile = ENV_FILE_NAME.test(name) || FIRST_ASSIGNMENT.test(text);
+    if (isEnvFile && bytes.length <= MAX_ENV_FILE_BYTES)
+      addVariables(Object.entries(parse(text, { fast: true })));
+  }
 }
 
 /**
@@ -36,7 +54,7 @@ export function addFolderSecrets(folder: string): void {
   for (const name of attempt(() => listUnrecorded(folder)) ?? []) {
     const file = join(folder, name);
     const stats = ENV_FILE_NAME.test(name) ? attempt(() => statSync(file)) : undefined;
-    if (stats?.isFile() !== true || stats.size > MAX_BYTES) continue;
+    if (stats?.isFile() !== true) continue;
     addFileSecrets(file, attempt(() => readFileSync(file)) ?? new Uint8Array());
   }
 }

@@ -7,7 +7,7 @@ import {
   type PathTranslation,
   type ProjectFiles,
 } from '../../../sim/index.ts';
-import { addFileSecrets, fromPosixPath, toPosixPath } from '../../../util/index.ts';
+import { fromPosixPath, toPosixPath } from '../../../util/index.ts';
 
 /**
  * Exposes real directories, such as the project and its `node_modules`, to simulated file systems.
@@ -41,11 +41,7 @@ export function createHostProject(
     read: (path) => {
       const file = fromPosixPath(path);
       recordInput('content', file);
-      return runUnguarded(() => {
-        const bytes = readFileSync(file);
-        addFileSecrets(file, bytes);
-        return bytes;
-      });
+      return runUnguarded(() => readFileSync(file));
     },
     onLookup: (path) => {
       recordInput('type', fromPosixPath(path));

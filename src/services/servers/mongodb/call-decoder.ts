@@ -7,6 +7,7 @@ import {
   type ResponseFacts,
 } from '../../../sim/index.ts';
 import {
+  addPassword,
   joinWords,
   maskIdentifiers,
   MAX_BODY_LENGTH,
@@ -41,6 +42,9 @@ export class MongodbDecoder implements CallDecoder {
     const [[name, target] = ['', null], ...fields] = body;
     const collection = typeof target === 'string' ? target : '';
     const isHandshake = isQuery || name.startsWith('sasl');
+    // `createUser` and `updateUser` send a password. A login sends only a proof of it.
+    const password = name.endsWith('User') ? body.get('pwd') : undefined;
+    if (typeof password === 'string') addPassword(password);
     const details = isHandshake ? '' : formatFields(fields);
     const call = this.#sink.add({
       protocol: 'mongodb',

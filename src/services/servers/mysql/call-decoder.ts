@@ -7,6 +7,7 @@ import {
   type RequestMeaning,
 } from '../../../sim/index.ts';
 import {
+  addPassword,
   BytesReader,
   describePreparation,
   describeStatement,
@@ -17,6 +18,7 @@ import {
   RowSample,
   shorten,
 } from '../../wire/index.ts';
+import { findWrittenPassword } from './login.ts';
 import { COMMANDS, getPacketType, getPayload, PacketReader, readLengthEncoded } from './packets.ts';
 import {
   AUTOCOMMIT,
@@ -83,14 +85,15 @@ export class MysqlDecoder implements CallDecoder {
 
   fromClient(bytes: Buffer): void {
     for (const packet of this.#requests.take(bytes)) {
-      if (!this.#hasLoggedIn) this.#readLogin();
+      if (!this.#hasLoggedIn) this.#readLogin(packet);
       // A command starts a new sequence of packets.
       else if (packet[3] === 0)
         this.#readCommand(getPacketType(packet), getPayload(packet).subarray(1));
     }
   }
 
-  #readLogin(): void {
+  #readLogin(login: Buffer): void {
+    addPassword(findWrittenPassword(login));
     this.#hasLoggedIn = true;
     const text = 'login';
     this.#pending.push({

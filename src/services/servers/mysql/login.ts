@@ -1,3 +1,6 @@
+import { createHash } from 'node:crypto';
+
+import { getOrCreate, listNamedLiterals } from '../../../util/index.ts';
 import {
   CAPABILITIES,
   OFFERED,
@@ -47,6 +50,23 @@ export function buildHandshake(version: string, connection: number): Buffer {
     Buffer.alloc(1),
     nulTerminated(PLUGIN),
   );
+}
+
+const scrambles = new Map<string, Buffer>();
+
+/** A login has only a scramble of its password, so this looks for the password in the user's code. */
+export function findWrittenPassword(login: Buffer): string | undefined {
+  return [...listNamedLiterals()].find((password) =>
+    login.includes(getOrCreate(scrambles, password, () => scramble(password))),
+  );
+}
+
+/** @standard mysql_native_password */
+function scramble(password: string): Buffer {
+  const sha1 = (data: string | Buffer): Buffer => createHash('sha1').update(data).digest();
+  const hash = sha1(password);
+  const key = sha1(Buffer.concat([SALT, sha1(hash)]));
+  return Buffer.from(hash.map((byte, at) => byte ^ key[at]!));
 }
 
 export function readLogin(one: Buffer): Login {

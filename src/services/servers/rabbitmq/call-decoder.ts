@@ -7,6 +7,7 @@ import type {
   RequestMeaning,
 } from '../../../sim/index.ts';
 import {
+  addPlainLogin,
   formatBytes,
   joinWords,
   maskIdentifiers,
@@ -34,6 +35,8 @@ interface Fields {
   readonly delivery?: number;
   readonly code?: number;
   readonly text?: string;
+  readonly response?: string;
+  readonly secret?: string;
   readonly is?: Readonly<Record<string, boolean>>;
 }
 
@@ -107,6 +110,8 @@ export class AmqpDecoder implements CallDecoder {
   fromClient(bytes: Buffer): void {
     for (const command of this.#requests.push(bytes)) {
       const { name, fields } = command;
+      const login = fields.response ?? fields.secret;
+      if (login !== undefined) addPlainLogin(Buffer.from(login, 'latin1').toString());
       if (name === 'channel.open') this.#channels.delete(command.channel);
       const channel = this.#getChannel(command.channel);
       if (name === 'confirm.select') channel.published ??= 0;

@@ -1,5 +1,11 @@
 import type { Call, CallDecoder, CallDescription, CallSink } from '../../../sim/index.ts';
-import { HandshakeFilter, MAX_BODY_LENGTH, shorten } from '../../wire/index.ts';
+import {
+  addPassword,
+  addPlainLogin,
+  HandshakeFilter,
+  MAX_BODY_LENGTH,
+  shorten,
+} from '../../wire/index.ts';
 import { findAddress, LineReader, parseMail } from './wire.ts';
 
 type Description = Omit<CallDescription, 'protocol'>;
@@ -13,6 +19,8 @@ export class SmtpDecoder implements CallDecoder {
   #tls = { client: new HandshakeFilter(), server: new HandshakeFilter() };
   #recipients: string[] = [];
   #isLoggingIn = false;
+  /** The words that the client has sent since `AUTH`. */
+  #login: string[] = [];
 
   constructor(sink: CallSink) {
     this.#sink = sink;
@@ -39,9 +47,10 @@ export class SmtpDecoder implements CallDecoder {
   }
 
   #describe(line: string): Description {
-    // The lines of a login hold the password.
-    if (this.#isLoggingIn || /^AUTH /i.test(line))
+    if (this.#isLoggingIn || /^AUTH /i.test(line)) {
+      this.#readLogin(line);
       return { kind: 'handshake', text: 'AUTH', pattern: 'AUTH' };
+    }
     const verb = /^(EHLO|HELO|STARTTLS|MAIL FROM|RCPT TO|DATA|RSET|NOOP|QUIT)\b/i.exec(line)?.[0];
     if (verb === undefined) return { text: 'data', pattern: 'data' };
     const name = verb.toUpperCase();
@@ -51,6 +60,17 @@ export class SmtpDecoder implements CallDecoder {
       return { text: name, pattern: name, effect: 'none', routine: 'setup' };
     this.#recipients = name === 'RCPT TO' ? [...this.#recipients, address] : [];
     return { text: `${name} ${address}`, pattern: `${name} *`, effect: 'none', routine: 'setup' };
+  }
+
+  /** `PLAIN` has one message. `LOGIN` sends the user, and then the password. */
+  #readLogin(line: string): void {
+    if (!this.#isLoggingIn) this.#login = [];
+    this.#login.push(...line.split(' '));
+    const [, mechanism = '', ...messages] = this.#login;
+    const message = messages[/^login$/i.test(mechanism) ? 1 : 0];
+    if (message === undefined) return;
+    addPassword(message);
+    addPlainLogin(Buffer.from(message, 'base64').toString());
   }
 
   #describeMail(raw: string): Description {

@@ -6,6 +6,7 @@ import type {
   RequestMeaning,
 } from '../../../sim/index.ts';
 import {
+  addPassword,
   findName,
   formatBytes,
   formatList,
@@ -58,6 +59,7 @@ export class ZookeeperDecoder implements CallDecoder {
   #readRequest(reader: JuteReader): void {
     const id = reader.int32();
     const name = findName(OP, reader.int32());
+    if (name === 'auth') readLogin(reader);
     const path = WITHOUT_PATH.test(name) ? '' : reader.text();
     const call = this.#sink.add({
       protocol: 'zookeeper',
@@ -105,6 +107,12 @@ export class ZookeeperDecoder implements CallDecoder {
     if (error === ERROR.ok) this.#sink.answer(call, readResult(name, reader) || 'OK');
     else this.#sink.answer(call, findName(ERROR, error), true);
   }
+}
+
+/** The scheme `digest` sends `user:password`. */
+function readLogin(reader: JuteReader): void {
+  reader.int32();
+  if (reader.text() === 'digest') addPassword(reader.text().replace(/^[^:]*:/, ''));
 }
 
 interface Operation {

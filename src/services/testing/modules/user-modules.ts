@@ -18,7 +18,7 @@ import {
   switchVariables,
   type ScenarioSource,
 } from '../../../scenario/index.ts';
-import { addVariables, getValueAt, listShellSecrets, readTextFile } from '../../../util/index.ts';
+import { addShellSecrets, getValueAt, readTextFile } from '../../../util/index.ts';
 import { has, listExportedValues, type Exported } from './import-file.ts';
 import { loadTestFile, type TestFile } from './test-file.ts';
 import { describeUnsupported } from './unsupported-features.ts';
@@ -102,7 +102,7 @@ export async function loadUserModule(
 
 async function loadFile(path: string): Promise<TestFile> {
   switchVariables({});
-  addVariables(listShellSecrets());
+  addShellSecrets();
   if (!/\.ya?ml$/i.test(path)) return loadTestFile(path);
   const exported = { default: compileServicesFile(readTextFile(resolve(path)), path) };
   return { exported, simulations: [], omissions: [], unsupported: [], variables: {} };

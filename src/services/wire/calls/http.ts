@@ -16,6 +16,7 @@ import {
 import { Http1Exchanges, recognizeHttp1 } from '../exchanges/http1-exchanges.ts';
 import { isSuccess } from '../exchanges/success.ts';
 import { formatBytes, joinWords, maskIdentifiers, MAX_BODY_LENGTH } from './call-text.ts';
+import { addRequestCredentials, addResponseCredentials } from './credentials.ts';
 import { findOperation } from './http-operation.ts';
 import { WebSocketDecoder } from './websocket.ts';
 import type { WireProtocol } from './wire-protocol.ts';
@@ -34,10 +35,13 @@ class Http1Decoder implements CallDecoder {
   readonly #sink: CallSink;
   readonly #isSecure: boolean;
   readonly #open = new Map<Exchange, Call>();
+  /** The reader announces a request before it has stored the headers. */
+  readonly #unsearched: HttpCall[] = [];
   readonly #reader = new Http1Exchanges((exchange) => {
     keepMessages(exchange, this.#sink, MAX_KEPT_BYTES - this.#sentBytes);
     const http = Object.assign(exchange, { version: 1 as const, isSecure: this.#isSecure });
     this.#open.set(exchange, this.#sink.add(describeExchange(http)));
+    this.#unsearched.push(http);
   });
   /** Takes over after an upgrade or a CONNECT. */
   #successor: CallDecoder | null = null;
@@ -52,6 +56,7 @@ class Http1Decoder implements CallDecoder {
     this.#successor?.fromClient(bytes);
     this.#reader.sent(bytes);
     this.#sentBytes += bytes.length;
+    for (const http of this.#unsearched.splice(0)) addRequestCredentials(http, this.#sink);
     for (const call of this.#open.values()) updateRequest(call);
   }
 
@@ -104,6 +109,7 @@ export function updateRequest(call: Call): void {
 export function updateResponse(sink: CallSink, call: Call, exchange: Exchange): boolean {
   const { status, response } = exchange;
   if (status === null || response === undefined) return false;
+  if (call.answered === null) addResponseCredentials(response.headers);
   const succeeded = sink.judge?.(exchange);
   if (succeeded !== undefined) exchange.succeeded = succeeded;
   const isError = !isSuccess(exchange);

@@ -4,6 +4,7 @@ import { getGrpcStatusName } from '../exchanges/grpc-status.ts';
 import { Http2Exchanges, recognizeHttp2 } from '../exchanges/http2-exchanges.ts';
 import { listStrings } from '../protobuf.ts';
 import { formatBytes, joinWords, MAX_BODY_LENGTH, shorten } from './call-text.ts';
+import { addPassword, addRequestCredentials } from './credentials.ts';
 import { findMessageMeaning, findMethodMeaning } from './grpc-meaning.ts';
 import { describeExchange, keepMessages, updateRequest, updateResponse } from './http.ts';
 import { MessageBuffer, type WireProtocol } from './wire-protocol.ts';
@@ -46,6 +47,7 @@ class Http2Decoder implements CallDecoder {
 
   #begin(exchange: Exchange): Call | GrpcStream {
     const http = Object.assign(exchange, { version: 2 as const, isSecure: this.#isSecure });
+    addRequestCredentials(http, this.#sink);
     const stream = isGrpc(exchange.request?.headers['content-type'])
       ? new GrpcStream(this.#sink, http)
       : this.#sink.add(describeExchange(http));
@@ -99,6 +101,9 @@ class GrpcStream {
 
   readRequests(): void {
     for (const message of this.#requests.take(this.#exchange.request)) {
+      // @standard etcd's API: the user, and then the password
+      if (this.call.text === 'etcdserverpb.Auth/Authenticate')
+        addPassword(listStrings(message)[1]?.toString());
       const body = formatMessage(message);
       const meaning = findMessageMeaning(this.call.text, message);
       const { effect, routine } = this.call;

@@ -19,6 +19,7 @@ import {
   readRow,
 } from '../postgres-messages.ts';
 import { formatBytes, formatCount, joinWords, maskIdentifiers, shorten } from './call-text.ts';
+import { addPassword } from './credentials.ts';
 import { describePreparation, describeStatement, formatSqlValue, RowSample } from './sql-text.ts';
 import { MessageBuffer, type WireProtocol } from './wire-protocol.ts';
 
@@ -119,6 +120,8 @@ class PostgresDecoder implements CallDecoder {
 
   #readRequest(type: string, body: BytesReader): void {
     if (type === 'Q') this.#expect('ready', describeStatement('postgres', body.cString()));
+    // The simulated server asks for the password in clear text.
+    else if (type === 'p') addPassword(body.piece(body.left).toString().split('\0', 1)[0]);
     else if (type === 'P') {
       const name = body.cString();
       this.#unboundSql = body.cString();

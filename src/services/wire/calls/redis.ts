@@ -9,8 +9,10 @@ import {
   type CallDescription,
   type CallSink,
 } from '../../../sim/index.ts';
+import { MASK } from '../../../util/index.ts';
 import { isError, listItems, measureValue, parseValue, type Value } from '../resp.ts';
 import { formatBytes, formatList, maskIdentifiers, shorten } from './call-text.ts';
+import { addPassword } from './credentials.ts';
 import { findRedisMeaning } from './redis-meaning.ts';
 import { MessageBuffer, type WireProtocol } from './wire-protocol.ts';
 
@@ -125,18 +127,38 @@ function describeCommand([first, ...args]: readonly Buffer[]): CallDescription {
   } else if (args.length > 0 && CONTAINERS.test(name)) {
     pattern = `${name} ${words[0]!.toUpperCase()}${args.length > 1 ? ' *' : ''}`;
   }
-  // Reports are shared, so they do not show passwords.
-  const secret =
-    name === 'AUTH'
-      ? 0
-      : name === 'HELLO'
-        ? words.findIndex((word) => /^auth$/i.test(word)) + 1 || -1
-        : -1;
-  if (secret >= 0) words.splice(secret, 2, '***');
-  const text = [name, ...words].join(' ');
   const values = args.map(String);
+  // A password that is also a word would not be masked here.
+  for (const at of findPasswords(name, values)) {
+    addPassword(name === 'ACL' ? values[at]!.slice(1) : values[at]);
+    if (at < MAX_ARGUMENTS) words[at] = MASK;
+    if (at > 0 && (name === 'AUTH' || name === 'HELLO')) words.splice(at - 1, 1);
+  }
+  const text = [name, ...words].join(' ');
   const command = [name, ...values].join(' ');
   return { protocol: 'redis', text, brief, pattern, command, ...findRedisMeaning(name, values) };
+}
+
+/** Returns the positions of the passwords among a command's arguments. */
+function findPasswords(name: string, args: readonly string[]): number[] {
+  const select = (test: (at: number) => boolean): number[] => [...args.keys()].filter(test);
+  const follows = (at: number, distance: number, keyword: RegExp): boolean =>
+    keyword.test(args[at - distance] ?? '');
+  switch (name) {
+    case 'AUTH':
+      return select((at) => at === args.length - 1);
+    case 'HELLO':
+      return select((at) => follows(at, 2, /^auth$/i));
+    case 'MIGRATE':
+      return select((at) => at > 5 && (follows(at, 1, /^auth$/i) || follows(at, 2, /^auth2$/i)));
+    case 'CONFIG':
+    case 'SENTINEL':
+      return select((at) => follows(at, 1, /^(?:requirepass|masterauth|[\w-]+-pass)$/i));
+    case 'ACL':
+      return select((at) => at > 1 && /^[<>#!]/.test(args[at]!));
+    default:
+      return [];
+  }
 }
 
 function formatValue(value: Value): string {

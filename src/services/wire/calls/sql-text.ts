@@ -2,12 +2,17 @@
 
 import type { CallDescription } from '../../../sim/index.ts';
 import { formatBytes, formatList, joinWords, shorten } from './call-text.ts';
+import { addPassword } from './credentials.ts';
 import { findSqlMeaning, type Dialect } from './sql-meaning.ts';
-import { toOneLine } from '../../../util/index.ts';
+import { MASK, toOneLine } from '../../../util/index.ts';
 
 const MAX_SQL_LENGTH = 300;
 const MAX_SAMPLE_ROWS = 10;
 const COMMENTS_AND_STRINGS = /--[^\n]*|\/\*[^]*?\*\/|'(?:[^'\\]|\\[^])*'/g;
+/** @standard The statements of PostgreSQL and MySQL that set the password of an account. */
+const ACCOUNT_STATEMENT = /\b(?:(?:create|alter) (?:user|role)|grant|set password)\b/i;
+const PASSWORD =
+  /(\b(?:password(?: for \S+)?(?: ?=)?|identified(?: with \S+)? by) ?')((?:[^']|'')+)/gi;
 const NAME = String.raw`(?:[\p{L}\p{N}_$.]|"[^"]*"|\x60[^\x60]*\x60)+`;
 /** The start of a statement up to its table. Two groups have text between them that is left out. */
 const HEADS = [
@@ -27,7 +32,8 @@ export function describeStatement(
   const command = toOneLine(sql);
   const values = parameters.length === 0 ? '' : formatList(parameters);
   const text =
-    joinWords(shortenStatement(toOneLine(stripComments(sql))), values) || '(empty query)';
+    joinWords(shortenStatement(hidePasswords(toOneLine(stripComments(sql)))), values) ||
+    '(empty query)';
   const pattern = findPattern(sql) ?? text;
   return { protocol, text, command, pattern, ...findSqlMeaning(protocol, sql, parameters) };
 }
@@ -58,6 +64,14 @@ export class RowSample {
   format(summary: string): string {
     return this.#rows.length === 0 ? summary : `${summary}: ${this.#rows.join(', ')}`;
   }
+}
+
+function hidePasswords(sql: string): string {
+  if (!ACCOUNT_STATEMENT.test(sql)) return sql;
+  return sql.replaceAll(PASSWORD, (_, label: string, password: string) => {
+    addPassword(password.replaceAll("''", "'"));
+    return label + MASK;
+  });
 }
 
 function stripComments(sql: string): string {

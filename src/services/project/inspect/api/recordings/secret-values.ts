@@ -1,6 +1,10 @@
 // Decides which values of a recording are secret. It extends the rules for environment variables.
 
-import { findSecrets } from '../../../../../util/index.ts';
+import {
+  findSecrets,
+  isSecretName as isSecretVariable,
+  listGenerated,
+} from '../../../../../util/index.ts';
 import { splitWords } from '../samples/formats.ts';
 
 const OTHER_SECRET_NAME =
@@ -27,7 +31,7 @@ export function isSecretName(name: string): boolean {
   // In a request, a license is a plate or a legal text. A license key is still a key.
   const words = toSnakeCase(name).replace('license', '');
   if (PUBLIC_KEY_NAME.test(words)) return false;
-  return OTHER_SECRET_NAME.test(words) || findSecrets(words, 'x').length > 0;
+  return OTHER_SECRET_NAME.test(words) || isSecretVariable(words);
 }
 
 export function isIdName(name: string): boolean {
@@ -67,7 +71,8 @@ export function isSecretValue(name: string, value: string | number): boolean {
   if (value === '') return false;
   if (isSecretName(name) || value.length > MAX_SEARCHED_LENGTH) return true;
   if ([JWT, KEY_PREFIX, INLINE_SECRET].some((pattern) => pattern.test(value))) return true;
-  if (isIdName(name) || [UUID, OBJECT_ID, TIMESTAMP].some((one) => one.test(value))) return false;
+  if ([UUID, OBJECT_ID, TIMESTAMP].some((one) => one.test(value))) return false;
+  if (isIdName(name) && listGenerated(value).length === 0) return false;
   // Coupons and product codes look random too, but have no lower-case letters.
   return findSecrets('', value).some((part) => part !== value || !/^[A-Z\d-]{0,19}$/.test(part));
 }

@@ -1,0 +1,65 @@
+// Recognizes the output of a key, token or ID generator by its form alone.
+
+const MIN_GENERATED_LENGTH = 12;
+export const UUID: RegExp = /[\da-f]{8}(?:-[\da-f]{4}){3}-[\da-f]{12}/i;
+/** Separates the values in any data format. `=` does, unless it is the padding of base64. */
+const WORD = /[^\s,;:@"'`<>()[\]{}\\|=]{12,}(?:=+(?![\w+/-]))?/g;
+/** `Http2ServerRequest` */
+const IDENTIFIER = /^[A-Za-z][a-z]{1,11}(?:[A-Z][a-z]{1,11})*V?\d{1,4}(?:[A-Z][a-z]{1,11})*$/;
+/** `SCRAM-SHA-256`, `ORDERS_V2` and `INV-2024-0017` */
+const NUMBERED_NAME = /^(?:[A-Z]{1,12}[_-])+V?\d{1,9}(?:[_-]\d{1,9})?$/;
+const PATH = /^(?:[.~]*\/|[A-Za-z][a-z_.-]{2,}\/)/;
+
+/** Calls `visit` with each generated word of a text, and with the offset of the word. */
+export function visitGenerated(text: string, visit: (word: string, at: number) => void): void {
+  for (const { 0: match, index } of text.matchAll(WORD)) {
+    const isEscaped = text[index - 1] === '\\' && 'nrt'.includes(match[0]!);
+    const word = isEscaped ? match.slice(1) : match;
+    // The rest of a path stays readable. Base64 may start with a slash too.
+    const isPath =
+      PATH.test(word) && !/^\/(?![A-Z]?[a-z]+\/)(?=.*[A-Z])[A-Za-z\d+/]+=*$/.test(word);
+    if (!isPath && !isGenerated(word)) continue;
+    if (!isPath) visit(word, index);
+    // A program may use one part of a host name, of a query string or of a JWT.
+    const parts = word.split(isPath ? /[/.&?#]/ : /[.&?#]/);
+    if (parts.length > 1) for (const part of parts.filter(hasGeneratedRun)) visit(part, index);
+  }
+}
+
+export function listGenerated(text: string): string[] {
+  const words: string[] = [];
+  visitGenerated(text, (word) => words.push(word));
+  return words;
+}
+
+function isGenerated(word: string): boolean {
+  if (word.length < MIN_GENERATED_LENGTH) return false;
+  return hasGeneratedRun(word) || (isCode(word) && !NUMBERED_NAME.test(word)) || isPassword(word);
+}
+
+function hasGeneratedRun(word: string): boolean {
+  return UUID.test(word) || (word.match(/[a-z\d]{16,}/gi) ?? []).some(isGeneratedRun);
+}
+
+function isGeneratedRun(run: string): boolean {
+  if (!/[a-z]/i.test(run)) return false;
+  if (/\d/.test(run)) return !IDENTIFIER.test(run);
+  if (/^(?:[a-z]+|[A-Z]+)$/.test(run)) return /[^aeiouy]{6}/i.test(run) || /^[a-f]+$/i.test(run);
+  return hasShortPieces(run);
+}
+
+/** Whether a text has capitals and digits, and only the symbols of base64 and its variants. */
+export function isCode(text: string): boolean {
+  return /^[\w+/=-]+$/.test(text) && /[A-Z]{2}/.test(text) && /\d/.test(text);
+}
+
+/** A password manager mixes all kinds of characters. */
+function isPassword(word: string): boolean {
+  const kinds = [/[a-z]/, /[A-Z]/, /\d/, /[!#$%&*^~?+]/];
+  return kinds.every((kind) => kind.test(word)) && hasShortPieces(word);
+}
+
+/** The words of a name in camel case have more than three letters on average. */
+function hasShortPieces(text: string): boolean {
+  return text.match(/[A-Z]?[a-z]+|[A-Z]+(?![a-z])|\d+|[^A-Za-z\d]/g)!.length * 3 > text.length;
+}
