@@ -89,7 +89,7 @@ export { listArguments, listValues, toVariableName } from './secrets/list-variab
 export { isWrittenInSource, listNamedLiterals } from './secrets/scan-text.ts';
 export { maskYaml } from './secrets/mask-yaml.ts';
 export { addShellSecrets, listShellSecrets } from './secrets/shell-secrets.ts';
-export { addFileSecrets, addFolderSecrets } from './secrets/secret-files.ts';
+export { addFileSecrets, addFolderSecrets, addTestFileSecrets } from './secrets/secret-files.ts';
 export { hashFnv, hashKey, hashWithSeed, mixFnv, rehash, sortByHash } from './seeded-hash.ts';
 export { compareText } from './text/compare.ts';
 export { decodeLeniently, decodeText, readTextFile, TextError } from './text/decode-text.ts';

@@ -1,6 +1,6 @@
 import { performance } from 'node:perf_hooks';
 
-import { omit, visible, type KeySet } from '../../util/index.ts';
+import { addTestFileSecrets, omit, visible, type KeySet } from '../../util/index.ts';
 import { SetupError, type Rules, type SimulationSpec } from '../../scenario/index.ts';
 import { EndlessEventError, onNextMacrotask } from '../../sim/index.ts';
 import {
@@ -171,7 +171,10 @@ export function createSimTest(
       return;
     }
     const file = findUserFile(declared) ?? name;
-    if (!namesByFile.has(file)) namesByFile.set(file, new TestNames());
+    if (!namesByFile.has(file)) {
+      namesByFile.set(file, new TestNames());
+      addTestFileSecrets(file);
+    }
     const declaration = declareTest(namesByFile.get(file)!.assign(name), options, body);
     if ('simulation' in declaration) {
       const format: CampaignFormatter = (failed) =>

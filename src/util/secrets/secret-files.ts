@@ -1,6 +1,6 @@
 // Finds the secrets in the files that a run depends on.
 import { readdirSync, readFileSync, statSync } from 'node:fs';
-import { basename, join, sep } from 'node:path';
+import { basename, dirname, join, resolve, sep } from 'node:path';
 
 import { parse } from 'dotenv';
 
@@ -52,11 +52,26 @@ export function addFolderSecrets(folder: string): void {
   if (searchedFolders.has(folder)) return;
   searchedFolders.add(folder);
   for (const name of attempt(() => listUnrecorded(folder)) ?? []) {
-    const file = join(folder, name);
-    const stats = ENV_FILE_NAME.test(name) ? attempt(() => statSync(file)) : undefined;
-    if (stats?.isFile() !== true) continue;
-    addFileSecrets(file, attempt(() => readFileSync(file)) ?? new Uint8Array());
+    if (ENV_FILE_NAME.test(name)) addSecretsAt(join(folder, name));
   }
+}
+
+/**
+ * A test runner has loaded a test file before splitbrain can see what it reads, so this searches
+ * the files that it names.
+ */
+export function addTestFileSecrets(file: string): void {
+  const source = addSecretsAt(file)?.toString() ?? '';
+  for (const [, path] of source.matchAll(/["'`]([\w./-]{1,256})(?=["'`])/g))
+    for (const folder of new Set([dirname(file), process.cwd()]))
+      addSecretsAt(resolve(folder, path!));
+}
+
+function addSecretsAt(file: string): Buffer | undefined {
+  const isFile = attempt(() => statSync(file, { throwIfNoEntry: false })?.isFile()) === true;
+  const bytes = isFile ? attempt(() => readFileSync(file)) : undefined;
+  if (bytes !== undefined) addFileSecrets(file, bytes);
+  return bytes;
 }
 
 /** A file that cannot be read has no secrets that a run could see. */

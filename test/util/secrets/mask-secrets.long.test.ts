@@ -1,6 +1,10 @@
+import { hash } from 'node:crypto';
+import { mkdtempSync, rmdirSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
 import { inspect } from 'node:util';
 
-import { beforeEach, describe, expect, it, vi } from 'vitest';
+import { beforeEach, describe, expect, it, onTestFinished, vi } from 'vitest';
 
 import { escapeText as escapeMermaid } from '../../../src/report/export/mermaid.ts';
 import { escapeMarkdown } from '../../../src/util/text/plain-text.ts';
@@ -23,6 +27,14 @@ describe('what is a secret', () => {
     ['clientSecret', 'not-a-real-one', '***'],
     ['JWT_KEY', 'supersecret', '***'],
     ['PASSPHRASE', 'four plain fake words', '***'],
+    ['COSMOS_PRIMARY_KEY', 'MadeUp7Qx2Lk9Vb4Nz8Rt1Yw6Hs3Jd5Fg0Pc==', '***'],
+    ['STREAM_KEY', 'madeup_4f9a1c7e2b8d6035a1f4c9e7', '***'],
+    ['DB_USER', 'xkqjzhwmvbtrplfd', '***'],
+    ['DB_NAME', 'mAdEuPqXzLkVbNzRtYwHs', '***'],
+    ['LOGIN_MODE', 'x9$Kq!2m#Zp7&Lw4', '***'],
+    ['HOOK_PATH', '/hooks/4f9a1c7e2b8d6035a1f4c9e7', '/hooks/***'],
+    ['SEAL', '/MadeUp7Qx2/k9Vb4Nz8Rt1Yw6Hs3Jd5Fg0Pc==', '***'],
+    ['BROKER', 'amqp://mq/4f9a1c7e2b8d6035a1f4c9e7', 'amqp://mq/***'],
     ['STRIPE', 'sk_test_0000fake0000fake', '***'],
     ['TENANT', '00000000-0000-4000-8000-00000000fa4e', '***'],
     ['DATABASE_URL', 'postgres://app:f%40ke-pw@db/shop2024', 'postgres://app:***@db/shop2024'],
@@ -54,6 +66,9 @@ describe('what is a secret', () => {
     ['AWS_REGION', 'ap-southeast-2'],
     ['GOOGLE_CREDENTIALS', '/Users/Ada/shop/Key1.json'],
     ['HTTP_IDEMPOTENCY_KEY', 'Idempotency-Key'],
+    ['STREAM_KEY', 'orders'],
+    ['SASL_MECHANISM', 'SCRAM-SHA-256'],
+    ['CLASS_NAME', 'Http2ServerRequest'],
     ['GROUP', 'orders-consumer-v2'],
   ])('keeps %s=%s', (name, value) => {
     const text = `${value} {"token":true,"timeUs":12345678}`;
@@ -78,6 +93,85 @@ describe('what is a secret', () => {
       'order-service1 password=***',
     );
   });
+});
+
+describe('files', () => {
+  const KEY = 'madeup5Hq8Zr2Lm7Xc4Vb9Nk1';
+
+  async function maskAfterReading(file: string, content: string, text = content): Promise<string> {
+    const { addFileSecrets } = await import('../../../src/util/secrets/secret-files.ts');
+    addFileSecrets(file, Buffer.from(content));
+    return secrets.maskSecrets(text);
+  }
+
+  const listIds = (count: number): string[] =>
+    Array.from({ length: count }, (_, index) => hash('sha1', String(index)));
+
+  // `@` is a generated value, and `%` a password that only its name gives away.
+  it.each([
+    ['config.json', '{"port":3000,"account":"@","db":{"password":"%"},"key":"item-17"}'],
+    ['config.jsonc', "{\n// was @\napiKey: '%',\n}"],
+    ['config.yaml', 'account: @\npassword: % # rotated\nauth:\n  mode: basic-login'],
+    ['block.yaml', 'password: |\n  %\nhosts: [@]'],
+    ['config.toml', '[db]\naccount = "@"\npassword = "%"'],
+    ['app.properties', 'db.account=@\ndb.password=%'],
+    ['config.xml', '<a id="@"><password>%</password></a>'],
+    ['web.config', '<add key="DbPassword" value="%"/>'],
+    ['users.csv', 'ann,@'],
+    ['account', '@\n'],
+    ['db_password.txt', '%\n'],
+    ['key.pem', '-----BEGIN PRIVATE KEY-----\n@\n%\n-----END PRIVATE KEY-----'],
+    ['en.json', '{"invalidToken":"Invalid token","cookie":"^0.7.1","secret":"${NAME}"}'],
+    ['app.js', "const apiKey = '@';"],
+  ])('masks %s', async (file, template) => {
+    const fill = (key: string, password: string): string =>
+      template.replace('@', key).replace('%', password);
+    expect(await maskAfterReading(file, fill(KEY, 'hunter2x'))).toBe(fill('***', '***'));
+  });
+
+  it('masks the password of a URL in code, but not its constants', async () => {
+    const code = `connect('mysql://app:fake-pw1@db'); const etag = '${KEY}';`;
+    expect(await maskAfterReading('app.js', code)).toBe(code.replace('fake-pw1', '***'));
+  });
+
+  it('masks the secret of a large data set, but not its IDs', async () => {
+    const ids = listIds(30_000);
+    const json = JSON.stringify([...ids.map((id) => ({ id })), { id: KEY }]);
+    expect(await maskAfterReading('orders.json', json, `${ids[0]} ${KEY}`)).toBe(`${ids[0]} ***`);
+  });
+
+  it('masks thousands of tokens, and leaves other data as it is', async () => {
+    const tokens = listIds(3_000);
+    const rest = JSON.stringify([[...Buffer.from(tokens[0]!.slice(0, 6))], hash('sha1', 'other')]);
+    const text = await maskAfterReading(
+      'tokens.txt',
+      tokens.join('\n'),
+      `${tokens[2_999]} ${rest}`,
+    );
+    expect(text).toBe(`*** ${rest}`);
+  });
+
+  it('gives no fingerprint to a variable because of a file or a call', async () => {
+    const { hasSecret } = await import('../../../src/util/secrets/fingerprint.ts');
+    secrets.addSecrets(['fake-value']);
+    expect(hasSecret(['ALIAS', 'fake-value'])).toBe(false);
+    secrets.addVariables([['TOKEN', 'fake-value']]);
+    expect(hasSecret(['ALIAS', 'fake-value'])).toBe(true);
+  });
+});
+
+it('masks what looks generated in the shell, except places and the hash of a run', async () => {
+  const { addShellSecrets } = await import('../../../src/util/secrets/shell-secrets.ts');
+  const folder = mkdtempSync(join(tmpdir(), '0fa4e0fa4e0fa4e0'));
+  onTestFinished(() => {
+    vi.unstubAllEnvs();
+    rmdirSync(folder);
+  });
+  const shell = { TENANT: 'madeup7Qx2Lk9Vb4Nz8', BUILD: folder, LAST_HASH: '1fa4e1fa4e1fa4e1' };
+  for (const [name, value] of Object.entries(shell)) vi.stubEnv(name, value);
+  addShellSecrets();
+  secrets.keepReadable(shell.LAST_HASH);
+  expect(secrets.maskData(shell)).toEqual({ ...shell, TENANT: '***' });
 });
 
 describe('the forms of a secret', () => {
