@@ -142,15 +142,15 @@ function listOutputs(folder = '.'): string[] {
   });
 }
 
-type Step = readonly [command: string, exitCode: number, output?: RegExp];
+type Step = readonly [command: string, exitCode: number, output?: RegExp, env?: object];
 
 /**
  * Runs commands in a new process, which knows no secret yet. Only a changed shell may be reported as
  * a change.
  */
-async function runSteps(steps: readonly Step[], changed?: object): Promise<void> {
+async function runSteps(steps: readonly Step[], shell?: object): Promise<void> {
   await cli.restart();
-  for (const [command, exitCode, expected = /^/] of steps) {
+  for (const [command, exitCode, expected = /^/, changed = shell] of steps) {
     const env = { ...SHELL, GITHUB_ACTIONS: 'true', GITHUB_STEP_SUMMARY: 'summary.md', ...changed };
     const { code, stdout, stderr } = await cli.run(shop, command, { env });
     const output = stdout + stderr;
@@ -171,7 +171,7 @@ it('masks the secrets of files, calls, the shell, a module and Compose, and the 
     [
       'replay last-failed -v',
       1,
-      /cannot sign with \*{3} for http:\/\/chat\/rooms\/\*{3}\?key=\*{3}/,
+      /cannot sign with \*{3} for\s+http:\/\/chat\/rooms\/\*{3}\?key=\*{3}/,
     ],
     ['report last-failed -o report.html', 0],
     ['corpus add last-failed', 0],
@@ -204,21 +204,19 @@ it('masks the secrets of files, calls, the shell, a module and Compose, and the 
 
 it('copies a services file with references to its secrets', async () => {
   rmSync(shop.path('corpus'), { recursive: true, force: true });
+  const env = { NEW_TOKEN: 'zqxw-set' };
   await runSteps([
     [
       'fuzz shop.yaml --seeds 1 --workers 0 --no-shrink --set services.api.env.NEW_TOKEN=zqxw-set',
       1,
       /NEW_TOKEN=<secret:/,
     ],
+    ['corpus add last-failed', 0, /^(?![^]*(CHANGED|The secret))/, env],
   ]);
-  await runSteps([['replay last-failed', 64, /the secret NEW_TOKEN is missing.*set NEW_TOKEN/s]]);
-  await runSteps(
-    [
-      ['corpus add last-failed', 0, /^(?![^]*(CHANGED|The secret))/],
-      ['corpus verify', 1, /still failing(?![^]*The secret)/],
-    ],
-    { NEW_TOKEN: 'zqxw-set' },
-  );
+  await runSteps([
+    ['replay last-failed', 64, /the secret NEW_TOKEN is missing.*set NEW_TOKEN/s],
+    ['corpus verify', 1, /still failing(?![^]*The secret)/, env],
+  ]);
 });
 
 it("masks secrets in a test runner's output", () => {

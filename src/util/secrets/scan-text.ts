@@ -15,7 +15,7 @@ const KEY = new RegExp(
 const KEY_BEFORE = new RegExp(String.raw`(?<=(${NAME})["']? ?[:=>][ \t]{0,8}["']?)`, 'y');
 const QUOTED = /\s{0,80}\\?(?:"((?:\\.|[^"\\\n]){1,4096}?)\\?"|'([^'\n]{1,4096})')/y;
 /** It may follow the header of a YAML block. */
-const UNQUOTED = /[ \t]*(?:[|>][-+]?\s+)?([^\s"'<>$[{|=][^\r\n"<]{0,4096})/y;
+const UNQUOTED = /[ \t]*(?:[|>][-+]?\s+)?([^\s"'<>$[{|=][^\r\n"<]{0,256})/y;
 const PRIVATE_KEY = /PRIVATE KEY-----([^-]+)/g;
 /** A reference, a version in a lock file, a literal of JSON, or a message for the user. */
 const NOT_A_VALUE =
@@ -67,12 +67,16 @@ export function listNamedLiterals(): ReadonlySet<string> {
 
 function listNamedValues(text: string, needsQuotes = false): [key: string, value: string][] {
   const found: [string, string][] = [];
+  let lineEnd = 0;
   for (const { 0: match, 1: key, index } of text.matchAll(KEY)) {
+    // `findSecrets` finds the parameters inside the previous value.
+    if (index + match.length < lineEnd && match.endsWith('=')) continue;
     // In data, a bare `key` is nearly always that of a map.
     if (/^keys?$/i.test(key!) || !isSecretName(key!)) continue;
     QUOTED.lastIndex = UNQUOTED.lastIndex = index + match.length;
     const quoted = QUOTED.exec(text);
     const line = quoted !== null || needsQuotes ? undefined : UNQUOTED.exec(text)?.[1];
+    if (line !== undefined) lineEnd = UNQUOTED.lastIndex;
     const value = quoted?.[1] ?? quoted?.[2] ?? line?.replace(/\s#.*/, '').trim();
     if (value === undefined || NOT_A_VALUE.test(value)) continue;
     // Without quotes, the next setting may follow on the same line.
