@@ -1,6 +1,6 @@
 import { createHash } from 'node:crypto';
 
-import { getOrCreate, listNamedLiterals } from '../../../util/index.ts';
+import { listNamedLiterals } from '../../../util/index.ts';
 import {
   CAPABILITIES,
   OFFERED,
@@ -52,13 +52,9 @@ export function buildHandshake(version: string, connection: number): Buffer {
   );
 }
 
-const scrambles = new Map<string, Buffer>();
-
 /** A login has only a scramble of its password, so this looks for the password in the user's code. */
 export function findWrittenPassword(login: Buffer): string | undefined {
-  return [...listNamedLiterals()].find((password) =>
-    login.includes(getOrCreate(scrambles, password, () => scramble(password))),
-  );
+  return [...listNamedLiterals()].find((password) => login.includes(scramble(password)));
 }
 
 /** @standard mysql_native_password */
