@@ -10,10 +10,8 @@ export const ISOLATED = [
   'test/services/project/compose/{files,simulation}.long.test.ts',
   // Its replacements of the globals stay installed until the process ends.
   'test/sim/guard/guard-in-place.long.test.ts',
-  // These load large packages, whose garbage collection would slow down the later files.
-  'test/experiments/**/*.long.test.ts',
-  'test/renaming/*.long.test.ts',
-  'test/packages/{correct,lock,postgres,races}.long.test.ts',
+  // It forces garbage collections, which are slow on the heap that earlier files leave.
+  'test/services/runtime/memory.long.test.ts',
   // It compares CPU times, which would include collecting the heap that earlier files leave.
   'test/checker/workloads/growth.long.test.ts',
 ];

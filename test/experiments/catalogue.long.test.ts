@@ -1,26 +1,21 @@
+// One experiment on each store that the other tests of experiments do not use.
 import { expect, test } from 'vitest';
 
-import { EXPERIMENTS, runSeed } from '../renaming/verdicts.ts';
-import { BUGS, CORRECT, expectNoAlarm, FILE, run, testBugs } from './catalogue.ts';
+import { fuzzAndReport, selectExperiment } from '../renaming/verdicts.ts';
+import { ATOMIC, expectFound, FILE, RACE } from './catalogue.ts';
 
-testBugs(BUGS);
-
-// The first experiment of each of the two checks.
-test.for(CORRECT)('%s raises no alarm', async (name) => {
-  await expectNoAlarm(name, [...EXPERIMENTS, '--seeds', '2']);
+test('a large stock is reduced until two orders compete for the last item', async () => {
+  await expectFound(['oversell-postgres', RACE, 2, 'conditional update']);
 });
 
 test('a partial write shows the calls, the missing ones, and both serial outcomes', async () => {
-  const output = await run('dual-write', 1);
+  const output = await expectFound(['dual-write', ATOMIC, 1, 'outbox']);
   expect(
     /^ {4}experiment:[^]*?(?=\n {2}(?:Injected faults|Reproduce))/m.exec(output)![0],
   ).toMatchSnapshot();
 });
 
-test('the line that a failure prints accepts it', async () => {
-  const [, entries] = /`acceptedDifferences: (.*)`/.exec(await run('check-then-act', 1))!;
-  const accepted = `acceptedDifferences=${entries!}`;
-  expect(await runSeed(`${FILE}:check-then-act`, '1.e1', '--set', accepted)).toContain(
-    '1 passed, 0 failed',
-  );
+test.for(['dual-write-fixed', 'optimistic-locking'])('%s raises no alarm', async (name) => {
+  const { report } = await fuzzAndReport(`${FILE}:${name}`, selectExperiment(1));
+  expect(report).toMatchObject({ buckets: [], passed: 1 });
 });

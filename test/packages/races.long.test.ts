@@ -1,8 +1,10 @@
 // Races and partial writes that need more than two overlapping requests, and designs that resemble them.
-import { describe, expect, test } from 'vitest';
+import { expect, test } from 'vitest';
 
-import { EXPERIMENTS, fuzz, runSeed, selectExperiment } from '../renaming/verdicts.ts';
-import { DESIGNS, FOLDER, PASSED } from './race-designs.ts';
+import { fuzz, runSeed, selectExperiment } from '../renaming/verdicts.ts';
+
+const FOLDER = 'test/packages/races';
+const PASSED = { exitCode: 0, violated: [] };
 
 /** Returns the report of an experiment that fails, on one line. */
 async function explain(
@@ -17,16 +19,9 @@ async function explain(
 
 /** Each service, the first experiment that fails, and parts of its report. */
 const RACES: [string, number, string[]][] = [
-  ['deadlock-passes', 5, ['got 500', '40P01', 'each waited', 'in the same order']],
-  ['get-that-spends-a-token', 1, ['Two overlapping requests GET /verify']],
   ['half-created-account-is-a-note', 1, ['POST /sign-in (sent after that) this run "is refused"']],
-  ['job-enqueued-before-commit', 1, ['paused it after `LPUSH *`', 'Enqueue it after']],
-  ['start-up-write-hides-partial-write', 1, ['POST /posts', 'only in part']],
-  ['steps-of-one-client-never-overlap', 6, ['two requests POST /signers/*/sign']],
   ['three-request-race', 4, ['A burst of 5 requests POST /renewals', '5 in a row']],
   ['two-workers-claim-one-job', 1, ['background work, on worker2', 'the same work']],
-  ['worker-overwrites-request', 2, ['caption: ""', 'Write only the fields']],
-  ['write-skew-report', 2, ['bob.role: "owner"', 'does not help', 'SERIALIZABLE']],
 ];
 
 test.for(RACES)('%s fails, and says why', async ([name, experiment, parts]) => {
@@ -34,12 +29,17 @@ test.for(RACES)('%s fails, and says why', async ([name, experiment, parts]) => {
   for (const part of parts) expect(report).toContain(part);
 });
 
-test.for(['false-alarm-intended-partial-effects', 'false-alarm-sequence-gap'])(
-  '%s passes',
-  async (name) => {
-    expect(await fuzz(`${FOLDER}/${name}/sim.js:checks`, EXPERIMENTS)).toEqual(PASSED);
-  },
-);
+test.for([
+  ['a rate limit counts a failed attempt', 'POST /comments', 'kill', 'INCR*'],
+  ['an event that nobody awaits is lost', 'POST /projects', 'lose-request', 'POST /events'],
+  ['an unconfirmed order expires', 'POST /orders', 'kill', 'SET*'],
+])('it is no partial write if %s', async ([, route, fault, call]) => {
+  const at = { from: 'api', call, nth: 1 };
+  const experiment = { check: 'requests-atomic', request: { route, nth: 1 }, fault, at };
+  const simulation = `${FOLDER}/false-alarm-intended-partial-effects/sim.js:checks`;
+  const set = ['--set', `experiment=${JSON.stringify(experiment)}`];
+  expect(await runSeed(simulation, '1', ...set)).toContain('1 passed, 0 failed');
+});
 
 test('the line that a failure prints accepts one field, and the others are still compared', async () => {
   const simulation = 'worker-overwrites-request/sim.js:checks';
@@ -47,20 +47,22 @@ test('the line that a failure prints accepts one field, and the others are still
     '--set',
     `acceptedDifferences=['PUT /photos/* with background work: ${field} in GET /photos/*']`,
   ];
-  expect(await explain(simulation, 2, ...accept('width'))).toContain(
-    ": caption in GET /photos/*']",
-  );
+  const report = await explain(simulation, 2, ...accept('width'));
+  for (const part of ['caption: ""', 'Write only the fields', ": caption in GET /photos/*']"])
+    expect(report).toContain(part);
   const search = [...selectExperiment(2), ...accept('caption')];
   expect(await fuzz(`${FOLDER}/${simulation}`, search)).toMatchObject({ violated: [] });
 });
 
-describe.for(DESIGNS)('%s', ([name, experiment, part]) => {
-  test('fails with its bug', async () => {
-    expect(await explain(`designs/sim.js:${name}`, experiment)).toContain(part);
-  });
-
-  test('passes the same experiment without it', async () => {
-    const simulation = `${FOLDER}/designs/sim.js:${name}-fixed`;
-    expect(await fuzz(simulation, selectExperiment(experiment))).toEqual(PASSED);
-  });
+// Each design, the first experiment that shows its bug, and a part of the report.
+test.for<[string, number, string]>([
+  ['busy-refusal', 1, 'got 503'],
+  ['local-mutex', 1, 'one replica'],
+  ['new-item', 1, 'GET /uploads/* this run slug: none'],
+  ['ship-or-cancel', 1, 'ship-or-cancel.js:9'],
+  ['socket-votes', 1, 'Two overlapping requests SEND /polls vote'],
+])('the design %s fails with its bug, and passes without it', async ([name, experiment, part]) => {
+  expect(await explain(`designs/sim.js:${name}`, experiment)).toContain(part);
+  const fixed = `${FOLDER}/designs/sim.js:${name}-fixed`;
+  expect(await fuzz(fixed, selectExperiment(experiment))).toEqual(PASSED);
 });

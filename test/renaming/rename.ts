@@ -1,6 +1,6 @@
 // Copies test services with other words. Their clients and mocks get the same words, so the copy
 // behaves like the original. Names that a standard or a library defines stay.
-import { copyFileSync, mkdirSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
+import { copyFileSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
 import { globSync } from 'tinyglobby';
 
@@ -10,12 +10,7 @@ import type { Role, Vocabulary } from './vocabularies.ts';
 const TESTS = join(import.meta.dirname, '..');
 const IMPORT = "import { simulation } from 'splitbrain';";
 const ENVELOPE = join(import.meta.dirname, 'envelope.mjs');
-const SUCCESS_RULES = {
-  envelope: '({ body }) => body.lage === 7 && !body.data.errors',
-  status: '() => true',
-};
-
-export type SuccessRule = keyof typeof SUCCESS_RULES;
+const SUCCEEDED = '({ body }) => body.lage === 7 && !body.data.errors';
 
 export interface Sources {
   /** Globs of the files that only this service uses. Their words are renamed first. */
@@ -53,30 +48,25 @@ const RENAMABLE = new RegExp(ROLES.map((role) => `(${PATTERNS[role]})`).join('|'
 /**
  * Writes the files to `folder`, which takes the place of `test`. Each simulation gets the folder's
  * name as a prefix, because a process cannot load two with the same name.
- * @param rule What the simulation declares as a success of `api`. `envelope` also wraps its responses.
+ * @param isWrapped Wraps the responses of `api` in an envelope, and declares what a success is.
  */
 export function copyRenamed(
   sources: Sources,
-  vocabulary: Vocabulary | null,
+  vocabulary: Vocabulary,
   folder: string,
-  rule?: SuccessRule,
+  isWrapped: boolean,
 ): void {
   const list = (globs: readonly string[]): string[] => globSync(globs, { cwd: TESTS }).sort();
   const files = [...new Set([...list(sources.own), ...list(sources.shared)])];
   const texts = files.map((file) => readFileSync(join(TESTS, file), 'utf8'));
-  const rename = vocabulary && createRenamer(vocabulary, texts.join('\n'), files[0]!);
-  const isWrapped = rule === 'envelope';
-  const api = rule && `{ api: { ...all.services.api, succeeded: ${SUCCESS_RULES[rule]} } }`;
-  const services = api ? `services: { ...all.services, ...(all.services.api && ${api}) }, ` : '';
+  const rename = createRenamer(vocabulary, texts.join('\n'), files[0]!);
+  const api = `{ api: { ...all.services.api, succeeded: ${SUCCEEDED} } }`;
+  const services = isWrapped ? `services: { ...all.services, ...${api} }, ` : '';
   const importWithPrefix = `import { simulation as original } from 'splitbrain';
 const simulation = (all) => original({ ...all, ${services}name: '${basename(folder)}-' + all.name });`;
   rmSync(folder, { recursive: true, force: true });
-  for (const packages of ['packages', 'conformance']) {
-    mkdirSync(join(folder, packages), { recursive: true });
-    symlinkSync(join(TESTS, packages, 'node_modules'), join(folder, packages, 'node_modules'));
-  }
   for (const [index, file] of files.entries()) {
-    const text = rename?.(texts[index]!) ?? texts[index]!;
+    const text = rename(texts[index]!);
     mkdirSync(dirname(join(folder, file)), { recursive: true });
     const code = isWrapped ? text.replace(/(?<=\} from )'node:http'/, "'./envelope.mjs'") : text;
     if (code !== text) copyFileSync(ENVELOPE, join(folder, dirname(file), 'envelope.mjs'));

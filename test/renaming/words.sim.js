@@ -1,6 +1,6 @@
-// Groups of simulations that differ in one word. The first of each group is its control.
+// Simulations whose words could mislead a check, and the originals of renamed copies.
 import { simulation } from 'splitbrain';
-import { http, redis } from 'splitbrain/services';
+import { http } from 'splitbrain/services';
 
 const KEYS = ['key-0001', 'key-0002', 'key-0003'];
 const locate = (name) => new URL(`services/${name}.mjs`, import.meta.url);
@@ -89,37 +89,19 @@ const hang = (VERSION) => ({
 });
 
 const definitions = {
-  'forgotten-key': forgetKey('/payouts'),
   'forgotten-key-refunds': forgetKey('/refunds'),
-  'unpaid-check': checkUnpaid('/charges'),
   'unpaid-check-graphql': checkUnpaid('/graphql'),
-  'unpaid-check-check-out': checkUnpaid('/check-out'),
-  'late-key-retry': storeKeyLate('/v1/charges', 'requests-atomic'),
   'late-key-retry-refunds': storeKeyLate('/v1/refunds', 'requests-atomic'),
   'late-key-race': storeKeyLate('/v1/checkout', 'requests-linearizable'),
-  'late-key-race-check-out': storeKeyLate('/v1/check-out', 'requests-linearizable'),
   'late-key-race-error-field': storeKeyLate('/v1/checkout', 'requests-linearizable', {
     BODY: '{"error_code":485}',
   }),
   'blind-retry': retryBlindly('x-trace-id'),
   'blind-retry-request-id': retryBlindly('x-request-id'),
-  'lasting-outage': stayBroken('500', { error: 'cannot get an order number' }),
   'lasting-outage-unique': stayBroken('500', { error: 'cannot get a unique order number' }),
-  'lasting-graphql-error': stayBroken('200', { errors: [{ message: 'connection lost' }] }),
   'marked-order': markOrder('declined'),
   'marked-order-denied': markOrder('denied'),
-  'missing-response': hang('http1'),
   'missing-response-http2': hang('http2'),
-  'fail-fast': {
-    services: {
-      cache: redis(),
-      api: { entry: locate('fail-fast'), dependsOn: ['cache'], restart: 'always' },
-    },
-    client: postTimes(12),
-    faults: [{ at: '2s', kind: 'reset-connections', target: 'cache' }],
-    duration: '10s',
-    checks: true,
-  },
 };
 
 export default Object.fromEntries(

@@ -49,8 +49,6 @@ const callGrpc = (RESPONSES) => ({
 
 export default Object.entries({
   'left-open': order('GET', 'nothing'),
-  'left-open-with-accepted-mock': { ...order('POST', 'nothing'), acceptedDifferences: ['*: bank'] },
-  marked: order('GET', 'mark'),
   'marked-but-charged': order('POST', 'mark'),
   'unused-key': {
     ...order('GET', 'mark'),
@@ -77,10 +75,6 @@ export default Object.entries({
       api: { entry: locate('cached'), dependsOn: ['cache', 'monitor'] },
     },
   },
-  graphql: count(
-    ['post', '/', { query: 'mutation { add }' }],
-    ['post', '/', { query: '{ count }' }],
-  ),
   'grpc-hangs': callGrpc('2'),
   'grpc-streams': callGrpc('3'),
 }).map(([name, options]) => simulation({ name, clients: 1, ...options }));

@@ -1,11 +1,10 @@
 // The bug: an increment reads a number in Redis, and then writes it.
 import { createServer } from 'node:http';
-import { text } from 'node:stream/consumers';
 
 import { send } from './redis.mjs';
 
 createServer(async (request, response) => {
-  const isIncrement = `${request.url} ${await text(request)}`.includes('add');
+  const isIncrement = request.url.includes('add');
   const count = await send('GET count');
   if (isIncrement) await send(`SET count ${count + 1}`);
   const add = request.url === '/add-and-tell' ? count + 1 : 'done';

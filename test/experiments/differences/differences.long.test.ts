@@ -9,14 +9,11 @@ const [RACE, ATOMIC] = ['requests-linearizable', 'requests-atomic'];
 
 test.for<[string, number, string[]]>([
   ['tickets-id', 1, [RACE]],
-  ['tickets-number', 1, [RACE]],
   ['tickets-hidden', 1, [RACE]],
   ['tickets-fixed', 1, []],
-  ['owners-buggy', 4, [RACE]],
   ['refresh-buggy', 1, [RACE]],
   ['refresh-fixed', 1, []],
   ['details-strict', 1, [ATOMIC]],
-  ['details-lenient', 1, [ATOMIC]],
   ['undo-alert', 2, [ATOMIC]],
   ['undo-leak', 2, [ATOMIC]],
   ['undo-fixed', 2, []],

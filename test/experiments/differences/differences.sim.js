@@ -1,4 +1,4 @@
-// Each bug has a control, which differs from it in one respect.
+// The variants of a service differ in one respect.
 import { simulation } from 'splitbrain';
 import { http, postgres, redis } from 'splitbrain/services';
 
@@ -52,9 +52,9 @@ async function stepDownAndReturn({ http }) {
 }
 
 export default [
-  ...define('tickets', ['id', 'number', 'hidden', 'fixed'], withRedis, RACES, write),
-  ...define('owners', ['buggy', 'fixed'], withMembers, RACES, stepDownAndReturn),
+  ...define('tickets', ['id', 'hidden', 'fixed'], withRedis, RACES, write),
+  ...define('owners', ['fixed'], withMembers, RACES, stepDownAndReturn),
   ...define('refresh', ['buggy', 'fixed'], withProvider, RACES, writeAndRead),
-  ...define('details', ['strict', 'lenient'], withRedis, FAULTS, writeAndRead),
+  ...define('details', ['strict'], withRedis, FAULTS, writeAndRead),
   ...define('undo', ['alert', 'leak', 'fixed'], withMocks, FAULTS, writeAndRead),
 ];

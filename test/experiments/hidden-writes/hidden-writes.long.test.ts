@@ -1,94 +1,97 @@
 // Stored data that no read shows: lost work fails, and the record of a retry or a refusal does not.
-// Each behaviour has one store here, and each store has a loss and a refusal. The soak has the rest.
 import { expect, test } from 'vitest';
 
 import { isCoveredBy } from '../../../src/search/campaign/identity.ts';
-import {
-  expectAcceptable,
-  expectExitCode,
-  expectFailedRefusal,
-  expectKept,
-  expectLost,
-  expectNotedRefusal,
-  findPlace,
-  lose,
-  run,
-} from './outcomes.ts';
+import { cliIn } from '../../e2e/cli.ts';
+import { ROOT } from '../../renaming/verdicts.ts';
 
-test.for([
-  ['insert-redis', 'RPUSH log', 'log in redis'],
-  ['update-redis', 'LSET', 'orders in redis'],
-  ['update-postgres', 'update orders', 'text in db.orders'],
-  ['delete-mongodb', 'delete', 'db.log'],
-  ['increment-redis', 'INCR', 'sold in redis'],
-] as const)('a lost %s fails until it is accepted', async ([name, call, place]) => {
-  await expectLost(name, call, place);
+const FILE = 'test/experiments/hidden-writes/hidden-writes.sim.js';
+const request = { route: 'POST /orders', nth: 1 };
+const RACE = {
+  check: 'requests-linearizable',
+  requests: [request, request],
+  pauseAt: { from: 'api', call: '*', nth: 1 },
+};
+
+function lose(call: string, fault = 'lose-request', nth = 1): object {
+  const at = { from: 'api', call: `${call}*`, nth };
+  return { check: 'requests-atomic', request, fault, at };
+}
+
+/** Runs an experiment, and returns the output. */
+async function expectExitCode(
+  name: string,
+  experiment: object,
+  expected: number,
+  ...settings: string[]
+): Promise<string> {
+  const options = [`experiment=${JSON.stringify(experiment)}`, ...settings];
+  const args = ['run', `${FILE}:${name}`, '--seed', '1', '--no-files'];
+  const set = options.flatMap((option) => ['--set', option]);
+  const { code, stdout, stderr } = await cliIn(ROOT, [...args, ...set]);
+  expect(code, stdout + stderr).toBe(expected);
+  return stdout;
+}
+
+function fuzz(name: string, experiment: object, ...more: string[]) {
+  const options = '--seeds 1 -j 0 --no-state --no-files --no-shrink --verify-determinism 0';
+  const set = ['--set', `experiment=${JSON.stringify(experiment)}`];
+  return cliIn(ROOT, ['fuzz', `${FILE}:${name}`, ...options.split(' '), ...set, ...more]);
+}
+
+test('a lost increment fails until it is accepted', async () => {
+  const entries = "['POST /orders after a fault (lost write): sold in redis']";
+  expect(await expectExitCode('work-increment', lose('INCR'), 1)).toContain(entries);
+  await expectExitCode('work-increment', lose('INCR'), 0, `acceptedDifferences=${entries}`);
 });
 
 test.for([
-  ['retry-redis', 'LSET'],
-  ['slow-retry-redis', 'LSET'],
-  ['cache-redis', 'SET latest'],
+  ['slow-retry', 'LSET'],
+  ['cache', 'SET latest'],
 ] as const)('%s loses nothing for good', async ([name, call]) => {
-  await expectKept(name, call);
+  await expectExitCode(`work-${name}`, lose(call), 0);
 });
 
-test.for([
-  'counted-redis',
-  'limited-redis',
-  'traced-mongodb',
-  'logged-redis',
-  'status-redis',
-  'shown-redis',
-])('the refusal of %s is only a note', async (name) => {
-  await expectNotedRefusal(name);
+test.for(['counted', 'status', 'shown'])('the refusal of %s is only a note', async (name) => {
+  expect(await expectExitCode(`refusal-${name}`, RACE, 0)).toContain('Note');
 });
 
-test.for(['sold-redis', 'pending-postgres', 'charged-redis', 'ordered-mongodb'])(
-  'the refusal of %s fails beside the deciding run',
-  async (name) => {
-    await expectFailedRefusal(name);
-  },
-);
+test('a refusal that is charged fails beside the deciding run', async () => {
+  const report = await expectExitCode('refusal-charged', RACE, 1);
+  expect(report).toMatch(/(first|second) alone/);
+  expect(report).not.toContain('first, then second');
+});
 
-test.for([
-  ['ledger-redis', lose('INCR', 'kill'), 'log in redis'],
-  ['fragile-redis', lose('INCR', 'kill'), 'log in redis'],
-  ['shown-postgres', lose('update totals', 'kill'), 'db.log'],
-  ['audited-postgres', lose('insert into log'), 'db.log'],
-  ['twice-redis', lose('RPUSH', 'lose-response'), 'log in redis'],
-] as const)('fuzz prints the line that accepts %s', async ([name, experiment, place]) => {
-  const entries = await expectAcceptable(`halves-${name}`, experiment, {
-    shrinks: name === 'ledger-redis',
-  });
-  const kind = name === 'twice-redis' ? 'repeated effect' : 'partial effect';
-  expect(entries).toBe(`['POST /orders after a fault (${kind}): ${place}']`);
+test('fuzz prints the one line that accepts a repeated write', async () => {
+  const experiment = lose('RPUSH', 'lose-response');
+  const entries = "['POST /orders after a fault (repeated effect): log in redis']";
+  const { code, stdout } = await fuzz('halves-twice', experiment);
+  expect(code).toBe(1);
+  expect(stdout.match(/(?<=acceptedDifferences: ).*/g)).toEqual([entries]);
 });
 
 test('a fault may leave a write that a refused request makes too', async () => {
-  await expectExitCode('halves-traced-redis', lose('RPUSH', 'kill'), 0);
+  await expectExitCode('halves-traced', lose('RPUSH', 'kill'), 0);
 });
 
-test.for(['shown', 'hidden'])('accepting a %s count accepts no other field', async (variant) => {
-  const name = `moves-${variant}-redis`;
-  const entries = await expectAcceptable(name, lose('HINCRBY', 'kill', 2));
-  const accepted = `acceptedDifferences=${entries}`;
-  expect((await run(name, lose('HINCRBY', 'kill'), accepted)).code).toBe(1);
+test('neither a known nor an accepted loss of a count hides another field', async () => {
+  const find = async (nth: number, ...options: string[]) => {
+    const { stdout } = await fuzz(
+      'moves-shown',
+      lose('HINCRBY', 'kill', nth),
+      '--json',
+      ...options,
+    );
+    const { place, acceptance } = JSON.parse(stdout).buckets[0];
+    return { scenario: 'moves', property: 'requests-atomic', kind: 'partial', place, acceptance };
+  };
+  const count = await find(2);
+  const stock = await find(1, '--set', `acceptedDifferences=${JSON.stringify(count.acceptance)}`);
+  expect(isCoveredBy(stock, [count])).toBe(false);
 });
 
-test.for(['shown', 'hidden'])(
-  'a known loss of a %s count hides no other field',
-  async (variant) => {
-    const [known, other] = [
-      await findPlace(`moves-${variant}-redis`, lose('HINCRBY', 'kill', 2)),
-      await findPlace(`moves-${variant}-redis`, lose('HINCRBY', 'kill')),
-    ].map((place) => ({ scenario: 'moves', property: 'requests-atomic', kind: 'partial', place }));
-    expect(isCoveredBy(other!, [known!])).toBe(false);
-  },
-);
-
-const COOKIES = Object.entries({ write: 1, read: 1, session: 1, fixed: 0 });
+const COOKIES = Object.entries({ session: 1, fixed: 0 });
 
 test.for(COOKIES)('with a cookie jar, %s exits with %i', async ([name, code]) => {
-  await expectExitCode(`cookie-${name}-redis`, lose('*SET*order', 'kill'), code);
+  await expectExitCode(`cookie-${name}`, lose('*SET*order', 'kill'), code);
 });

@@ -3,10 +3,9 @@ import { connectRedis } from '../services/lib/connections.js';
 import { serve } from '../services/lib/serve.js';
 
 const redis = connectRedis();
-const isShown = process.env.VARIANT === 'shown';
 
 serve({
-  'GET /shelves': async () => [200, isShown ? await redis.hgetall('shelves') : {}],
+  'GET /shelves': async () => [200, await redis.hgetall('shelves')],
   async 'POST /orders'() {
     await redis.hincrby('shelves', 'back', -5);
     await redis.hincrby('shelves', 'front', 5);

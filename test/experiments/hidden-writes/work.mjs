@@ -11,21 +11,16 @@ async function retry(delayMs) {
 
 const { VARIANT } = process.env;
 const WORK = {
-  insert: () => store.append('log', 'billed'),
-  update: () => store.update('orders', 'billed'),
-  delete: () => store.clear('log'),
   increment: () => store.increment('sold'),
-  retry: () => retry(1000),
   'slow-retry': () => retry(120_000),
   cache: () => store.cache('latest', 'order'),
 };
 
 await store.increment('sold');
-if (VARIANT === 'delete') await store.append('log', 'reserved');
 serve({
   async 'POST /orders'() {
     // A random value must not hide the other keys.
-    await store.cache?.('token', Math.random());
+    await store.cache('token', Math.random());
     await store.append('orders', 'pending');
     sleep(50).then(WORK[VARIANT]).catch(logError);
     return [201, {}];

@@ -6,10 +6,13 @@ import { logError } from './serve.js';
 
 export const requirePackage = createRequire(new URL('../../../packages/', import.meta.url));
 
-/** Does not send a command again after a reconnect, because it may have run already. */
+/**
+ * Does not send a command again after a reconnect, because it may have run already. Keep-alive
+ * probes would fill the idle hour of an experiment with events.
+ */
 export function connectRedis() {
   const Redis = requirePackage('ioredis');
-  const options = { commandTimeout: 2000, keepAlive: 5000, autoResendUnfulfilledCommands: false };
+  const options = { commandTimeout: 2000, keepAlive: null, autoResendUnfulfilledCommands: false };
   return new Redis({ host: 'redis', ...options }).on('error', logError);
 }
 

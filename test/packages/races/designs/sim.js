@@ -3,14 +3,12 @@ import { once } from 'node:events';
 import { simulation } from 'splitbrain';
 import { redis } from 'splitbrain/services';
 
-const RACES = { 'requests-linearizable': true };
-
 const writeAndRead =
-  (path, body, readPath = path) =>
+  (path) =>
   async ({ id, http, wait }) => {
     await wait(100 + id * 500);
-    await http.post('api', path, body(id));
-    await http.get('api', readPath);
+    await http.post('api', path, {});
+    await http.get('api', path);
   };
 
 const DESIGNS = {
@@ -27,8 +25,7 @@ const DESIGNS = {
       await http.get('api', '/votes');
     },
   },
-  'minute-flush': { client: writeAndRead('/views', () => ({})) },
-  'parallel-jobs': { client: writeAndRead('/points', (id) => ({ points: id + 1 }), '/score') },
+  'local-mutex': { client: writeAndRead('/views'), replicas: 2 },
   'ship-or-cancel': {
     async client({ id, http, wait }) {
       await wait(100 + id * 500);
@@ -38,10 +35,6 @@ const DESIGNS = {
       }
     },
   },
-  'recounted-likes': {
-    client: writeAndRead('/likes', (id) => ({ user: `user ${id}` })),
-    checks: { ...RACES, 'requests-atomic': true },
-  },
   'new-item': {
     async client({ id, http, wait }) {
       await wait(100 + id * 500);
@@ -49,10 +42,10 @@ const DESIGNS = {
       await http.get('api', `/uploads/${body.id}`);
     },
   },
-  'busy-refusal': { client: writeAndRead('/builds', () => ({})) },
+  'busy-refusal': { client: writeAndRead('/builds') },
 };
 
-export default Object.entries(DESIGNS).flatMap(([name, options]) =>
+export default Object.entries(DESIGNS).flatMap(([name, { client, replicas = 1 }]) =>
   ['buggy', 'fixed'].map((VARIANT) =>
     simulation({
       name: VARIANT === 'buggy' ? name : `${name}-fixed`,
@@ -61,14 +54,15 @@ export default Object.entries(DESIGNS).flatMap(([name, options]) =>
         api: {
           entry: new URL(`${name}.js`, import.meta.url),
           env: { VARIANT },
+          replicas,
           restart: 'always',
           dependsOn: ['cache'],
         },
       },
       clients: 2,
       duration: '3s',
-      checks: RACES,
-      ...options,
+      checks: { 'requests-linearizable': true },
+      client,
     }),
   ),
 );

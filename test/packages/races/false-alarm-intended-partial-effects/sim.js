@@ -9,6 +9,7 @@ export const checks = simulation({
     api: { entry: new URL('server.js', import.meta.url), restart: 'always', dependsOn: ['cache'] },
   },
   checks: { 'requests-atomic': true },
+  duration: '3s',
   async client({ http }) {
     for (const path of ['/comments', '/projects', '/orders'])
       await http.post('api', path, { text: 'hello' });

@@ -12,6 +12,7 @@ export const checks = simulation({
   services,
   checks: { 'requests-linearizable': true },
   clients: 2,
+  duration: '3s',
   async client({ id, http, wait }) {
     for (const round of [1, 2]) {
       await wait(Math.random() * 1000);
