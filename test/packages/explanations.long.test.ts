@@ -2,12 +2,12 @@ import { beforeAll, expect, test } from 'vitest';
 
 import { PLAIN } from '../../src/report/text/format.ts';
 import { countDiagramLines } from '../../src/report/text/story-lines.ts';
-import { splitbrain } from '../examples/splitbrain.ts';
+import { runSeed } from '../renaming/verdicts.ts';
 import { formatStory } from '../services/explain-services/format-story.ts';
 
 let runs;
-beforeAll(() => {
-  ({ runs } = JSON.parse(splitbrain('run', 'test/packages/bank.sim.js', '--json', '--no-files')));
+beforeAll(async () => {
+  ({ runs } = JSON.parse(await runSeed('test/packages/bank.sim.js', '1', '--json')));
 });
 
 const getRun = (name: string) => runs.find(({ scenario }) => scenario === name);

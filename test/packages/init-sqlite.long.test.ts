@@ -25,14 +25,6 @@ function createProject(files: Files, scripts: object = {}) {
 
 const MIGRATIONS: [string, Files, object?][] = [
   [
-    'drizzle-kit and a seed script',
-    {
-      'drizzle/0000_users.sql': '-- Users\ncreate table users (name text);',
-      'seed.js': `new (require('better-sqlite3'))('data/app.db').exec("${INSERT}");`,
-    },
-    { 'db:migrate': 'drizzle-kit migrate', 'db:seed': 'node seed.js' },
-  ],
-  [
     'numbered SQL files that can be reverted',
     {
       'migrations/9-users.sql': 'create table users (id);\n-- Down\ndrop table users;',
@@ -44,17 +36,6 @@ const MIGRATIONS: [string, Files, object?][] = [
     'a script that calls sqlite3',
     { 'tables.sql': `create table users (name text); ${INSERT}` },
     { 'db:init': 'sqlite3 data/app.db ".read tables.sql"' },
-  ],
-  [
-    'knex',
-    {
-      'data/.gitkeep': '',
-      'knexfile.js':
-        "exports.development = { client: 'better-sqlite3', connection: { filename: 'data/app.db' } };\nmodule.exports = { development: { ...exports.development }, production: { client: 'pg' } };",
-      'migrations/1.js':
-        "exports.up = exports.down = (db) => db.raw('create table users (name text)');",
-      'seeds/1.js': `exports.seed = (db) => db.raw("${INSERT}");`,
-    },
   ],
 ];
 

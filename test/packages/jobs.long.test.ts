@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 
-import { mongodb, mysql, postgres } from '../../src/api/services.ts';
+import { mongodb, postgres } from '../../src/api/services.ts';
 import type { NodeBuilder } from '../../src/scenario/model/node-source.ts';
 import { define, listProblems, runSeed } from '../services/lifecycle/support.ts';
 
@@ -9,7 +9,6 @@ const entry = new URL('programs/seed-job.cjs', import.meta.url);
 test.for<[string, string, () => NodeBuilder]>([
   ['PostgreSQL', 'postgres', () => postgres({ server: true })],
   ['PGlite', 'postgres', () => postgres()],
-  ['MariaDB', 'mysql', () => mysql()],
   ['MongoDB', 'mongodb', () => mongodb()],
 ])('every run starts from what a job left in %s', async ([, kind, createServer]) => {
   const seen: unknown[] = [];

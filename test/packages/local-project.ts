@@ -1,9 +1,8 @@
-import { spawnSync } from 'node:child_process';
 import { mkdirSync, mkdtempSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { onTestFinished } from 'vitest';
 
-import { BIN, cliIn, requireBuild } from '../e2e/cli.ts';
+import { cliIn, requireBuild } from '../e2e/cli.ts';
 import { writeFiles, type Files } from '../services/project/inspect/project-folder.ts';
 
 interface Result {
@@ -13,8 +12,6 @@ interface Result {
 
 export interface LocalProject {
   readonly folder: string;
-  /** Runs a command in a new process. */
-  run(...args: readonly string[]): Result;
   /** Runs a command in this process, which loads the project's files and its name only once. */
   cli(...args: readonly string[]): Promise<Result>;
 }
@@ -31,14 +28,6 @@ export function createLocalProject(files: Files): LocalProject {
   writeFiles(folder, files);
   return {
     folder,
-    run(...args) {
-      const { status, stdout, stderr } = spawnSync(process.execPath, [BIN, ...args], {
-        cwd: folder,
-        encoding: 'utf8',
-        env: { ...process.env, NO_COLOR: '1', CI: '' },
-      });
-      return { code: status, output: stdout + stderr };
-    },
     async cli(...args) {
       const { code, stdout, stderr } = await cliIn(folder, args, { env: { CI: '' } });
       return { code, output: stdout + stderr };

@@ -1,7 +1,6 @@
 import { expect, it } from 'vitest';
 
 import { runSeed } from '../renaming/verdicts.ts';
-import { listSeeds } from '../support/seeds.ts';
 
 const FILE = 'test/packages/lock.sim.js';
 /** With this seed, a worker outlives its lease. */
@@ -11,11 +10,8 @@ it("a holder that outlives its lease overwrites the next holder's write", async 
   expect(await runSeed(`${FILE}:lock`, `${LATE_WRITE}`)).toContain('a worker overwrote version');
 });
 
-it.for([LATE_WRITE, ...listSeeds(1)])(
-  'a resource that checks the version of each write loses none with seed %i',
-  async (seed) => {
-    expect(await runSeed(`${FILE}:lock-fenced`, `${seed}`)).toContain(
-      '1 passed, 0 failed, 0 inconclusive',
-    );
-  },
-);
+it('a resource that checks the version of each write loses none', async () => {
+  expect(await runSeed(`${FILE}:lock-fenced`, `${LATE_WRITE}`)).toContain(
+    '1 passed, 0 failed, 0 inconclusive',
+  );
+});

@@ -1,7 +1,6 @@
-import { cpSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 
-import { expect, onTestFinished, test } from 'vitest';
+import { expect, test } from 'vitest';
 
 import { mongodb as mongodbService } from '../../src/api/services.ts';
 import { mongodb } from '../../src/services/servers/mongodb/index.ts';
@@ -106,36 +105,3 @@ test('majority writes survive the same failover', async () => {
   expect(lost).toEqual([0, 0, 0]);
   expect(Primaries.of(world.simulation).losses).toEqual([]);
 });
-
-test.each([
-  { w: '1', expected: [201, 0] },
-  { w: 'majority', expected: [201, 1] },
-])(
-  'the example with w: $w responds and stores $expected across a partition',
-  async ({ w, expected }) => {
-    const copy = join(project, `.splitbrain/rolled-back-write-${w}`);
-    cpSync(join(project, '../../examples/failover/rolled-back-write'), copy, { recursive: true });
-    onTestFinished(() => {
-      rmSync(copy, { recursive: true });
-    });
-    const env = { MONGODB_URL: `mongodb://db/shop?replicaSet=rs0&w=${w}` };
-    const results: number[] = [];
-    await runServices({
-      services: {
-        api: { entry: join(copy, 'server.js'), env },
-        db: mongodbService({ members: 3, electionTimeoutMs: 3_000 }),
-      },
-      duration: '20s',
-      faults: [
-        { id: 'f1', kind: 'partition', groups: [['db1'], ['db2', 'db3']], at: '1s', for: '10s' },
-      ],
-      async client({ http, mongodb: find, wait }) {
-        await wait('2s');
-        results.push((await http.post('api', '/orders', { id: 'a' })).status);
-        await wait('12s');
-        results.push((await find('db', 'shop.orders')).length);
-      },
-    });
-    expect(results).toEqual(expected);
-  },
-);

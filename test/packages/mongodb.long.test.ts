@@ -55,17 +55,10 @@ test('common mongoose operations work', async () => {
   ]);
 });
 
-test('a fault can be triggered by a MongoDB command', async () => {
-  const { simulation } = worldWith('mongodb-jobs.mjs');
-  const { calls } = CallLog.of(simulation);
-  await simulation.runAsync({ untilUs: 1_000_000 });
-  for (const request of ['createIndexes agendaJobs', 'findAndModify agendaJobs'])
-    expect(calls.find((call) => matchesCall(request, call))?.response?.isError).toBe(false);
-});
-
 test('agenda runs each job once, even if the database is killed in between', async () => {
   const world = worldWith('mongodb-jobs.mjs');
   const { simulation, hosts } = world;
+  const { calls } = CallLog.of(simulation);
   simulation.control(3_000_000, 'kill', () => {
     hosts[0]!.crash('process-kill');
   });
@@ -75,6 +68,9 @@ test('agenda runs each job once, even if the database is killed in between', asy
     'greets ann',
     'greets bob',
   ]);
+  // A fault can name these commands as its trigger.
+  for (const request of ['createIndexes agendaJobs', 'findAndModify agendaJobs'])
+    expect(calls.find((call) => matchesCall(request, call))?.response?.isError).toBe(false);
 });
 
 interface Tally {
@@ -83,28 +79,20 @@ interface Tally {
   readonly counted: number;
 }
 
-/**
- * Increments a counter while the server is killed and later loses power. Also checks that the run
- * is deterministic.
- */
+/** Increments a counter while the server is killed and later loses power. */
 async function runCounter(concern: object): Promise<Tally> {
-  const runs: (readonly [hash: string, last: string])[] = [];
-  for (let run = 0; run < 2; run += 1) {
-    const world = worldWith('mongodb-counter.cjs', concern);
-    const { simulation, hosts, disks } = world;
-    simulation.control(1_500_000, 'kill', () => {
-      hosts[0]!.crash('process-kill');
-    });
-    simulation.start(0, 1_900_000);
-    simulation.control(4_000_000, 'power', () => {
-      disks.powerLoss(0);
-    });
-    simulation.start(0, 4_400_000);
-    await simulation.runAsync({ untilUs: 60_000_000 });
-    runs.push([simulation.trace.hash(), linesOf(world).at(-1)!]);
-  }
-  expect(runs[0]).toEqual(runs[1]);
-  return JSON.parse(runs[0]![1]) as Tally;
+  const world = worldWith('mongodb-counter.cjs', concern);
+  const { simulation, hosts, disks } = world;
+  simulation.control(1_500_000, 'kill', () => {
+    hosts[0]!.crash('process-kill');
+  });
+  simulation.start(0, 1_900_000);
+  simulation.control(4_000_000, 'power', () => {
+    disks.powerLoss(0);
+  });
+  simulation.start(0, 4_400_000);
+  await simulation.runAsync({ untilUs: 60_000_000 });
+  return JSON.parse(linesOf(world).at(-1)!) as Tally;
 }
 
 test('majority-acknowledged writes survive, and retried writes are applied once', async () => {

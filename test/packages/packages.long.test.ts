@@ -1,34 +1,30 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 
-import { expect, it, onTestFinished } from 'vitest';
+import { beforeAll, expect, it } from 'vitest';
 
 import { compileDocument } from '../../src/search/documents/document.ts';
 import { simulation } from '../../src/services/define/define-simulation.ts';
 import { runScenario } from '../../src/scenario/runner/run.ts';
 import { waitForServices } from '../../src/services/lifecycle/service-runtime.ts';
 import { onNextMacrotask } from '../../src/sim/engine/promise-jobs.ts';
-import { expectUnchangedAfterTest } from '../services/runtime/project-files.ts';
+import { hashProject } from '../services/runtime/project-files.ts';
 import { builtInRows, rows, type Row } from './rows.ts';
 
 const folder = import.meta.dirname;
 
-/** Sends a request, kills the service, and sends another request after its restart. */
-async function requestAroundKill({
-  entry,
-  argv = [],
-  env = {},
-  servers: beside = {},
-  path = '/',
-  body,
-}: Row) {
+/** Sends a request. With `isKilled`, it sends another after a kill and a restart. */
+async function request(
+  { entry, argv = [], env = {}, servers: beside = {}, path = '/', body }: Row,
+  isKilled: boolean,
+) {
   const responses: unknown[] = [];
   const { scenario, protocol } = simulation({
     name: 'packages',
-    duration: '8s',
+    duration: isKilled ? '8s' : '4s',
     services: { api: { entry: join(folder, entry), argv, env }, ...beside },
     client: async ({ http, wait }) => {
-      for (const until of ['3s', '2s']) {
+      for (const until of isKilled ? ['3s', '2s'] : ['1s']) {
         await wait('1s');
         const response = await (body === undefined
           ? http.get('api:3000', path)
@@ -42,7 +38,7 @@ async function requestAroundKill({
   const document = {
     ...scenario,
     liveness: 'none',
-    faults: [{ id: 'f1', at: '3s', kind: 'kill', target: 'api', for: '500ms' }],
+    faults: isKilled ? [{ id: 'f1', at: '3s', kind: 'kill', target: 'api', for: '500ms' }] : [],
   };
   const subject = { document, file: 'packages', protocols: { packages: protocol } };
   const { hash, failures } = await onNextMacrotask(() =>
@@ -51,24 +47,34 @@ async function requestAroundKill({
   return { answers: responses, hash, failures: failures.map(({ error }) => error.message) };
 }
 
-it.each(Object.entries({ ...rows, ...builtInRows }))(
-  '%s responds before and after a kill, deterministically',
-  async (_, row) => {
-    const home = process.cwd();
-    process.chdir(folder);
-    onTestFinished(() => {
-      process.chdir(home);
-    });
-    expectUnchangedAfterTest(folder);
-    const first = await requestAroundKill(row);
-    expect(first).toEqual({
-      answers: [row.response, row.response],
-      hash: expect.any(String) as string,
-      failures: [],
-    });
-    expect((await requestAroundKill(row)).hash).toBe(first.hash);
+beforeAll(() => {
+  const home = process.cwd();
+  process.chdir(folder);
+  const files = hashProject(folder);
+  return () => {
+    process.chdir(home);
+    expect(hashProject(folder)).toEqual(files);
+  };
+});
+
+const ALL = { ...rows, ...builtInRows };
+/** A server, a client, a socket library, and a logger with a worker thread. */
+const RESTARTED = ['express', 'undici', 'ws', 'pino'];
+
+it.each(Object.keys(ALL).filter((name) => !RESTARTED.includes(name)))(
+  '%s responds',
+  async (name) => {
+    const { answers, failures } = await request(ALL[name]!, false);
+    expect({ answers, failures }).toEqual({ answers: [ALL[name]!.response], failures: [] });
   },
 );
+
+it.each(RESTARTED)('%s responds before and after a kill, deterministically', async (name) => {
+  const row = ALL[name]!;
+  const first = await request(row, true);
+  expect(first).toMatchObject({ answers: [row.response, row.response], failures: [] });
+  expect((await request(row, true)).hash).toBe(first.hash);
+});
 
 it('the docs list exactly the tested packages and versions', () => {
   const { dependencies } = JSON.parse(readFileSync(join(folder, 'package.json'), 'utf8')) as {

@@ -4,11 +4,10 @@ import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
 
 import { postgres } from '../../src/api/services.ts';
-import { splitbrain } from '../examples/splitbrain.ts';
+import { runSeed } from '../renaming/verdicts.ts';
 import { runServices } from '../services/define/run-services.ts';
 
 const project = import.meta.dirname;
-const WITHOUT_FILES = ['--no-state', '--no-files', '--no-shrink', '-j', '0'];
 
 test('a replica starts from the data of a job, keeps a snapshot, and reports a conflict', async () => {
   const entry = join(project, 'programs/replica-snapshot.cjs');
@@ -43,20 +42,13 @@ test('target_session_attrs finds the primary before and after a failover', async
   expect(world.logs.map(({ text }) => text)).toEqual(['off on', 'off on']);
 });
 
-test('a user does not see their own write on a replica, unless the service compares LSNs', () => {
+test('a user does not see their own write on a replica, unless the service compares LSNs', async () => {
   const copy = join(project, '.splitbrain/stale-read');
   cpSync(join(project, '../../examples/failover/stale-read'), copy, { recursive: true });
   onTestFinished(() => {
     rmSync(copy, { recursive: true });
   });
-  const fuzz = (name: string): string =>
-    splitbrain(
-      'fuzz',
-      `test/packages/.splitbrain/stale-read/stale-read.sim.js:${name}`,
-      '--seeds',
-      '1',
-      ...WITHOUT_FILES,
-    );
-  expect(fuzz('stale-read')).toContain('their own write');
-  expect(fuzz('stale-read-fixed')).toContain('1 passed, 0 failed');
+  const simulation = 'test/packages/.splitbrain/stale-read/stale-read.sim.js:stale-read';
+  expect(await runSeed(simulation, '1')).toContain('their own write');
+  expect(await runSeed(`${simulation}-fixed`, '1')).toContain('1 passed, 0 failed');
 });

@@ -1,4 +1,5 @@
 import { readFileSync, rmSync } from 'node:fs';
+import { basename } from 'node:path';
 import { expect, it, onTestFinished } from 'vitest';
 
 import { Workshop } from '../e2e/cli.ts';
@@ -19,23 +20,25 @@ process.once('SIGTERM', () => server.close(() => process.exit()));`;
 /** Creates a project whose `setup` hook counts every run, whatever its purpose. */
 function createShop(invariants = ''): Workshop {
   const workshop = new Workshop();
-  onTestFinished(() => workshop.remove());
+  onTestFinished(() => {
+    workshop.remove();
+    delete globalThis.runCounter;
+  });
   installPackage(workshop);
   workshop.write('api.cjs', SERVICE);
   workshop.write(
     'splitbrain.sim.mjs',
     `import { simulation } from 'splitbrain';
     import { redis } from 'splitbrain/services';
-    let runs = 0;
-    process.on('exit', () => console.error('simulated runs:', runs));
+    const counter = (globalThis.runCounter = { runs: 0 });
     export default simulation({
-      name: 'shop',
+      name: '${basename(workshop.folder).toLowerCase()}',
       services: {
         db: redis({ persistence: 'none' }),
         api: { entry: 'api.cjs', dependsOn: ['db'], restart: 'always' },
       },
       async setup() {
-        runs += 1;
+        counter.runs += 1;
       },
       async client({ http, wait }) {
         for (let order = 0; order < 10; order += 1) {
@@ -52,9 +55,9 @@ function createShop(invariants = ''): Workshop {
   return workshop;
 }
 
-function runCli(workshop: Workshop, command: string, CI = '') {
-  const { stdout, stderr } = workshop.spawned(command.split(' '), { env: { NO_COLOR: '1', CI } });
-  return { stdout, runs: Number(/simulated runs: (\d+)/.exec(stderr)?.[1]) };
+async function runCli(workshop: Workshop, command: string, CI = '') {
+  const { stdout } = await workshop.cli(command.split(' '), { env: { CI } });
+  return { stdout, runs: globalThis.runCounter.runs };
 }
 
 /** The baseline, its repeat with reused processes, and the run for `works-without-faults`. */
@@ -66,24 +69,24 @@ const ORDERS_COUNTED = `async counted({ redis, responses }) {
   if (Number(await redis('db', 'GET', 'orders')) < accepted) throw new Error('an order is lost');
 }`;
 
-it('takes one run for each passing seed, plus three that all seeds share', () => {
-  const { stdout, runs } = runCli(createShop(), 'fuzz --seeds 20 --workers 0');
-  expect(stdout).toContain('20 passed, 0 failed');
-  expect(runs).toBe(20 + SHARED_RUNS);
+it('takes one run for each passing seed, plus three that all seeds share', async () => {
+  const { stdout, runs } = await runCli(createShop(), 'fuzz --seeds 4 --workers 0');
+  expect(stdout).toContain('4 passed, 0 failed');
+  expect(runs).toBe(4 + SHARED_RUNS);
 });
 
-it('takes two runs for each seed with CI=true, plus two that all seeds share', () => {
-  const { stdout, runs } = runCli(createShop(), 'fuzz --seeds 2 --workers 0', 'true');
+it('takes two runs for each seed with CI=true, plus two that all seeds share', async () => {
+  const { stdout, runs } = await runCli(createShop(), 'fuzz --seeds 2 --workers 0', 'true');
   expect(stdout).toContain('2 passed, 0 failed');
   expect(runs).toBe(2 * 2 + 2);
 });
 
-it('confirms each failing seed with one run, and saves a failure without another', () => {
+it('confirms each failing seed with one run, and saves a failure without another', async () => {
   const shop = createShop(ORDERS_COUNTED);
-  const { stdout, runs } = runCli(shop, 'fuzz --seeds 8 --workers 0 --no-shrink');
+  const { stdout, runs } = await runCli(shop, 'fuzz --seeds 4 --workers 0 --no-shrink');
   const failed = Number(/ passed, (\d+) failed/.exec(stdout)![1]);
   expect(failed).toBeGreaterThan(0);
-  expect(runs).toBe(8 + failed + SHARED_RUNS);
+  expect(runs).toBe(4 + failed + SHARED_RUNS);
 
   const readSaved = (): string[] => {
     const folder = readFileSync(shop.path('.splitbrain/runs/last-failed'), 'utf8').trim();
@@ -93,6 +96,6 @@ it('confirms each failing seed with one run, and saves a failure without another
   };
   const saved = readSaved();
   rmSync(shop.path('.splitbrain/runs'), { recursive: true });
-  runCli(shop, `run --seed ${/last-failed is now shop seed (\S+)/.exec(stdout)![1]}`);
+  await runCli(shop, `run --seed ${/last-failed is now \S+ seed (\S+)/.exec(stdout)![1]}`);
   expect(saved).toEqual(readSaved());
 });

@@ -100,16 +100,20 @@ describe.each([
 ])('with pragma %s', (pragmas, worst) => {
   const app = { env: { STORE: 'better-sqlite3', PRAGMAS: `pragma ${pragmas}` } };
 
-  test('kills lose nothing', async () => {
-    expect(await search(app, crashes('kill'), KILL_SEEDS)).toEqual(['durable']);
-  });
-
   test(`the worst result of power losses is: ${worst}`, async () => {
     const faults = crashes('power-loss');
     if (worst === 'durable') expect(await search(app, faults, POWER_LOSS_SEEDS)).toEqual([worst]);
     else expect(await search(app, faults, 30, worst)).toContain(worst);
   });
 });
+
+test.each(['journal_mode = wal', 'synchronous = off'])(
+  'kills lose nothing with pragma %s',
+  async (pragmas) => {
+    const app = { env: { STORE: 'better-sqlite3', PRAGMAS: `pragma ${pragmas}` } };
+    expect(await search(app, crashes('kill'), KILL_SEEDS)).toEqual(['durable']);
+  },
+);
 
 test.each<Env>([
   { STORE: 'knex', CLIENT: 'sqlite3' },

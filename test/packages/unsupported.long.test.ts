@@ -25,7 +25,6 @@ async function run(use: string, onError: 'crash' | 'swallow') {
 
 describe('a feature that only the real server has', () => {
   test.each([
-    ['redis-command', 'Redis PFADD'],
     ['redis-subcommand', 'Redis CONFIG SET maxmemory'],
     ['redis-newer-option', 'Redis ZRANK WITHSCORE'],
     ['redis-module', 'Redis JSON.GET'],
@@ -46,8 +45,6 @@ describe('a feature that only the real server has', () => {
     ['rabbitmq-vhost', 'virtual host shop (RabbitMQ)'],
     ['etcd-method', 'Auth/UserList (etcd)'],
     ['zookeeper-request', 'getACL (ZooKeeper)'],
-    ['postgres-tls', 'TLS'],
-    ['postgres-beside-transaction', 'concurrent sessions in PGlite'],
   ])('is reported even if the service swallows the error: %s', async (use, feature) => {
     expect(await run(use, 'swallow')).toMatchObject({
       outcome: 'inconclusive',

@@ -1,4 +1,0 @@
-storage: ./storage
-packages:
-  '**': { access: $all, publish: $all }
-log: { type: stdout, format: pretty, level: warn }
