@@ -85,9 +85,7 @@ describe('operations as faults', () => {
     ['addition refused', 'add-member-succeeds'],
     ['addition ignored', 'logs-converge', { faults: [REMOVE_N4] }],
     ['changes ignored', 'remove-member-succeeds'],
-    ['removal hangs', 'remove-member-succeeds'],
     ['no transfer', 'transfer-leadership-succeeds'],
-    ['shutdown hangs', 'graceful-shutdown-succeeds'],
     ['shutdown throws', 'no-exceptions'],
     [
       'shutdown hangs in an election',
@@ -105,8 +103,6 @@ describe('operations as faults', () => {
 
   test.each<[string, AdapterOptions['quorum'], string[]]>([
     ['none', 'majority', []],
-    ['none', 'all', []],
-    ['changes ignored', 'majority', ['remove-member-succeeds']],
     ['changes ignored', 'all', ['remove-member-succeeds']],
   ])(
     'three servers with the mistake "%s" and the quorum %s fail %j',

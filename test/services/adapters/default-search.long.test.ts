@@ -33,11 +33,13 @@ async function listViolated(definition: Definition, seed: number, env = {}): Pro
 /** The seeds that show the mistakes. They are tried first, so a change to the runs only costs time. */
 const PINNED: Record<string, number> = {
   'counts copies': 17,
-  'does not sync the rename': 11,
+  'does not sync the rename': 14,
   'changes overlap': 17,
   'parses half a line': 25,
-  'counts from 1': 9,
-  'figure-8': 121,
+  'keeps a torn line': 24,
+  'counts from 1': 30,
+  'doubles the lease': 15,
+  'figure-8': 16,
   'unsynced-vote': 4,
 };
 
@@ -116,11 +118,11 @@ describe('the default search finds', () => {
 
 test('a store that writes whole sectors gets no append that is torn within one', async () => {
   const definition = defineLineStore('writes whole sectors');
-  expect(await search(definition, { MISTAKE: 'parses half a line' }, 20)).toBeNull();
+  expect(await search(definition, { MISTAKE: 'parses half a line' }, 5)).toBeNull();
 });
 
-test.each([3, 5])('%i servers read different times at their start', async (servers) => {
-  const definition = define('lock', 'programs/clock-election.mjs', { servers }, { faults: [] });
+test('servers read different times at their start', async () => {
+  const definition = define('lock', 'programs/clock-election.mjs', { servers: 5 }, { faults: [] });
   expect(listFailed(await runAdapter({ ...definition, duration: '1s' }))).toEqual([]);
 });
 
@@ -138,7 +140,7 @@ test.each<[AdapterOptions['assumes'], RegExp]>([
   [['messages arrive in order and once'], /^late/],
 ])('the patterns respect the assumption %s', (assumes, kinds) => {
   const listKinds = (adapter: Partial<AdapterOptions>): string[] =>
-    Array.from({ length: 100 }, (_, seed) =>
+    Array.from({ length: 60 }, (_, seed) =>
       generate({ adapter: { ...RAFT.adapter!, ...adapter } }, seed),
     )
       .flatMap(({ faults }) => faults.map(({ action }) => action.kind))

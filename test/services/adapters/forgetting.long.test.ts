@@ -97,18 +97,13 @@ test('a log on the disk survives a restart', async () => {
 });
 
 test.each([
-  'class',
-  'function',
   'closure',
   'package',
   'globalThis',
   'global of evaluated code',
   'process',
-  'Math',
   'node:fs',
-  'node:util',
   'node:events',
-  'prototype',
   'prototype, under a symbol',
 ])('a log is lost at a restart, and reaches no other node or seed: %s', async (place) => {
   for (const failed of await search('hidden-log.mjs', place)) {

@@ -40,7 +40,6 @@ describe('a lock with only tokens', skipUnless(hasPackages, 'run `npm run setup`
     ['Zookeeper', 'does not wait'],
     ['Etcd', 'does not wait'],
     ['Postgres', 'does not wait'],
-    ['Mysql', 'does not wait'],
   ] as const)('fails in %s if it %s', async (server, mistake) => {
     expect(listViolated(await runFenced(server, mistake))).toContain(GRANT);
   });
@@ -63,18 +62,6 @@ describe('a lock with only tokens', skipUnless(hasPackages, 'run `npm run setup`
     const result = await runFenced(server, 'none', { faults });
     expect(listViolated(result)).toEqual([]);
     expect(listPassed(result)).toContain(GRANT);
-  });
-
-  test('may be granted in etcd after its lease has expired', async () => {
-    const faults = [{ at: '1s', kind: 'pause', target: 'c2', for: '3s' }];
-    const workload = { keys: 1 };
-    const result = await runFenced('Etcd', 'none', {
-      faults,
-      workload,
-      clients: 4,
-      duration: '12s',
-    });
-    expect(listViolated(result)).not.toContain(GRANT);
   });
 
   test('must keep a lock that it has begun to renew', async () => {

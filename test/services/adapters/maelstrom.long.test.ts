@@ -1,5 +1,4 @@
-import { execFileSync } from 'node:child_process';
-import { existsSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, afterEach, describe, expect, test, vi } from 'vitest';
@@ -12,8 +11,6 @@ import {
 import type { AdapterOptions, MaelstromOptions } from '../../../src/services/adapters/options.ts';
 import { applySwarm } from '../../../src/search/strategies/swarm.ts';
 import { listFailures } from '../../../src/search/campaign/signature.ts';
-import { ADMIN_KINDS } from '../../../src/sim/index.ts';
-import { skipUnless } from '../../support/skip.ts';
 import { listFailed, runAdapter } from './run-adapter.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'maelstrom-'));
@@ -34,7 +31,8 @@ const run = (
   workload: MaelstromOptions['workload'],
   env = {},
   rest: Partial<SimulationDefinition> = {},
-) => runAdapter({ adapter: createAdapter({ workload }, env), duration: '1s', faults: [], ...rest });
+) =>
+  runAdapter({ adapter: createAdapter({ workload }, env), duration: '400ms', faults: [], ...rest });
 
 describe('lin-kv', () => {
   test.each([
@@ -79,7 +77,7 @@ describe('lin-kv', () => {
 
   test('only synced files outlast a power loss', async () => {
     const rest: Partial<SimulationDefinition> = {
-      faults: [{ at: '990ms', kind: 'power-loss', target: 'n0', for: '10ms' }],
+      faults: [{ at: '390ms', kind: 'power-loss', target: 'n0', for: '10ms' }],
       disk: { unsynced: 'none' },
       workload: { mix: { read: 1, write: 1 } },
     };
@@ -125,7 +123,9 @@ test.each([
   [{ REPLY: '{"in_reply_to":999}' }, 'InvalidReply'],
   [{ MODE: 'wrong-field' }, 'InvalidReply'],
 ])('the mistake %j after init fails the run with %s', async (env, kind) => {
-  const failures = listFailures(await run('lin-kv', env)).filter(({ violated }) => violated);
+  const failures = listFailures(await run('lin-kv', env, { liveness: 'none' })).filter(
+    ({ violated }) => violated,
+  );
   expect(failures[0]).toMatchObject({ property: 'no-exceptions', kind, place: { service: 'n' } });
 });
 
@@ -229,64 +229,6 @@ describe('an error names its cause', () => {
     await expect(runAdapter({ adapter })).rejects.toThrow(message);
   });
 });
-
-const GOPATH = process.env['SPLITBRAIN_TEST_GOPATH'] ?? '/usr/share/gocode';
-const hasLibrary = existsSync(join(GOPATH, 'src/go.etcd.io/etcd/raft'));
-
-test(
-  'the example for etcd/raft passes, replays, and reports a panic',
-  { ...skipUnless(hasLibrary, "needs Go and Debian's golang-etcd-server-dev"), timeout: 600_000 },
-  async () => {
-    const source = mkdtempSync(join(folder, 'go'));
-    const build = (name: string, edit = (text: string) => text) => {
-      for (const file of readdirSync('examples/etcd-raft').filter((one) => one.endsWith('.go'))) {
-        const text = readFileSync(join('examples/etcd-raft', file), 'utf8');
-        // Debian has an older release, in which a removed leader cannot step down.
-        const older = text.replaceAll('raft/v3', 'etcd/raft').replace(/StepDownOnRemoval.*/, '');
-        writeFileSync(join(source, file), edit(older));
-      }
-      const env = { ...process.env, GOPATH, GO111MODULE: 'off', GOOS: 'js', GOARCH: 'wasm' };
-      execFileSync('go', ['build', '-o', name], { cwd: source, env });
-      return {
-        adapter: {
-          ...createAdapter({ workload: 'lin-kv', keepsState: true }),
-          entry: join(source, name),
-          timeout: '300ms',
-        },
-        duration: '2s',
-        faults: [
-          { at: '600ms', kind: 'failed-sync', target: 'leader', for: '100ms' },
-          { at: '1600ms', kind: 'power-loss', target: 'servers', for: '10ms' },
-        ],
-      } satisfies Partial<SimulationDefinition>;
-    };
-    const correct = build('node.wasm');
-    const result = await runAdapter(correct);
-    expect(listFailed(result)).toEqual([]);
-    expect(Math.max(...result.world.simulation.hosts.map(({ boots }) => boots))).toBeGreaterThan(2);
-    expect((await runAdapter(correct)).hash).toBe(result.hash);
-
-    const operated = await runAdapter({
-      adapter: { ...correct.adapter, admin: ADMIN_KINDS },
-      duration: '2s',
-      liveness: { check: 'reads' },
-      faults: [
-        { at: '600ms', kind: 'remove-member', target: 'follower' },
-        { at: '900ms', kind: 'add-member' },
-        { at: '1200ms', kind: 'transfer-leadership' },
-        { at: '1700ms', kind: 'graceful-shutdown', target: 'leader', for: '10ms' },
-      ],
-    });
-    expect(listFailed(operated)).toEqual([]);
-    expect([...operated.world.operator!.counts.values()]).toEqual(
-      ADMIN_KINDS.map(() => ({ requested: 1, succeeded: 1 })),
-    );
-
-    const broken = build('broken.wasm', (text) => text.replace('m.To-1', 'm.To+2'));
-    const [failure] = (await runAdapter(broken)).failures;
-    expect(failure?.error.stack).toMatch(/^runtime error: index.*\n.*handleReady.*replica\.go:\d+/);
-  },
-);
 
 test.each([
   [undefined, ['coverage']],

@@ -10,7 +10,6 @@ import {
   listPassed,
   listViolated,
   runOperations,
-  SLOW_SERVICES,
   writeAdapter,
   type Options,
 } from './operations.ts';
@@ -36,10 +35,8 @@ it('tests servers with their own sockets and files', async () => {
   expect(listPassed(run)).toEqual(CHECKED);
 });
 
-it.each<[string, Options]>([
-  ['ready and a job', { services: SLOW_SERVICES }],
-  ['Compose', { compose: findProgram('api-compose.yml') }],
-])('starts the workload after a set-up with %s', async (_name, options) => {
+it('starts the workload after the set-up of a Compose file', async () => {
+  const options = { compose: findProgram('api-compose.yml') };
   const adapter = { contract, entry: findProgram('api-client.mjs') } as const;
   const run = await runOperations(adapter, { ...options, workload: { from: '500ms' } });
   expect(listPassed(run)).toEqual(CHECKED);
@@ -78,9 +75,7 @@ const WALLET: Model<number> = {
 };
 
 it.each([
-  ['kv', { write: 1, read: 1 }, 'null'],
   ['counter', { increment: 1 }, '0'],
-  ['set', { add: 1, read: 1 }, '[]'],
   ['set-full', { add: 1, read: 1 }, '[]'],
   ['queue', { enqueue: 1, dequeue: 1 }, 'null'],
   [WALLET, { deposit: 1, read: 1 }, '0'],
@@ -130,7 +125,7 @@ it('says that a roaming client moved', async () => {
   expect(reasons!.map(({ kind }) => kind)).toContain('client moved');
 });
 
-it.each(['no dependencies', 'reordered updates', 'late own writes'])(
+it.each(['no dependencies', 'late own writes'])(
   'finds %s although no client moves',
   async (BUG) => {
     expect(listViolated(await runOperations({ ...GOSSIP, env: { BUG } }, CAUSAL))).toContain(

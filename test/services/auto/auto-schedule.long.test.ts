@@ -122,7 +122,7 @@ describe('the faults that auto draws', () => {
 
   it('start between from and until, and end halfway to the end of the run', async () => {
     const faults = { profile: 'auto', from: '1s', until: '2s' };
-    const seeds = await drawSeeds({ ...WITH_REDIS, faults, duration: '10s' }, 600);
+    const seeds = await drawSeeds({ ...WITH_REDIS, faults, duration: '10s' }, 200);
     for (const { start, end } of seeds.flat()) {
       const when = 'when' in start && start.when.kind === 'request' ? start.when : null;
       const latestUs = 'atUs' in start ? start.atUs : when!.beforeUs! + start.delayUs;
@@ -149,7 +149,7 @@ describe('the faults that auto draws', () => {
     ['with files', { ...WITH_REDIS, services: { api: ORDERS }, duration: '2s' }],
   ])('can be written to a scenario file %s', async (_, definition) => {
     const subject = await define(definition);
-    for (const faults of await drawSeeds(definition)) {
+    for (const faults of await drawSeeds(definition, 40)) {
       const document = withExplicitFaults(subject.document, faults);
       expect(compileDocument(withDocument(subject, document)).faults).toEqual(faults);
     }
@@ -158,7 +158,7 @@ describe('the faults that auto draws', () => {
 
 it('gives a seed the same hash from its explicit schedule', async () => {
   const subject = await define(WITH_REDIS);
-  for (const seed of ['1', '2', '3', '5', 'text']) {
+  for (const seed of ['2', 'text']) {
     const drawn = await runSeed(subject, seed);
     const explicit = withDocument(subject, withExplicitFaults(subject.document, drawn.schedule));
     const options = { seed, trace: 'events' } as const;

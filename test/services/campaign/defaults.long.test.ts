@@ -5,7 +5,7 @@ import { http, redis } from '../../../src/api/services.ts';
 import { compileSource } from '../../../src/scenario/compile/compile.ts';
 import { OPTIONAL_CHECKS } from '../../../src/scenario/model/resilience-checks.ts';
 import { runCampaign } from '../../../src/search/campaign/campaign.ts';
-import { parseSeeds, type Strategy } from '../../../src/search/campaign/seeds.ts';
+import { parseSeeds } from '../../../src/search/campaign/seeds.ts';
 import { evaluateCampaign } from '../../../src/search/campaign/verdict.ts';
 import { createSimTest } from '../../../src/services/testing/sim-test.ts';
 import type { Definition } from '../define/service-runs.ts';
@@ -26,10 +26,15 @@ const fragile = {
   },
 } satisfies Definition;
 
-async function fuzz(definition: Definition, seeds: string, strategy: Strategy = 'auto') {
+async function fuzz(definition: Definition, seeds: string, options = {}) {
   const subjects = [await define(definition)];
-  const options = { subjects, seeds: parseSeeds(seeds), workers: 0, plan: { strategy } };
-  const result = await runCampaign(options);
+  const result = await runCampaign({
+    subjects,
+    seeds: parseSeeds(seeds),
+    workers: 0,
+    plan: { strategy: 'auto' },
+    ...options,
+  });
   return { ...evaluateCampaign(result), failures: Object.values(result.tally.buckets) };
 }
 
@@ -50,13 +55,13 @@ describe('the checks that are on by default', () => {
     client: ({ http }) => http.post('api', '/tickets').catch(() => null),
   } satisfies Definition;
 
-  it.each(['auto', 'default'] as const)('find a race with faults: %s', async (faults) => {
-    const { failures } = await fuzz({ ...tickets, faults }, '2');
+  it('find a race with the default faults', async () => {
+    const { failures } = await fuzz({ ...tickets, faults: 'default' }, '2');
     expect(failures).toMatchObject([{ property: 'requests-linearizable', seed: '1.e1' }]);
   });
 
   it('find it in a test', async () => {
-    const options = { ...tickets, faults: 'auto', seeds: 2 } as const;
+    const options = { ...tickets, faults: 'auto', seeds: 2, shrink: false } as const;
     await expect(runTest('t', options, (sim) => sim.run('1s'))).rejects.toThrow(/serial order/);
   });
 
@@ -89,7 +94,7 @@ describe('the checks that are on by default', () => {
 
   it('are turned on by a fault in the body of a test', async () => {
     const runWith = (options: object) =>
-      runTest('t', { ...fragile, seeds: 1, ...options }, async (sim) => {
+      runTest('t', { ...fragile, seeds: 1, shrink: false, ...options }, async (sim) => {
         sim.at('500ms').kill('cache', '100ms');
         await sim.run('1s');
       });
@@ -143,8 +148,8 @@ describe('a repeat with another body', () => {
   });
 
   it('fails a test', async () => {
-    const test = runTest('t', { ...checkout('retry'), seeds: 1 }, (sim) => sim.run('5s'));
-    await expect(test).rejects.toThrow(/twice/);
+    const options = { ...checkout('retry'), seeds: 1, shrink: false };
+    await expect(runTest('t', options, (sim) => sim.run('5s'))).rejects.toThrow(/twice/);
   });
 });
 
@@ -168,17 +173,20 @@ it('plans a power loss after an acknowledged write first', async () => {
 });
 
 it('accepts only the kind of difference that an entry names', async () => {
-  const listFailures = async (attempts: string, acceptedDifferences: string[]) => {
+  const listFailures = async (attempts: string, acceptedDifferences: string[], seeds = '10') => {
     const definition = { ...views(attempts), checks: { 'requests-atomic': true } };
-    return (await fuzz({ ...definition, acceptedDifferences }, '10', 'experiments')).failures;
+    const options = { plan: { strategy: 'experiments' }, bail: true };
+    return (await fuzz({ ...definition, acceptedDifferences }, seeds, options)).failures;
   };
   const lost = ['GET /views', 'cache'].map(
     (place) => `POST /views after a fault (lost effect): views in ${place}`,
   );
   const repeated = ['POST /views after a fault (repeated effect): views in GET /views'];
   const withoutKind = ['POST /views after a fault: views in GET /views'];
-  expect(await listFailures('1', repeated)).toMatchObject([{ acceptance: lost }]);
-  expect(await listFailures('1', lost)).toEqual([]);
+  const failures = await listFailures('1', repeated);
+  expect(failures).toMatchObject([{ acceptance: lost }]);
+  const number = failures[0]!.seed.replace('1.e', '');
+  expect(await listFailures('1', lost, `${number}..${number}`)).toEqual([]);
   expect(await listFailures('5', [...lost, ...withoutKind])).toMatchObject([
     { acceptance: repeated },
   ]);

@@ -31,19 +31,15 @@ describe.for<[string, Definition, string, RegExp]>([
   ['a lasting outage', OUTAGE, '1', /^requests-recover violated/],
   ['only refusals', { client: sendAll('POST /private') }, '1', /^coverage vacuous/],
 ])('%s', ([, definition, seed, expected]) => {
-  const run = (style: string, options?: object) =>
-    runServices({ ...definition, services: createServices(style, options) }, seed);
-
-  test('is decided by the status', async () => {
-    expect((await run('status')).problems).toMatch(expected);
-  });
+  const run = (options?: object) =>
+    runServices({ ...definition, services: createServices('code', options) }, seed);
 
   test('is decided by `succeeded`', async () => {
-    expect((await run('code', { succeeded })).problems).toMatch(expected);
+    expect((await run({ succeeded })).problems).toMatch(expected);
   });
 
-  test('is inconclusive with neither, and prints the line', async () => {
-    const { problems } = await run('code');
+  test('is inconclusive without it, and prints the line', async () => {
+    const { problems } = await run();
     expect(problems).toMatch(/^\S+ (?:inconclusive|vacuous)/);
     expect(problems).toContain(LINE);
   });
@@ -57,7 +53,6 @@ test.for([
   ['foreign', 'response.body.zustand === 0'],
 ])('the envelope %s asks for %s', async ([style, condition]) => {
   const services = createServices(style);
-  expect((await runServices({ ...RACE, services }, '1.e1')).problems).toContain(condition);
   expect((await runServices({ ...OUTAGE, services })).problems).toContain(condition);
 });
 

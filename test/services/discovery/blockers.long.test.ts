@@ -2,12 +2,9 @@ import { symlinkSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, it } from 'vitest';
 
-import { Workshop } from '../../e2e/cli.ts';
+import { unloadUserCode, Workshop } from '../../e2e/cli.ts';
 import { matchMessage } from '../../message.ts';
 import { writeFiles } from '../project/inspect/project-folder.ts';
-import { useCliProcess } from '../../e2e/cli-process.ts';
-
-const cli = useCliProcess();
 
 let shop: Workshop;
 
@@ -17,7 +14,7 @@ beforeEach(() => {
 });
 afterEach(async () => {
   // The next simulation has the same name.
-  await cli.restart();
+  await unloadUserCode();
   shop.remove();
 });
 
@@ -33,11 +30,11 @@ async function init(routes: string, setup = ''): Promise<string> {
       export default simulation({
         name: 'notes',
         services: { api: { entry: 'server.js' } },
-        duration: '20s',
+        duration: '5s',
         async setup({ http }) { ${setup} },
       });`,
   });
-  return (await cli.run(shop, ['init'])).stdout;
+  return (await shop.cli(['init'])).stdout;
 }
 
 const listRoutes = (login: string): string => `
@@ -77,7 +74,7 @@ it('leaves out the route whose later work is not simulated, and learns the other
     app.post('/notes', (request, response) => response.status(201).json({ id: notes.push({}) }));
     app.get('/notes', (request, response) => response.json(notes));`);
   expect(output).toMatch(/ok +201 +POST \/notes\s+ok +200 +GET \/notes\s+skipped +- +POST \/heap/);
-  const { code, stdout } = await cli.run(shop, ['run', '--set', 'faults=none']);
+  const { code, stdout } = await shop.cli(['run', '--set', 'faults=none']);
   expect(code, stdout).toBe(0);
 });
 
@@ -92,7 +89,7 @@ it('names the route and the line of a statement that is not simulated', async ()
         .post('/notes', query('select 1'))
         .listen(3000);`,
   });
-  const { code, stdout } = await cli.run(shop, ['init']);
+  const { code, stdout } = await shop.cli(['init']);
   expect(code, stdout).toBe(0);
   expect(stdout).toMatch(
     /ok +200 +POST \/notes[^]*POST \/maintenance[^]*ALTER SYSTEM[^]*api\.js:2/,
@@ -106,7 +103,7 @@ it('fills a list through its parent, although its last word names another resour
     app.get('/links/admin', (request, response) => response.json(links));
     app.post('/links/admin/ban/:id', ({ params }, response) =>
       response.sendStatus(links.some(({ id }) => id === params.id) ? 200 : 404));`);
-  const { code, stdout } = await cli.run(shop, ['run', '--set', 'faults=none']);
+  const { code, stdout } = await shop.cli(['run', '--set', 'faults=none']);
   expect(code, stdout).toBe(0);
   expect(stdout).not.toContain('never called');
 });

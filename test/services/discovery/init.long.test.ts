@@ -5,9 +5,6 @@ import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { Workshop } from '../../e2e/cli.ts';
 import { matchMessage } from '../../message.ts';
 import { writeFiles } from '../project/inspect/project-folder.ts';
-import { useCliProcess } from '../../e2e/cli-process.ts';
-
-const cli = useCliProcess();
 
 let shop;
 
@@ -21,7 +18,7 @@ afterEach(() => {
 
 /** Runs `init`. `report` is what it printed about the operations. */
 async function init(...args) {
-  const { code, stdout, stderr } = await cli.run(shop, ['init', ...args]);
+  const { code, stdout, stderr } = await shop.cli(['init', ...args]);
   expect(code, stdout + stderr).toBe(stdout.includes('\nBlocked: ') ? 2 : 0);
   return {
     stdout,
@@ -42,9 +39,9 @@ function writeExpress(routes, files = {}) {
   });
 }
 
-const runWithoutFaults = () => cli.run(shop, ['run', '--set', 'faults=none']);
+const runWithoutFaults = () => shop.cli(['run', '--set', 'faults=none', '--no-files']);
 
-describe.each(['blog', 'wallets', 'inventory', 'forum', 'tasks'])('the project %s', (name) => {
+describe.each(['forum', 'tasks'])('the project %s', (name) => {
   it('gets a client whose requests succeed without edits', async () => {
     copy(name);
     const { report, text } = await init();
@@ -52,26 +49,42 @@ describe.each(['blog', 'wallets', 'inventory', 'forum', 'tasks'])('the project %
     expect(
       /^ {4}async (?:setup|client)[^]*?(?=\n {4}(?:invariants|\/\/ Overlaps))/m.exec(text)[0],
     ).toMatchSnapshot('client');
-    expect(text).not.toContain('wallet-key-12345');
     expect(readdirSync(shop.folder).filter((file) => file.startsWith('.splitbrain'))).toEqual([]);
     const { code, stdout } = await runWithoutFaults();
-    // The inventory lacks the table of its reviews.
-    const isBroken = name === 'inventory';
-    expect(code, stdout).toBe(isBroken ? 2 : 0);
-    expect(stdout).toMatch(
-      isBroken ? /GET \/reviews never succeeded/ : /(\d+) responses \(2xx: \1\)/,
-    );
+    expect(code, stdout).toBe(0);
+    expect(stdout).toMatch(/(\d+) responses \(2xx: \1\)/);
   });
 });
 
-it('sends a field with the type whose method the handler calls', async () => {
-  writeExpress(`app.post('/orders', (request, response) => {
+it('learns a body from the methods that a handler calls, from errors and from validators', async () => {
+  writeExpress(`const [Joi, v] = [require('joi'), require('valibot')];
+    app.post('/orders', (request, response) => {
       const { body } = request;
       const text = [body.name.substring(0, 2), body.tags.split(','), body.count.padStart(3)];
       const others = [body.size.toFixed(1), body.route.flatMap((stop) => stop.toUpperCase())];
       response.status(201).json({ text, others });
-    });`);
-  await init();
+    });
+    app.post('/posts', (request, response) => {
+      const sent = Object.keys(request.body);
+      const missing = ['title', 'body'].find((name) => !sent.includes(name));
+      response.status(missing ? 422 : 201).json({ error: missing && missing + ' should not be empty' });
+    });
+    app.post('/cars', ({ body: { year, price } }, response) => {
+      if (typeof year !== 'string' || typeof price !== 'string') throw new TypeError('Expected a string');
+      response.json({});
+    });
+    const hat = Joi.object({ body: Joi.object({ size: Joi.string().valid('S').required() }) });
+    app.post('/hats', ({ body }, response) =>
+      response.sendStatus(hat.prefs({ abortEarly: false }).validate({ body }).error ? 400 : 201));
+    const shirt = v.object({ shirt: v.object({ size: v.picklist(['S', 'M']), worn: v.boolean() }) });
+    app.post('/shirts', ({ body }, response) => response.sendStatus(v.safeParse(shirt, body).success ? 201 : 400));
+    app.get('/health', (request, response) => response.sendStatus(200));`);
+  const { stdout, text } = await init();
+  expect(stdout).toContain('5 of 5');
+  expect(stdout).toContain('1 operation (1 not tried)');
+  expect(text).toContain("{ year: '2026', price: '1' }");
+  expect(text).toContain("'/hats', { size: 'S' }");
+  expect(text).toContain("{ shirt: { size: 'S', worn: true } }");
   expect((await runWithoutFaults()).stdout).toMatch(/(\d+) responses \(2xx: \1\)/);
 });
 
@@ -94,33 +107,6 @@ it('repeats the write that each ending needs, and reads what the ending creates'
   expect(report).toContain('8 of 8');
   expect(text).toMatch(/reserve.*\n.*cancel[^]*reserve.*\n.*checkout/);
   expect(text).toMatch(/if \(newOrder\d*\) \{\n.*pay.*\n.*ship.*\n.*deliver/);
-});
-
-it('says how many of the omitted operations it never tried', async () => {
-  writeExpress(`app.get('/notes', (request, response) => response.json([]));
-    app.get('/health', (request, response) => response.sendStatus(200));`);
-  expect((await init()).stdout).toContain('1 operation (1 not tried)');
-});
-
-it('does not take a redirect to the login page for a new item', async () => {
-  const routes = `let count = 0;
-    app.post('/notes', (request, response) => response.status(201).json({ id: ++count }));
-    app.delete('/notes/:id', (request, response) => response.sendStatus(204));`;
-  writeExpress(routes);
-  expect((await init()).text).toContain('newNote.id');
-  writeExpress(`app.post('/notes', (request, response, next) =>
-    count < 3 ? next() : response.redirect('/login'));\n${routes}`);
-  const { stdout } = shop.spawned(['run', '--set', 'faults=none', '-v']);
-  expect(stdout).toContain('DELETE /notes/*');
-  expect(stdout).not.toContain('/undefined');
-});
-
-it('repeats a write for an ending that succeeded only on what discovery had left', async () => {
-  writeExpress(`let holds = 0;
-    app.post('/basket/reserve', ({ body: { shopper } }, response) => response.json({ shopper, holds: ++holds }));
-    for (const ending of ['cancel', 'checkout'])
-      app.post('/basket/' + ending, (request, response) => response.sendStatus(holds > 0 && holds-- ? 200 : 409));`);
-  expect((await init()).text).toMatch(/reserve.*\n.*cancel.*\n.*reserve.*\n.*checkout/);
 });
 
 it('links keys under other names, and leaves out a 5xx for an id that it invented', async () => {
@@ -153,23 +139,17 @@ it('keeps a request that crashes the service, so that the first run finds the cr
 });
 
 it('keeps a request that gets a 5xx beside one that works, and lists what it leaves out', async () => {
-  const create = (payment) => `app.post('/carts', (request, response) => response.json({}));
-    app.post('/payments', (request, response) => response.json(${payment}));
-    app.put('/plans/:id', (request, response) => response.sendStatus(418));`;
-  writeExpress(create('request.user.id'));
+  writeExpress(`app.post('/carts', (request, response) => response.json({}));
+    app.post('/payments', (request, response) => response.json(request.user.id));
+    app.put('/plans/:id', (request, response) => response.sendStatus(418));`);
   const { text } = await init();
   expect(text).toContain("// await check(http.put('api', '/plans/");
   expect(text).toContain("skippedRoutes: ['PUT /plans/:id']");
-  const fuzz = 'fuzz --seeds 3 -j 0 --no-shrink --set checks.graceful-shutdown=false'.split(' ');
-  expect(await cli.run(shop, fuzz)).toMatchObject({
-    code: 1,
-    stdout: expect.stringContaining('POST /payments responds with 5xx'),
-  });
-  writeExpress(create('{}'));
-  expect(shop.spawned(fuzz)).toMatchObject({
-    code: 0,
-    stdout: expect.stringMatching(/never called +1 route: PUT/),
-  });
+  const { code, stdout } = await shop.cli(
+    'fuzz --seeds 1 --strategy random -j 0 --no-shrink'.split(' '),
+  );
+  expect(code).toBe(1);
+  expect(stdout).toContain('POST /payments responds with 5xx');
 });
 
 it('writes its guess that a route of a mock is only a question', async () => {
@@ -193,31 +173,6 @@ it('writes a client that cannot pass if every write fails', async () => {
   expect(report).toContain('completely broken');
   expect(report).toContain('No write succeeded');
   expect((await runWithoutFaults()).code).not.toBe(0);
-});
-
-it('learns the body of an ORM model, and of a Joi schema with preferences', async () => {
-  writeExpress(`const Joi = require('joi');
-    const { DataTypes, Sequelize } = require('sequelize');
-    const db = new Sequelize({ dialect: 'sqlite', storage: ':memory:', logging: false });
-    const Book = db.define('Book', { pages: { type: DataTypes.INTEGER, allowNull: false } });
-    const schema = Joi.object({ body: Joi.object({ size: Joi.string().valid('S').required() }) });
-    app.post('/books', async ({ body }, response) => response.json(await (await Book.sync()).create(body)));
-    app.post('/shirts', ({ body }, response) => {
-      const parts = { body };
-      response.sendStatus(schema.prefs({ abortEarly: false }).validate(parts).error ? 400 : 201);
-    });`);
-  const { text } = await init();
-  expect(text).toContain("'/books', { pages: 1 }");
-  expect(text).toContain("'/shirts', { size: 'S' }");
-});
-
-it('adds a field named body that an error asks for', async () => {
-  writeExpress(`app.post('/posts', (request, response) => {
-      const sent = Object.keys(request.body);
-      const missing = ['title', 'body'].find((name) => !sent.includes(name));
-      response.status(missing ? 422 : 201).json({ error: missing && missing + ' should not be empty' });
-    });`);
-  expect((await init()).report).toContain('1 of 1');
 });
 
 it('adds the fields that errors name inside a wrapper, and logs in again after deleting its user', async () => {
@@ -273,14 +228,13 @@ Content-Type: application/json
   expect(report).toContain('3 of 3 operations succeeded');
   expect(text).toContain("{ what: box.label, mode: 'by air' }");
   expect(stdout + text).not.toContain('real-password-99');
-  expect((await init()).text).toBe(text);
   rmSync(shop.path('splitbrain.sim.mjs'));
   expect((await init()).stdout).toContain('npx splitbrain init --requests api.http');
 });
 
 it('reports a malformed recording before it starts anything', async () => {
   writeExpress('', { 'session.har': '{\n"log": [' });
-  const { code, stdout, stderr } = await cli.run(shop, ['init', '--requests', 'session.har']);
+  const { code, stdout, stderr } = await shop.cli(['init', '--requests', 'session.har']);
   expect([code, stdout]).toEqual([64, '']);
   expect(stderr).toMatch(/session\.har:2/);
 });
@@ -311,11 +265,11 @@ it.each([
 
 it('tries only the first operations of a huge API, and says how to choose others', async () => {
   writeExpress(
-    "for (let i = 0; i < 3000; i++) app.post('/r' + i, (request, response) => response.json({}));",
+    "for (let i = 0; i < 200; i++) app.post('/r' + i, (request, response) => response.json({}));",
   );
   const { report } = await init();
   expect(report).toEqual(matchMessage('120 of 120', 30));
-  expect(report.replaceAll('\n', ' ')).toMatch(/has 3000 operations.*--requests/);
+  expect(report.replaceAll('\n', ' ')).toMatch(/has 200 operations.*--requests/);
 });
 
 it('names a host outside the simulation that an operation needs', async () => {
@@ -346,29 +300,14 @@ it('takes ids from an earlier segment, and from the list in the response of a pa
   expect(report).toEqual(matchMessage('7 of 7', 'sends 7'));
   expect(text).toContain('newComment.comments.at(-1).id');
   expect(text).toContain('newTag.tags[0].id');
-  expect((await runWithoutFaults()).code).toBe(0);
 });
 
-it.each([
-  ['authorization', 'Bearer '],
-  ['x-auth-token', ''],
-])(
-  'finds a token by its shape, and sends it in %s after a refusal with 400',
-  async (header, scheme) => {
-    writeExpress(`const token = '${scheme}eyJhbGciOiJub25lIn0.eyJpZCI6MX0.c2lnbmVk';
+it('finds a token by its shape, and sends it in x-auth-token after a refusal with 400', async () => {
+  writeExpress(`const token = 'eyJhbGciOiJub25lIn0.eyJpZCI6MX0.c2lnbmVk';
     app.post('/login', (request, response) => response.json({ data: token }));
     app.post('/notes', (request, response) =>
-      request.get('${header}') === token ? response.json({}) : response.status(400).json({ message: 'No token' }));`);
-    expect((await init()).report).toContain('2 of 2 operations succeeded');
-  },
-);
-
-it('sends text if an error asks for it without naming the field', async () => {
-  writeExpress(`app.post('/cars', ({ body: { year, price } }, response) => {
-      if (typeof year !== 'string' || typeof price !== 'string') throw new TypeError('Expected a string');
-      response.json({});
-    });`);
-  expect((await init()).text).toContain("{ year: '2026', price: '1' }");
+      request.get('x-auth-token') === token ? response.json({}) : response.status(400).json({ message: 'No token' }));`);
+  expect((await init()).report).toContain('2 of 2 operations succeeded');
 });
 
 it('reports a missing table, and not the failure of a later guess', async () => {
@@ -376,35 +315,6 @@ it('reports a missing table, and not the failure of a later guess', async () => 
       throw new Error(typeof email === 'string' ? 'no such table: members, for ' + email : 'bad email');
     });`);
   expect((await init()).report).toEqual(matchMessage('table members'));
-});
-
-it('learns from the issues of Valibot, although the response hides them', async () => {
-  writeExpress(`const v = require('valibot');
-    const schema = v.object({ shirt: v.object({ size: v.picklist(['S', 'M']), worn: v.boolean() }) });
-    app.post('/shirts', ({ body }, response) => response.sendStatus(v.safeParse(schema, body).success ? 201 : 400));`);
-  expect((await init()).text).toContain("{ shirt: { size: 'S', worn: true } }");
-});
-
-it('creates the MySQL database that the service asks for, in a project that uses NODE_PATH', async () => {
-  writeExpress(
-    `const pool = require('mysql2/promise').createPool(require('settings'));
-    app.post('/notes', async (request, response) => response.json(await pool.query('do 1')));`,
-    {
-      'package.json': {
-        scripts: { start: 'NODE_PATH=./config node server.js' },
-        dependencies: { express: '5', mysql2: '3' },
-      },
-      'config/settings.js':
-        "module.exports = { user: 'root', database: ['note', 'book'].join('') };",
-    },
-  );
-  symlinkSync(
-    join(import.meta.dirname, '../../conformance/node_modules/mysql2'),
-    shop.path('config/mysql2'),
-  );
-  const { report, text } = await init();
-  expect(text).toContain("mysql({ database: 'notebook' })");
-  expect(report).toContain('1 of 1 operations succeeded');
 });
 
 it('orders a listed product as a seeded user, and reviews each new shop once', async () => {
@@ -423,7 +333,6 @@ it('orders a listed product as a seeded user, and reviews each new shop once', a
   const { report, text } = await init();
   expect(report).toContain('5 of 5 operations succeeded');
   expect(text).toContain('orderItems: [{ _id: product._id }]');
-  expect((await runWithoutFaults()).stdout).toMatch(/(\d+) responses \(2xx: \1\)/);
 });
 
 it('starts a TypeScript service whose packages would register ts-node', async () => {

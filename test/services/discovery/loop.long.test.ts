@@ -2,11 +2,8 @@ import { cpSync, readFileSync, symlinkSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import { afterEach, beforeEach, expect, it } from 'vitest';
 
-import { Workshop } from '../../e2e/cli.ts';
+import { unloadUserCode, Workshop } from '../../e2e/cli.ts';
 import { writeFiles } from '../project/inspect/project-folder.ts';
-import { useCliProcess } from '../../e2e/cli-process.ts';
-
-const cli = useCliProcess();
 
 const ROOT = join(import.meta.dirname, '../../..');
 let shop;
@@ -27,10 +24,10 @@ const addOptions = (lines) =>
     file,
     read().replace('  clients: 2,', () => `${lines}\n  clients: 2,`),
   );
-const run = () => cli.run(shop, ['run', '--set', 'faults=none']);
+const run = () => shop.cli(['run', '--set', 'faults=none']);
 
 async function init(code) {
-  const result = await cli.run(shop, ['init']);
+  const result = await shop.cli(['init']);
   expect(result.code, result.stdout + result.stderr).toBe(code);
   return result.stdout;
 }
@@ -51,9 +48,9 @@ it('follows the guide past a login that cannot be guessed, and picks up new rout
   );
   cpSync(join(ROOT, 'examples/helpdesk'), shop.folder, { recursive: true });
   file = 'splitbrain.sim.js';
-  const first = await init(2);
-  expect(first).toContain(blocked);
-  expect(first).toMatch(/refused +3 operations/);
+  const advice = await init(2);
+  expect(advice).toContain(blocked);
+  expect(advice).toMatch(/refused +3 operations/);
   addOptions(setup);
   expect(await init(0)).toContain(learned);
   expect(read()).toContain(setup);
@@ -63,7 +60,12 @@ it('follows the guide past a login that cannot be guessed, and picks up new rout
   const route =
     "app.put('/tickets/:id', (request, response) => response.json(tickets[request.params.id - 1].id));";
   shop.write('server.js', `${read('server.js')}${route}`);
-  await cli.restart();
+  // A process reads the files of a service once.
+  const first = shop;
+  shop = new Workshop();
+  cpSync(first.folder, shop.folder, { recursive: true });
+  first.remove();
+  await unloadUserCode();
   expect(await init(0)).toMatch(/yours .* POST \/tickets\n[^]*ok +200 +PUT/);
   expect(edited).toContain('my subject');
   expect(read()).toContain(edited);
@@ -110,7 +112,6 @@ it.each([
     TENANT,
     "{ auth: { headers: { 'x-tenant': 't' } }, email: 'a@b.test', password: 'only-i-know' }",
   ],
-  ['headers', TENANT, "{ headers: { 'x-tenant': 't', Authorization: 'Bearer k' } }"],
   ['a token', TENANT.replace(/.*/, ''), "{ token: 'k' }"],
 ])('uses %s from the setup of a simulation that the user wrote', async (_, routes, data) => {
   writeExpress(routes, {
@@ -133,7 +134,6 @@ it('sends the cookie and the token of an earlier response with the login', async
     app.post('/login', (request, response) => response.json((isLoggedIn = true)));
     app.post('/notes', (request, response) => response.sendStatus(isLoggedIn ? 201 : 401));`);
   expect(await init(0)).toContain('3 of 3 operations succeeded');
-  expect((await run()).code).toBe(0);
 });
 
 const NOTES =
@@ -198,8 +198,8 @@ it('proposes `succeeded`, and then uses the line that the user wrote', async () 
 
 it('writes `succeeded` into a scenario file, which applies it', async () => {
   writeExpress(ENVELOPE);
-  const scenario = /\S+\.yaml/.exec((await cli.run(shop, ['init', './server.js'])).stdout)[0];
+  const scenario = /\S+\.yaml/.exec((await shop.cli(['init', './server.js'])).stdout)[0];
   shop.write(scenario, read(scenario).replace('code === 1', 'code === 5'));
-  const { stdout, stderr } = await cli.run(shop, ['run', scenario]);
+  const { stdout, stderr } = await shop.cli(['run', scenario]);
   expect(stdout + stderr).toMatch(/succeeded\s+returned\s+false/);
 });

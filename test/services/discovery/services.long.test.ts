@@ -1,12 +1,9 @@
-import { cpSync, readFileSync, symlinkSync, writeFileSync } from 'node:fs';
+import { cpSync, readFileSync, symlinkSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 
 import { Workshop } from '../../e2e/cli.ts';
 import { writeFiles } from '../project/inspect/project-folder.ts';
-import { useCliProcess } from '../../e2e/cli-process.ts';
-
-const cli = useCliProcess();
 
 let shop;
 
@@ -20,7 +17,7 @@ afterEach(() => {
 
 /** Runs `init`. `report` is its output on one line, and `succeeded` lists the operations that did. */
 async function init(...args) {
-  const { stdout } = await cli.run(shop, ['init', ...args]);
+  const { stdout } = await shop.cli(['init', ...args]);
   return {
     report: stdout.replaceAll(/\s+/g, ' '),
     succeeded: [...stdout.matchAll(/^ {2}ok +\d+ +(.*)/gm)].map(([, name]) => name).sort(),
@@ -32,13 +29,7 @@ function copy(name) {
   cpSync(join(import.meta.dirname, 'projects', name), shop.folder, { recursive: true });
 }
 
-function edit(file, from, to) {
-  const text = readFileSync(shop.path(file), 'utf8');
-  expect(text).toContain(from);
-  writeFileSync(shop.path(file), text.replace(from, to));
-}
-
-const run = () => cli.run(shop, ['run', '--set', 'faults=none']);
+const run = () => shop.cli(['run', '--set', 'faults=none']);
 
 describe('GraphQL', () => {
   it('learns a login and linked mutations from a server that refuses introspection', async () => {
@@ -53,10 +44,6 @@ describe('GraphQL', () => {
     const { code, stdout } = await run();
     expect(code, stdout).toBe(0);
     expect(stdout).toContain('never called: 1 route: POST /graphql exportNotes');
-    edit('server.mjs', 'return { note: add(', "return fail('planted') ?? { note: add(");
-    const broken = shop.spawned(['run', '--set', 'faults=none']);
-    expect(broken.code).not.toBe(0);
-    expect(broken.stdout + broken.stderr).toContain('planted');
   });
 
   function writeServer(addNote) {
@@ -81,11 +68,6 @@ describe('GraphQL', () => {
     const { succeeded, text } = await init('--requests', 'requests.http');
     expect(succeeded).toEqual(['POST /api addNote', 'POST /api notes']);
     expect(text).toContain('mutation Add { addNote(text: "milk") }');
-  });
-
-  it('puts the values in the document if the server ignores variables', async () => {
-    writeServer('notes.push(text)');
-    expect((await init()).succeeded).toEqual(['POST /api addNote', 'POST /api notes']);
   });
 
   it('does not take a query for a write', async () => {

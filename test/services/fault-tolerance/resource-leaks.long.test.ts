@@ -39,7 +39,6 @@ test.for<[string, Definition, string, RegExp?]>([
     /requests.*setInterval|requests.*=> undefined/s,
   ],
   ['a timeout for each request', repeat('/timeout'), 'passed'],
-  ['a connection for each request', repeat('/connection'), `${NAME}: api connections`, /GET count/],
   ['a pool that fills up', repeat('/pooled'), 'passed'],
   [
     'a heartbeat for each pooled connection',
@@ -50,12 +49,6 @@ test.for<[string, Definition, string, RegExp?]>([
     'a pool that fills up during faults',
     { ...repeat('/pooled'), faults: [resetAt('100ms')] },
     'passed',
-  ],
-  [
-    'a heartbeat for each reconnect',
-    reconnect({ HEARTBEAT: 'kept' }, '1s', '1500ms', '2s'),
-    `${NAME}: api timers`,
-    /faults/,
   ],
   ['one leftover heartbeat', reconnect({ HEARTBEAT: 'kept' }, '1s'), 'passed'],
   [
@@ -86,16 +79,19 @@ test('a story leaves out the faults that this check repeats after the run', asyn
   const { scenario } = await run(reconnect({ HEARTBEAT: 'kept' }, '1s', '1500ms', '2s'));
   const options = { seed: '1', trace: 'full', prepare: recordCallSites } as const;
   const result = await onNextMacrotask(() => runScenario(scenario, options));
+  expect(summarize(result, NAME)).toContain(`${NAME}: api timers`);
   expect(explain(result, NAME)).toContain('repeated the faults');
   expect(new RunRecord(result).spans.faults.map(({ fault }) => fault.id)).toEqual(
     result.faults.map(({ id }) => id),
   );
 });
 
-test('the progress line names the resource under investigation', async () => {
+test('a connection for each request is a leak, which the progress line names', async () => {
   const phases = [];
   setPhaseListener((phase) => phases.push(phase));
   onTestFinished(() => setPhaseListener(null));
-  await run(repeat('/connection'));
+  const result = await run(repeat('/connection'));
+  expect(summarize(result, NAME)).toContain(`${NAME}: api connections`);
+  expect(explain(result, NAME)).toMatch(/GET count/);
   expect(phases).toContain('checking whether api leaks connections');
 });

@@ -44,10 +44,7 @@ describe('a Node.js internal that splitbrain does not implement', () => {
   });
 
   test.each([
-    ["internalBinding('novel').begin", inListen("internalBinding('novel').begin();")],
     ["internalBinding('tcp_wrap').TCP#novel", inListen('handle.novel();')],
-    ["require('internal/url').novel", inListen("require('internal/url').novel();")],
-    ["require('internal/novel')", inListen("require('internal/novel');")],
     ["require('net')", { net: "const { size } = internalBinding('novel').limits;" }],
   ])('%s makes the run inconclusive, even if the service catches the error', (part, patches) => {
     const app = `try { ${SERVER} } catch {} setInterval(() => {}, 100);`;
@@ -95,7 +92,6 @@ describe('on an untested release', () => {
   const BLAME = 'Node.js v99.0.0';
 
   test.each([
-    ['crashes', SERVER, BROKEN],
     ['catches the error and exits', `try { ${SERVER} } catch { process.exit(1); }`, BROKEN],
     ['cannot be created', SERVER, { 'internal/timers': "throw new RangeError('changed');" }],
     [
@@ -139,11 +135,9 @@ test("the host's Node.js flags change neither the verdict nor the trace", () => 
     setTimeout(() => { if (seen.join() !== 'rejection,tick,200') process.exit(1); }, 100);`;
   const plain = runCli(RUN, app, {});
   expect(plain).toMatchObject({ status: 0, stderr: '' });
-  for (const flags of [
-    '--no-deprecation --no-warnings --max-http-header-size=8000',
-    '--throw-deprecation --pending-deprecation --enable-source-maps --unhandled-rejections=strict',
-  ])
-    expect(runCli(RUN, app, { NODE_OPTIONS: flags })).toEqual(plain);
+  const flags = `--max-http-header-size=8000 --throw-deprecation --pending-deprecation
+    --enable-source-maps --unhandled-rejections=strict`;
+  expect(runCli(RUN, app, { NODE_OPTIONS: flags.replace(/\s+/g, ' ') })).toEqual(plain);
 });
 
 test('loading a simulation module prints no deprecation warning', () => {

@@ -3,7 +3,7 @@ import { expect, it, onTestFinished } from 'vitest';
 import { Workshop } from '../../e2e/cli.ts';
 import { writeFiles } from '../project/inspect/project-folder.ts';
 
-it('runs an experiment on a service whose package refuses a second registration', () => {
+it('runs an experiment on a service whose package refuses a second registration', async () => {
   const shop = new Workshop();
   onTestFinished(() => {
     shop.remove();
@@ -30,6 +30,6 @@ it('runs an experiment on a service whose package refuses a second registration'
         checks: { 'requests-linearizable': true },
       });`,
   });
-  const { code, stdout, stderr } = shop.spawned(['run', '--seed', '1.e1']);
+  const { code, stdout, stderr } = await shop.cli(['run', '--seed', '1.e1']);
   expect(code, stdout + stderr).toBe(0);
 });

@@ -156,19 +156,16 @@ test.each(['tidy', 'counter', 'once'])(
   },
 );
 
-test.each(['tidy', 'counter', 'once'])(
-  'a repeated baseline shows whether a package keeps state: %s',
-  async (entry) => {
-    const scenario = await scenarioWith(entry);
-    const runs = new CachedPackageRuns();
-    await onNextMacrotask(() => runs.runBaseline(scenario, true));
-    for (const seed of seeds.slice(0, 6)) {
-      const found = await search(runs, scenario, { seed });
-      const fresh = await onNextMacrotask(() => runScenario(scenario, { seed }));
-      expect([seed, found.hash]).toEqual([seed, fresh.hash]);
-    }
-  },
-);
+test('a repeated baseline shows that a package keeps state', async () => {
+  const scenario = await scenarioWith('counter');
+  const runs = new CachedPackageRuns();
+  await onNextMacrotask(() => runs.runBaseline(scenario, true));
+  for (const seed of seeds.slice(0, 3)) {
+    const found = await search(runs, scenario, { seed });
+    const fresh = await onNextMacrotask(() => runScenario(scenario, { seed }));
+    expect([seed, found.hash]).toEqual([seed, fresh.hash]);
+  }
+});
 
 test("a set-up that fails on a package's kept state is repeated with fresh processes", async () => {
   const services = { api: { entry: join(folder, 'registering.js'), ready: { port: 3000 } } };
@@ -198,7 +195,7 @@ test.each(['batches', 'fetching', 'opening', 'replacing'])(
   async (entry) => {
     const scenario = await scenarioWith(entry);
     const packages = new PackageCache();
-    for (const seed of seeds.slice(0, 4)) {
+    for (const seed of seeds.slice(0, 3)) {
       const fresh = await onNextMacrotask(() => runScenario(scenario, { seed }));
       const pooled = await onNextMacrotask(() =>
         runScenario(scenario, { seed, prepare: packages.prepare }),

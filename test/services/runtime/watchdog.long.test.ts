@@ -40,7 +40,6 @@ afterAll(() => {
 });
 
 const LOOPS = {
-  'a loop': 'for (;;);',
   promises: '(async () => { for (;;) await null; })();',
   ticks: 'const again = () => process.nextTick(again); again();',
 };
@@ -54,6 +53,7 @@ async function subjectOf(name: string, code: string) {
   return readSubject(stringify(own.scenario), name, protocols);
 }
 
+// The other tests have plain loops.
 it.each(Object.entries(LOOPS))('endless execution (%s) aborts only the run', async (kind, loop) => {
   const name = `endless-${kind.replace(' ', '-')}`;
   const { document, file, protocols } = await subjectOf(
@@ -88,7 +88,7 @@ it('an infinite loop at startup aborts its run, and the other seeds continue', a
 
 it('an infinite loop fails a simTest with the same message', async () => {
   const entry = join(folder, 'tested.js');
-  writeFileSync(entry, LOOPS['a loop']);
+  writeFileSync(entry, 'for (;;);');
   const bodies: (() => Promise<void>)[] = [];
   const simTest = createSimTest(
     (_, body) => bodies.push(body),

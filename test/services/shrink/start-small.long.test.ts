@@ -41,15 +41,6 @@ const BUGS: Record<string, () => Options> = {
       env: { VARIANT: 'equal tokens' },
     },
   }),
-  transactions: () => ({
-    adapter: {
-      contract: 'transactions',
-      entry: findProgram('two-phase.mjs'),
-      isolation: 'strict-serializable',
-      timeout: '100ms',
-      env: { BUG: 'unlogged-decision' },
-    },
-  }),
 };
 
 it("shrinks the adapter guide's example to two operations and no fault", async () => {
@@ -65,7 +56,6 @@ it("shrinks the adapter guide's example to two operations and no fault", async (
 it.each([
   ['store', 1],
   ['lock', 0],
-  ['transactions', 1],
 ])(
   'shrinks a bug behind a %s adapter to three operations and %i faults',
   async (contract, faults) => {

@@ -92,19 +92,18 @@ async function runEverywhere(spec: SimulationSpec): Promise<Record<string, strin
 
 describe('a spec gives the same run at every entry point', () => {
   test.each<SimulationSpec>([
-    { seed: '7' },
-    { duration: '600ms' },
-    { idle: '200ms' },
+    {
+      seed: '7',
+      duration: '600ms',
+      idle: '200ms',
+      network: { latency: '5ms', loss: '10%', links: [{ from: 'a', to: 'b', latency: '9ms' }] },
+      disk: { sync: '20ms' },
+      clocks: { a: { offset: '-2s', driftPpm: 50_000 } },
+      ties: 'shuffled',
+    },
     { maxEvents: 20 },
-    { network: { latency: '5ms', loss: '10%', links: [{ from: 'a', to: 'b', latency: '9ms' }] } },
-    { disk: { sync: '20ms' } },
-    { clocks: { a: { offset: '-2s', driftPpm: 50_000 } } },
-    { ties: 'shuffled' },
-    { faults: 'crashes' },
     { faults: profile },
     { faults: { profile: 'crashes', gap: ['100ms', '200ms'] }, liveness: 'none' },
-    { faults: [kill] },
-    { faults: { ...profile, scheduled: [kill] } },
   ])('%j', async (spec) => {
     const hashes = await runEverywhere(spec);
     const expected = hashes['scenario file'];

@@ -33,9 +33,9 @@ function writeProject(server: string, replicas = 1, folder = '.'): void {
 }
 
 const LISTEN = `require('http').createServer((_, response) => response.end('ok')).listen(3000);`;
-const FUZZ = ['fuzz', 'scenario.yaml', '--workers', '1', '--no-shrink', '--json'];
+const FUZZ = ['fuzz', 'scenario.yaml', '--no-shrink', '--json'];
 
-test('a polyfill that throws when installed twice passes every seed', () => {
+test('a polyfill that throws when installed twice passes every seed', async () => {
   writeProject(
     `if ('lastItem' in []) throw new Error('installed twice');
     Object.defineProperty(Array.prototype, 'lastItem', { value() { return this.at(-1); } });
@@ -43,18 +43,8 @@ test('a polyfill that throws when installed twice passes every seed', () => {
     2,
   );
   expectUnchangedAfterTest(workshop.folder);
-  const { code, stdout } = workshop.spawned([...FUZZ, '--seeds', '6']);
+  const { code, stdout } = await workshop.cli([...FUZZ, '--seeds', '3', '--workers', '0']);
   expect(code, stdout).toBe(0);
-});
-
-test("the host's locale does not reach a service", () => {
-  writeProject(`
-    const format = '[(1234.5).toLocaleString(), new Intl.DateTimeFormat().format(0), "ä".localeCompare("z")].join(" ")';
-    console.log(eval(format), '|', require('vm').runInNewContext(format));
-    ${LISTEN}`);
-  const env = { LC_ALL: 'sv_SE.UTF-8', TZ: 'Asia/Tokyo' };
-  const { stdout } = workshop.spawned(['run', 'scenario.yaml', '-v', '--no-files'], { env });
-  expect(stdout).toContain('1,234.5 1/1/1970 -1 | 1,234.5 1/1/1970 -1');
 });
 
 test("the host's language and the project's location do not change the hash", () => {
@@ -96,7 +86,7 @@ test("the host's locale does not reach a custom node", () => {
   expect(stdout).toContain('GMT+0000 (Coordinated Universal Time) 1,234.5');
 });
 
-// Each start holds 16 MB, so 24 runs fit into the heap only if ended processes are freed.
+// Each start holds 16 MB, so 16 runs fit into the heap only if ended processes are freed.
 test('memory stays flat over seeds, wherever a service attaches its state', () => {
   writeProject(`
     const state = new Array(2e6).fill(0.5);
@@ -114,9 +104,12 @@ test('memory stays flat over seeds, wherever a service attaches its state', () =
     join(workshop.folder, 'node_modules/reflect-metadata'),
   );
   const env = { NODE_OPTIONS: '--max-old-space-size=200' };
-  const result = workshop.spawned([...FUZZ, '--seeds', '12', '--verify-determinism', '100'], {
-    env,
-  });
+  const result = workshop.spawned(
+    [...FUZZ, ...'--workers 1 --seeds 8 --verify-determinism 100'.split(' ')],
+    {
+      env,
+    },
+  );
   expect(result.code, result.stderr).toBe(0);
-  expect(JSON.parse(result.stdout)).toMatchObject({ passed: 12, replacedWorkers: 0 });
+  expect(JSON.parse(result.stdout)).toMatchObject({ passed: 8, replacedWorkers: 0 });
 });

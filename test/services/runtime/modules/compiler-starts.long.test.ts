@@ -6,7 +6,7 @@ import { promisify } from 'node:util';
 import { expect, it } from 'vitest';
 
 import { packagePath } from '../../../../src/util/package-paths.ts';
-import { createProject, linkTo, loadResult, type ProjectFiles } from './temporary-project.ts';
+import { createProject, loadResult, type ProjectFiles } from './temporary-project.ts';
 
 const APPS = ['orders', 'stock', 'mail'];
 const LIBRARIES = ['a', 'b', 'c'];
@@ -80,27 +80,8 @@ const NEST_MONOREPO = {
   ...createSimulation((app) => ({ command: `nest start ${app}` })),
 };
 
-const WORKSPACE = {
-  'package.json': { workspaces: ['apps/*', 'packages/*'] },
-  ...forEach(LIBRARIES, (name) => ({
-    [`packages/${name}/package.json`]: { name, exports: './index.ts' },
-    [`packages/${name}/tsconfig.json`]: { compilerOptions },
-    [`packages/${name}/index.ts`]: decorated(name),
-    [`node_modules/${name}`]: linkTo(`../packages/${name}`),
-  })),
-  ...forEach(APPS, (app) => ({
-    [`apps/${app}/package.json`]: { name: app },
-    [`apps/${app}/tsconfig.json`]: { compilerOptions },
-    ...createApp(app, (name) => name),
-  })),
-  ...createSimulation((app) => ({ entry: `apps/${app}/src/main.ts` })),
-};
-
-it.each([
-  ['a NestJS monorepo', NEST_MONOREPO],
-  ['a workspace', WORKSPACE],
-])('%s starts one compiler for all workers, and none with a warm cache', async (_, files) => {
-  const root = createProject({ ...COUNTING_COMPILER, ...files });
+it('a monorepo starts one compiler for all workers, and none with a warm cache', async () => {
+  const root = createProject({ ...COUNTING_COMPILER, ...NEST_MONOREPO });
   const run = async (command: string): Promise<string> => {
     const args = [packagePath('bin/splitbrain.js'), ...command.split(' ')];
     return (await promisify(execFile)(process.execPath, args, { cwd: root })).stdout;

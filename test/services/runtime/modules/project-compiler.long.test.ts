@@ -125,7 +125,7 @@ it('a changed config or a damaged cache compiles again, even if the cache cannot
   expect(loadMetadata(root)).toEqual([['status']]);
 });
 
-it('a simulation file and parallel workers load the same project from a cold cache', async () => {
+it('a simulation file and its service load the same project with different configs', async () => {
   const root = createProject({
     ...WITH_TYPESCRIPT,
     'package.json': { type: 'module' },
@@ -149,19 +149,9 @@ it('a simulation file and parallel workers load the same project from a cold cac
   });
   const { stdout } = await promisify(execFile)(
     process.execPath,
-    [
-      packagePath('bin/splitbrain.js'),
-      'fuzz',
-      'api.sim.ts',
-      '--seeds',
-      '2',
-      '--set',
-      'faults=none',
-      '--workers',
-      '2',
-    ],
+    [packagePath('bin/splitbrain.js'), 'run', 'api.sim.ts', '--set', 'faults=none'],
     { cwd: root },
   );
-  expect(stdout).toContain('2 passed');
+  expect(stdout).toContain('1 passed');
   expect(listCache(root).filter((file) => !file.endsWith('.json'))).toEqual([]);
 });

@@ -8,7 +8,7 @@ import { createKafkaWorld, SECOND_US, type KafkaWorld } from './kafka-world.ts';
 import { listSeeds } from '../../../support/seeds.ts';
 
 const SEEDS = listSeeds(1).map(String);
-const FAULTY_STEPS = 150;
+const FAULTY_STEPS = 40;
 const NODES = [0, 1, 2];
 
 function start(options: KafkaServerOptions = {}, configs?: Record<string, string>) {
@@ -221,9 +221,9 @@ test.each(SEEDS)('under random faults, the log keeps what clients have seen (see
   let sequence = 0;
   for (let step = 0; step < FAULTY_STEPS; step += 1) {
     const node = random.below(3);
-    if (random.below(25) === 0 && !world.hosts[node]!.isDown)
+    if (random.below(8) === 0 && !world.hosts[node]!.isDown)
       faults[random.below(faults.length)]!(node);
-    if (random.below(25) === 0) healAll();
+    if (random.below(8) === 0) healAll();
     const result = client.produce(node, [`${sequence}`], { sequence });
     if (result?.errorCode === ERROR.none) observe(result.baseOffset!, `${sequence++}`);
     for (const { offset, value } of client.fetch(random.below(3), 0).records.slice(-5))

@@ -1,9 +1,8 @@
-// Reports refusals and errors in the body, in the form that STYLE names, or else in the status.
+// Reports refusals and errors in the body, in the form that STYLE names.
 import { createServer } from 'node:http';
 import { connect } from 'node:net';
 
 const wrap = {
-  status: (code, msg, data) => ({ code, msg, data }),
   code: (code, msg, data) => ({ code, msg, data }),
   code200: (code, message, result) => ({ code: code || 200, message, result }),
   errno: (errno, message, data) => (errno ? { errno, message } : { errno, data: data ?? {} }),
@@ -25,9 +24,9 @@ const redis = (command) =>
     });
   });
 
-const ok = (data = null) => [200, wrap(0, '成功', data)];
-const REFUSED = [409, wrap(10_001, '请稍后再试', null)];
-const FAILED = [500, wrap(-1, '系统繁忙', null)];
+const ok = (data = null) => wrap(0, '成功', data);
+const REFUSED = wrap(10_001, '请稍后再试', null);
+const FAILED = wrap(-1, '系统繁忙', null);
 let isDown = false;
 
 const routes = {
@@ -55,7 +54,6 @@ const routes = {
 
 createServer(async ({ url }, response) => {
   if (url === '/health') return response.end('up');
-  const [status, body] = await routes[url]().catch(() => FAILED);
-  response.statusCode = process.env.STYLE === 'status' ? status : 200;
+  const body = await routes[url]().catch(() => FAILED);
   response.setHeader('content-type', 'application/json').end(JSON.stringify(body));
 }).listen(3000);

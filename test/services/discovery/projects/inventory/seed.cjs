@@ -1,1 +1,0 @@
-module.exports = { email: 'admin@example.com', password: 'seeded-password' };
