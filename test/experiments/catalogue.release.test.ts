@@ -20,7 +20,8 @@ test.for<Bug>([
   ['transfer', ATOMIC, 1, 'one transaction'],
   ['sqlite-transfer', ATOMIC, 2, 'one transaction'],
   ['early-response', ATOMIC, 1, 'Respond only after'],
-  ['redelivery', ATOMIC, 2, 'was repeated'],
+  // Its advice is about mocks, which does not fit a message that is delivered again.
+  ['redelivery', ATOMIC, 2, 'took effect twice'],
 ])('%s fails %s, and the failure names the fix', async (bug) => {
   await expectFound(bug);
 });

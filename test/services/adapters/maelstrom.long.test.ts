@@ -123,9 +123,9 @@ test.each([
   [{ REPLY: '{"in_reply_to":999}' }, 'InvalidReply'],
   [{ MODE: 'wrong-field' }, 'InvalidReply'],
 ])('the mistake %j after init fails the run with %s', async (env, kind) => {
-  const failures = listFailures(await run('lin-kv', env, { liveness: 'none' })).filter(
-    ({ violated }) => violated,
-  );
+  const failures = listFailures(
+    await run('lin-kv', env, { duration: '600ms', liveness: 'none' }),
+  ).filter(({ violated }) => violated);
   expect(failures[0]).toMatchObject({ property: 'no-exceptions', kind, place: { service: 'n' } });
 });
 
