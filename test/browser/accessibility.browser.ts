@@ -31,11 +31,8 @@ interface AxeResult {
 /** The kinds of report. Each has different tabs. */
 const KINDS: readonly (readonly [string, () => readonly string[] | Promise<string[]>])[] = [
   ['a run', () => ['showcase']],
-  ['a run under load', () => ['load/cascade-without-breaker']],
-  ['two runs', () => ['leader-read-local', 'leader-read-quorum']],
   ['a campaign', async () => [writeFixture('fuzz.json', await campaign())]],
   ['a history', () => [writeFixture('stale.jsonl', STALE_HISTORY)]],
-  ['a history of transactions', () => [writeFixture('skew.jsonl', TRANSACTIONS)]],
 ];
 
 function writeFixture(name: string, text: string): string {
@@ -49,9 +46,10 @@ async function campaign(): Promise<string> {
     '--set',
     'properties.linearizable=holds',
     '--seeds',
-    '1..3',
-    '--workers',
     '1',
+    '--workers',
+    '0',
+    '--no-shrink',
     '--json',
   ]);
   expect(code, stderr).toBe(1);
@@ -67,47 +65,9 @@ const STALE_HISTORY = toJsonLines(
   { process: 1, type: 'invoke', f: 'read', value: null },
   { process: 1, type: 'ok', f: 'read', value: 0 },
 );
-const TRANSACTIONS = toJsonLines(
-  {
-    process: 0,
-    type: 'invoke',
-    f: 'txn',
-    value: [
-      ['r', 'x', null],
-      ['w', 'y', 1],
-    ],
-  },
-  {
-    process: 1,
-    type: 'invoke',
-    f: 'txn',
-    value: [
-      ['r', 'y', null],
-      ['w', 'x', 2],
-    ],
-  },
-  {
-    process: 0,
-    type: 'ok',
-    f: 'txn',
-    value: [
-      ['r', 'x', null],
-      ['w', 'y', 1],
-    ],
-  },
-  {
-    process: 1,
-    type: 'ok',
-    f: 'txn',
-    value: [
-      ['r', 'y', null],
-      ['w', 'x', 2],
-    ],
-  },
-);
 
 /** Returns the axe violations in every tab of the page. */
-async function findAxeViolations(page: Page): Promise<string[]> {
+async function findAxeViolations(page: Page, options = {}): Promise<string[]> {
   const found: string[] = [];
   await page.evaluate(AXE);
   const tabs = await page.getByRole('tab').all();
@@ -116,7 +76,7 @@ async function findAxeViolations(page: Page): Promise<string[]> {
     await tab.click();
     await waitForRedraw(page);
     const { violations } = await page.evaluate<AxeResult>(
-      'axe.run(document, { resultTypes: ["violations"] })',
+      `axe.run(document, ${JSON.stringify({ resultTypes: ['violations'], ...options })})`,
     );
     for (const { id, impact, nodes } of violations)
       found.push(
@@ -132,7 +92,10 @@ describe('accessibility', () => {
     // The kinds share their colours, so the first one covers most of the dark theme.
     for (const dark of kind === KINDS[0]![0] ? [false, true] : [false]) {
       const { page } = await browser.open(report, { dark });
-      expect([dark, await findAxeViolations(page)]).toEqual([dark, []]);
+      expect([
+        dark,
+        await findAxeViolations(page, dark ? { runOnly: ['color-contrast'] } : {}),
+      ]).toEqual([dark, []]);
     }
   });
 

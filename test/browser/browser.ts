@@ -11,7 +11,8 @@ import {
 
 import { injectHooks } from './inject-hooks.mjs';
 
-const CHROMIUM = process.env['CHROMIUM'] ?? '/usr/bin/chromium';
+/** The full browser takes twice as long for each page, because it also draws its own controls. */
+const CHROMIUM = process.env['CHROMIUM'] ?? '/usr/bin/chromium-headless-shell';
 const FLAGS = [
   '--no-sandbox',
   '--disable-gpu',
@@ -20,6 +21,9 @@ const FLAGS = [
   '--disable-background-networking',
   '--disable-component-update',
   '--disable-sync',
+  // Pages share a process, and end before V8's top compiler pays off.
+  '--process-per-site',
+  '--js-flags=--no-turbofan',
 ];
 
 export interface PageOptions {
@@ -61,7 +65,7 @@ export class Browser {
   constructor() {
     if (!existsSync(CHROMIUM))
       throw new Error(
-        `${CHROMIUM} is missing: apt-get install chromium, or name one with CHROMIUM=`,
+        `${CHROMIUM} is missing: apt-get install chromium-headless-shell, or name one with CHROMIUM=`,
       );
   }
 

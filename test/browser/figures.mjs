@@ -49,7 +49,7 @@ async function measure(events) {
   if (made.status !== 0) throw new Error(made.stderr);
   const writeMs = performance.now() - started;
   const context = await chromium.launchPersistentContext(join(folder, `profile-${events}`), {
-    executablePath: process.env.CHROMIUM ?? '/usr/bin/chromium',
+    executablePath: process.env.CHROMIUM ?? '/usr/bin/chromium-headless-shell',
     headless: true,
     args: FLAGS,
     viewport: { width: 1280, height: 800 },

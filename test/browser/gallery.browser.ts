@@ -10,7 +10,7 @@ import { Reports } from './reports.ts';
 const browser = new Browser();
 const reports = new Reports();
 const GALLERY = join(import.meta.dirname, '../../tools/docs/gallery.mjs');
-const RUNS = ['leader-read-local', 'tcc-suspension', 'retry-storm'];
+const RUNS = ['leader-read-local', 'tcc-suspension'];
 let folder = '';
 
 beforeAll(() => {

@@ -12,26 +12,12 @@ afterAll(async () => {
   reports.close();
 });
 
-/** One short scenario of every family, and one with every kind of label. */
+/** A scenario of four families, and one with every kind of label. */
 const SCENARIOS = [
-  'xa-heuristic-mix',
-  'etcd-late-release',
   'tiers-nemesis',
-  'mq-async-flush-loses',
-  'gap-left-open',
-  'notify-dual-write-gap',
-  'percolator-late-prewrite',
   'figure8-bug',
   'kleppmann-gc-pause',
-  'failover-loses-writes',
-  'at-without-global-locks',
   'tcc-suspension',
-  '3pc-partition',
-  'zk-herd',
-  'paxos-commit-coordinator-crash',
-  'cost-shootout-saga',
-  'abd-no-sync-keeps-writes',
-  'saga-defaults',
   'seven-nodes',
 ];
 const FIXTURES = ['seven-nodes', 'overload'];

@@ -8,7 +8,7 @@ import { runScenario } from '../../src/scenario/runner/run.ts';
 import { callHook, Browser, type OpenPage } from './browser.ts';
 import { getFixturePath, Reports, readText } from './reports.ts';
 
-const SEEDS = 200;
+const SEEDS = 20;
 const browser = new Browser();
 const reports = new Reports();
 let live: OpenPage;

@@ -4,6 +4,7 @@ import { createRequire } from 'node:module';
 import type { Page } from 'playwright-core';
 import { afterAll, describe, expect, it } from 'vitest';
 
+import { cliIn, withoutThreads } from '../e2e/cli.ts';
 import { Browser, callHook, waitForRedraw } from './browser.ts';
 import { findLabelProblems } from './picture-labels.ts';
 import { Reports } from './reports.ts';
@@ -140,7 +141,9 @@ describe('the picture of a transaction', () => {
 
   it('opens a failure of a campaign on its shrunk run, without the claim', async () => {
     const args = 'fuzz tcc-defaults --set bug=empty-rollback-refused --seeds 1 --json'.split(' ');
-    const { stdout, stderr, code } = reports.workshop.spawned(args);
+    const { stdout, stderr, code } = await cliIn(reports.workshop.folder, args, {
+      run: withoutThreads,
+    });
     expect(code, stderr).toBe(1);
     const { shrunk, buckets } = JSON.parse(stdout);
     const [{ hash, file }] = shrunk;

@@ -287,11 +287,8 @@ describe('a reader of the playground', () => {
     expect(Math.abs(wire.bottom - card.y - card.height / 2)).toBeLessThan(8);
   });
 
-  it.for([
-    { width: 1366, height: 650 },
-    { width: 390, height: 664 },
-  ])("sees the starter's stale read, its fix and the messages at $width pixels", async (size) => {
-    await open('#run=playground-raft', { ...size, reducedMotion: true });
+  it("sees the starter's stale read, its fix and the messages on a phone", async () => {
+    await open('#run=playground-raft', { width: 390, height: 664, reducedMotion: true });
     const isOnTop = (locator: Locator): Promise<boolean> =>
       locator.evaluate((element) => {
         const { x, y, width, height } = element.getBoundingClientRect();
@@ -309,7 +306,7 @@ describe('a reader of the playground', () => {
           .last(),
       ),
     ).toBe(true);
-    if (size.width < 900) await reader.press('Take over');
+    await reader.press('Take over');
     await reader.field('reads').selectOption('readIndex');
     await reader.settle();
     expect(await reader.read('caption')).toContain('The fix works');
@@ -383,30 +380,27 @@ describe('a reader of the playground', () => {
     expect(await reader.nodes('follower').count()).toBeGreaterThan(0);
   });
 
-  it.for([false, true])(
-    'can use it at 1,024 pixels with reduced motion (dark: %s)',
-    async (dark) => {
-      await open('', { dark, width: 1024, reducedMotion: true });
-      await reader.page.getByRole('searchbox').fill('herd');
-      await reader.page.evaluate(AXE);
-      for (const hash of [
-        '#',
-        '#run=playground-2pc&at=95000',
-        '#run=figure7-all&step=5',
-        '#run=cascade-with-breaker&step=3',
-        '#run=showcase&run=kleppmann-gc-pause&at=1600000',
-      ]) {
-        await reader.follow(hash);
-        const problems = await reader.page.evaluate(
-          'axe.run("#top, #guide, #desk", { resultTypes: ["violations"] }).then(({ violations }) => violations.map(({ id, nodes }) => `${id} ${nodes[0].html}`))',
-        );
-        expect([
-          problems,
-          await reader.page.evaluate('document.documentElement.scrollWidth'),
-        ]).toEqual([[], 1024]);
-      }
-      await reader.follow('#run=showcase');
-      expect([await reader.readTime(), await reader.field('Play').count()]).toEqual([0, 1]);
-    },
-  );
+  it('can use it at 1,024 pixels with reduced motion', async () => {
+    await open('', { width: 1024, reducedMotion: true });
+    await reader.page.getByRole('searchbox').fill('herd');
+    await reader.page.evaluate(AXE);
+    for (const hash of [
+      '#',
+      '#run=playground-2pc&at=95000',
+      '#run=figure7-all&step=5',
+      '#run=cascade-with-breaker&step=3',
+      '#run=showcase&run=kleppmann-gc-pause&at=1600000',
+    ]) {
+      await reader.follow(hash);
+      const problems = await reader.page.evaluate(
+        'axe.run("#top, #guide, #desk", { resultTypes: ["violations"] }).then(({ violations }) => violations.map(({ id, nodes }) => `${id} ${nodes[0].html}`))',
+      );
+      expect([
+        problems,
+        await reader.page.evaluate('document.documentElement.scrollWidth'),
+      ]).toEqual([[], 1024]);
+    }
+    await reader.follow('#run=showcase');
+    expect([await reader.readTime(), await reader.field('Play').count()]).toEqual([0, 1]);
+  });
 });

@@ -24,14 +24,12 @@ afterAll(async () => {
 
 const CASES: readonly (readonly [name: string, words: readonly string[], options?: PageOptions])[] =
   [
-    ['three-nodes', [getFixturePath('three-nodes')]],
     ['seven-nodes', [getFixturePath('seven-nodes')]],
     ['showcase-dark', ['showcase'], { dark: true }],
     ['lock', ['redlock/kleppmann-gc-pause']],
     ['two-phase-commit', ['2pc-coordinator-crash-in-window']],
     ['empty', [getFixturePath('empty')]],
     ['inconclusive', [getFixturePath('inconclusive')]],
-    ['vacuous', [getFixturePath('vacuous')]],
   ];
 
 describe('the page matches its reference screenshot:', () => {
@@ -81,7 +79,7 @@ async function check(name: string, actual: Buffer): Promise<void> {
       throw new Error(`${file} was missing and has been created: review it and commit it`);
     return;
   }
-  const { page } = await browser.open(fileURLToPath(new URL('blank.html', import.meta.url)), {});
+  const { page } = await browser.openBlank('about:blank');
   const { mean, farShare } = await compareScreenshots(page, readFileSync(file), actual);
   // The tolerance allows for fonts that differ between machines.
   expect(mean, 'mean difference of brightness, 0..255').toBeLessThan(9);

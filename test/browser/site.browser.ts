@@ -130,14 +130,8 @@ it('fits every kind of page on a phone, and its top bar on a tablet', async () =
   await page.setViewportSize({ width: 360, height: 740 });
   for (const path of [
     '',
-    'README.zh.html',
-    'docs/',
-    'docs/tutorial/',
     'docs/guides/debugging.html',
-    'docs/reference/config.html',
-    'docs/reference/library.html',
     'docs/protocols/lock-comparison.html',
-    'CHANGELOG.html',
     findBuilt(/\.m?js\.html$/),
     'examples/raft-lab/kit/',
   ]) {

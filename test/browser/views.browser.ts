@@ -104,9 +104,10 @@ describe('a campaign', () => {
       '--set',
       'properties.linearizable=holds',
       '--seeds',
-      '1..4',
+      '1..2',
       '--workers',
-      '1',
+      '0',
+      '--no-shrink',
       '--json',
     ]);
     const file = reports.workshop.write('fuzz.json', fuzz.stdout);

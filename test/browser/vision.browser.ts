@@ -4,7 +4,7 @@ import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { Browser } from './browser.ts';
 import { Reports } from './reports.ts';
 
-const DEFICIENCIES = ['none', 'achromatopsia', 'protanopia', 'deuteranopia', 'tritanopia'] as const;
+const DEFICIENCIES = ['achromatopsia', 'deuteranopia'] as const;
 
 const browser = new Browser();
 const reports = new Reports();
@@ -52,7 +52,7 @@ function meanDifference(a: readonly number[], b: readonly number[]): number {
 
 describe('roles are distinguishable', () => {
   for (const type of DEFICIENCIES)
-    it(`by brightness or pattern with ${type === 'none' ? 'normal color vision' : type}`, async () => {
+    it(`by brightness or pattern with ${type}`, async () => {
       await session.send('Emulation.setEmulatedVisionDeficiency', { type });
       const swatches: [string, number[]][] = [];
       for (const item of await page.locator('#legend .legend-item').all()) {

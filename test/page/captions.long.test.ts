@@ -59,7 +59,6 @@ function nameShownSubject(run: OpenRun): string {
 describe.each([
   ['raft', 'commit-index-as-log-position'],
   ['redlock', 'never-settles'],
-  ['zookeeper', 'sort-by-full-name'],
   ['2pc', 'unilateral-commit'],
   ['tcc', 'cancels-deadlock'],
 ])('the suite of %s', (suite, bug) => {

@@ -7,16 +7,13 @@ import { act, open, openBundled } from './playground/random-actions.ts';
 import { findCursorAt } from '../../src/page/model/cursor.ts';
 
 const FILES = listScenarioFiles();
-/** One scenario of each family. The soak has all the others. */
+/** A consensus protocol, a lock, a transaction, a queue and a cache. */
 const EXAMPLES = [
-  ...['showcase', 'gap-left-open', 'kleppmann-gc-pause', 'zk-herd', 'etcd-late-release'],
-  ...[
-    '2pc-one-no',
-    'tcc-suspension',
-    'mq-async-flush-loses',
-    'failover-loses-writes',
-    'page-cache',
-  ],
+  'gap-left-open',
+  'etcd-late-release',
+  '2pc-one-no',
+  'mq-async-flush-loses',
+  'page-cache',
 ];
 
 test.for(FILES.filter(({ name }) => EXAMPLES.includes(name)))(

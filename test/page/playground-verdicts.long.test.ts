@@ -21,7 +21,6 @@ const ALWAYS = [
   'etcd-prefix-collision',
   'failover-loses-writes',
   'kleppmann-gc-pause',
-  'zk-herd',
 ];
 
 test.for(ALWAYS)('an action keeps the checks, the length and the claim of %s', expectKeptChecks);

@@ -10,3 +10,10 @@ it.for([GIT_URL, CHECKOUT])('builds a fresh clone, and installs it with %s', (li
   run(project, line!);
   expectOnlySplitbrain(project);
 });
+
+it('installs with the commands that init prints', () => {
+  const project = createProject();
+  const printed = run(project, 'node "$ROOT/bin/splitbrain.js" init --example');
+  for (const [, command] of printed.matchAll(/^ {2}(npm .*?) {3}/gm)) run(project, command!);
+  expectOnlySplitbrain(project);
+});

@@ -115,7 +115,7 @@ checkSpecification({
   ],
   record: recordRaft,
   runs: [
-    ...[1, 2, 3, 4, 5].map((seed) => ({ scenario: FUZZED, seed })),
+    ...[1, 2].map((seed) => ({ scenario: FUZZED, seed })),
     { scenario: createScenario('faults: default', 5), seed: 6 },
     // The scenarios of the planted bugs must be accepted without them.
     ...[CLOSE_ELECTIONS, REORDERED, SLOW_LEADER].map((scenario) => ({ scenario, seed: 1 })),

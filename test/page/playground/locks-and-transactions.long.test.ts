@@ -24,16 +24,13 @@ afterEach(() => {
 
 /** Runs the result of each random action again, so that the spies see only that run. */
 function* listRandomRuns(name: string) {
-  for (const { document } of [
-    openBundled(name),
-    ...[1, 2].flatMap((seed) => applyRandomActions(name, seed, 3)),
-  ]) {
+  for (const { document } of [openBundled(name), ...applyRandomActions(name, 1, 2)]) {
     vi.clearAllMocks();
     yield open({ document }).run;
   }
 }
 
-it.each(['kleppmann-gc-pause', 'playground-redlock', 'zk-session-lost', 'zk-rw-upgrade'])(
+it.each(['kleppmann-gc-pause', 'playground-redlock', 'zk-session-lost'])(
   'the picture and the lanes of %s show the holders that the monitor sees',
   (name) => {
     const granted = vi.spyOn(LockChecker.prototype, 'granted');

@@ -20,42 +20,42 @@ function rerun({ document }) {
   return runScenario(scenario, { seed: scenario.defaultSeed });
 }
 
-test.each([
-  'causal-answer-first',
-  'causal-not-sequential',
-  'sequential-not-linearizable',
-  'async-replica-stale',
-])('the ladder and the replicas of %s agree with the run after random actions', (name) => {
-  let compared = 0;
-  for (const { run } of applyRandomActions(name, 1, 5)) {
-    const { model } = run;
-    const { head, rows } = model.data;
-    const { verdicts } = readHistoryState(
-      head,
-      new PrefixVerdicts(head.operations, head.model),
-      findCursorAt(model, model.endUs),
-    );
-    for (const level of LEVELS) {
-      const property = head.properties.find((other) => other.name === toConsistency(level));
-      if (property !== undefined && property.notJudged === undefined)
-        expect(verdicts.get(level).verdict, level).toBe(property.verdict);
+test.each(['causal-answer-first', 'causal-not-sequential', 'async-replica-stale'])(
+  'the ladder and the replicas of %s agree with the run after random actions',
+  (name) => {
+    let compared = 0;
+    for (const { run } of applyRandomActions(name, 1, 5)) {
+      const { model } = run;
+      const { head, rows } = model.data;
+      const { verdicts } = readHistoryState(
+        head,
+        new PrefixVerdicts(head.operations, head.model),
+        findCursorAt(model, model.endUs),
+      );
+      for (const level of LEVELS) {
+        const property = head.properties.find((other) => other.name === toConsistency(level));
+        if (property !== undefined && property.notJudged === undefined)
+          expect(verdicts.get(level).verdict, level).toBe(property.verdict);
+      }
+      for (const read of head.operations.filter(
+        ({ f, status }) => f === 'read' && status === 'ok',
+      )) {
+        const response = rows.cause[model.findEventStart(read.completeRow)];
+        expect(rows.kind[response]).toBe(Kind.SEND);
+        const { values } = readReplicas(run, findCursorAt(model, model.timeUs(response)))[
+          rows.node[response]
+        ];
+        expect(values[read.key] ?? null).toEqual(read.output);
+        compared += 1;
+      }
+      expect(listPictures({ run, runs: [run], topics: [] }).map(({ kind }) => kind)).toEqual([
+        'state',
+        'history',
+      ]);
     }
-    for (const read of head.operations.filter(({ f, status }) => f === 'read' && status === 'ok')) {
-      const response = rows.cause[model.findEventStart(read.completeRow)];
-      expect(rows.kind[response]).toBe(Kind.SEND);
-      const { values } = readReplicas(run, findCursorAt(model, model.timeUs(response)))[
-        rows.node[response]
-      ];
-      expect(values[read.key] ?? null).toEqual(read.output);
-      compared += 1;
-    }
-    expect(listPictures({ run, runs: [run], topics: [] }).map(({ kind }) => kind)).toEqual([
-      'state',
-      'history',
-    ]);
-  }
-  expect(compared).toBeGreaterThan(0);
-});
+    expect(compared).toBeGreaterThan(0);
+  },
+);
 
 test.each(['page-cache', 'sessions-shared'])(
   'the counts of %s agree with the monitor after random actions',

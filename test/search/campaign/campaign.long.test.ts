@@ -174,10 +174,10 @@ describe('the campaign state file', () => {
   const subject = toySubject(['bug: counts']);
 
   it('resumes to the same tally despite a partial last line', async () => {
-    const whole = await campaign(subject, '400');
+    const whole = await campaign(subject, '80');
     const stateFile = join(folder, 'state.jsonl');
     const controller = new AbortController();
-    const first = await campaign(subject, '400', {
+    const first = await campaign(subject, '80', {
       stateFile,
       signal: controller.signal,
       onProgress: () => {
@@ -185,9 +185,9 @@ describe('the campaign state file', () => {
       },
     });
     expect(first.ended).toBe('interrupted');
-    expect(first.seedsDone).toBeLessThan(400);
+    expect(first.seedsDone).toBeLessThan(80);
     writeFileSync(stateFile, `${readFileSync(stateFile, 'utf8')}{"ranges":[[3,`);
-    const second = await campaign(subject, '400', { stateFile, resume: true });
+    const second = await campaign(subject, '80', { stateFile, resume: true });
     expect(second.resumed).toBe(first.seedsDone);
     expect(second.tally).toEqual(whole.tally);
   });

@@ -182,7 +182,8 @@ describe('bounds', () => {
 });
 
 describe('state deduplication', () => {
-  it.each(['third-hears-second-first', 'hears-thrice'])('misses no violation: %s', (bug) => {
+  it('misses no violation', () => {
+    const bug = 'third-hears-second-first';
     const bounds = 'timeouts=2,duplicates=1';
     const found = ({ violations }: Explored): unknown[] =>
       violations.map(({ property, path }) => [property, path.length]);

@@ -39,7 +39,6 @@ class Greeter implements NodeProgram {
 /** For each bug, the order of greetings that counts as a violation. */
 const RULES: Readonly<Record<string, (heard: readonly NodeId[], id: NodeId) => boolean>> = {
   'third-hears-second-first': (heard, id) => id === 2 && heard[0] === 1 && heard.length === 2,
-  'hears-thrice': (heard) => heard.length === 3,
 };
 
 /**

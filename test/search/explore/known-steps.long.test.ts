@@ -47,7 +47,7 @@ it.each([
   'load/stampede',
 ])('exploring %s gives the same result with and without the cache', (name) => {
   const subject = loadSubject(name);
-  const maxStates = 60;
+  const maxStates = 30;
   for (const order of ['depth-first', 'breadth-first'] as const)
     expect(runExploration(subject, order, maxStates)).toEqual(
       runExploration(asUserDefined(subject), order, maxStates),

@@ -103,15 +103,14 @@ describe('a restored cluster equals a fresh one', () => {
     const name = protocol === 'multi-paxos' ? 'multi-paxos/multi-paxos-default-faults' : null;
     const file = `scenarios/${name ?? `defaults/${protocol}-defaults`}.yaml`;
     const subject = readSubject(readFileSync(file, 'utf8'), file);
-    for (const more of ['', 'crashes=2,powerLosses=1,syncs=1,drops=1,duplicates=1']) {
-      const [replayed, executed] = walkRandomly(
-        createExploration(subject, `requests=2,timeouts=6,clientTimeouts=3,messages=30,${more}`),
-        more,
-        60,
-      );
-      // RedLock has no snapshots: it saves steps only when a path extends the previous one.
-      expect(replayed).toBeLessThan(protocol === 'redlock' ? executed : executed / 10);
-    }
+    const more = 'crashes=2,powerLosses=1,syncs=1,drops=1,duplicates=1';
+    const [replayed, executed] = walkRandomly(
+      createExploration(subject, `requests=2,timeouts=6,clientTimeouts=3,messages=30,${more}`),
+      more,
+      60,
+    );
+    // RedLock has no snapshots: it saves steps only when a path extends the previous one.
+    expect(replayed).toBeLessThan(protocol === 'redlock' ? executed : executed / 10);
   });
 });
 

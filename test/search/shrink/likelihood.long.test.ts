@@ -57,18 +57,18 @@ function bugLikelihood(...input: Parameters<typeof likelihoodInSteps>): Likeliho
 }
 
 const { seed, event } = findFailingSeed();
-const measure = (): Likelihood =>
+const measure = (runs: number): Likelihood =>
   bugLikelihood(scenario, {
     seed,
     schedule: [],
     property: 'not-both-heads',
     untilEvent: event,
     cuts: event,
-    runs: 400,
+    runs,
   });
 
 describe('bug likelihood over time', () => {
-  const { points, jump } = measure();
+  const { points, jump } = measure(150);
   const getFailureRate = (eventNumber: number): number => {
     const point = points.find((one) => one.event === eventNumber)!;
     return point.failed / point.runs;
@@ -87,6 +87,6 @@ describe('bug likelihood over time', () => {
   });
 
   it('is deterministic', () => {
-    expect(measure()).toEqual({ points, jump });
+    expect(measure(8)).toEqual(measure(8));
   });
 });

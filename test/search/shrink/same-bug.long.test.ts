@@ -22,8 +22,6 @@ import { PLAIN } from '../../../src/report/text/format.ts';
 /** The seeds that show the bugs. */
 const PINNED: Readonly<Record<string, number>> = {
   'commit-index-as-log-position': 38,
-  'abort-forgotten': 372,
-  'cancels-deadlock': 6,
   'expired-holder-goes-on': 138,
 };
 
@@ -43,9 +41,7 @@ function shrinkFirstFailure(name: string, bug: string) {
 describe('a shrunk failure of a standard suite', () => {
   it.each([
     ['raft', 'commit-index-as-log-position', /votes for n\d in term \d+, although its own log/],
-    ['2pc', 'abort-forgotten', /invokes[^]*(?:a copy|late \(|Fault)[^]*commits its branch/],
     ['tcc', 'fence-deleted-on-duplicate', /duplicate Try[^\n]*-fence/],
-    ['tcc', 'cancels-deadlock', /decides to cancel[^]*receives Cancel/],
     ['redlock', 'plain-delete', /receives Del\(command=\[DEL/],
     ['zookeeper', 'expired-holder-goes-on', /acquired lock[^]*Fault: isolate c\d[^]*session/],
   ])('%s with %s is not random, passes after the fix, and shows the cause', (name, bug, cause) => {

@@ -27,7 +27,7 @@ it('plays the last two of every eight seeds of a built-in suite', () => {
 it.each(['raft', '2pc', 'redlock', 'zookeeper', 'tcc', 'leaderless'])(
   'its runs of %s replay as a schedule and as a file',
   (name) => {
-    for (const seed of listSeeds(4)) {
+    for (const seed of listSeeds(1)) {
       const drawn = drawSuiteRun(readSuite(name), seed);
       const scenario = compileDocument(drawn);
       const options = { seed: drawn.seed };

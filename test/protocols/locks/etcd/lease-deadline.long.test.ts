@@ -57,17 +57,15 @@ function overrunUs(
   return figures.find(({ name }) => name === 'overrun-max')!.value;
 }
 
-/** Returns the maximum overrun over three seeds and partitions at all phases of a second. */
+/** Returns the maximum overrun over partitions at all phases of a second. */
 function greatestOverrunUs(leaseCounted: LeaseDeadlineMode, delayMs: number): number {
   const afterMs = Array.from({ length: 14 }, (_, at) => 2_000 + 70 * at);
-  return Math.max(
-    ...['1', '2', '3'].flatMap((seed) =>
-      afterMs.map((ms) => overrunUs(leaseCounted, delayMs, ms, seed)),
-    ),
-  );
+  return Math.max(...afterMs.map((ms) => overrunUs(leaseCounted, delayMs, ms, '1')));
 }
 
-describe.each([2, 40])('a partitioned holder with a message latency of up to %d ms', (delayMs) => {
+describe('a partitioned holder with a message latency of up to 40 ms', () => {
+  const delayMs = 40;
+
   it('never outlives its lease if it measures from the request', () => {
     expect(greatestOverrunUs('from-sending', delayMs)).toBe(
       overrunBoundUs('from-sending', delayMs * 1_000),

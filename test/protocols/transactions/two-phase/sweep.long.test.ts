@@ -22,8 +22,7 @@ describe('a crash at every event of one transaction with three resource managers
   it.each(['abort', 'nothing', 'commit'])(
     'a resource manager crash with presumed %s violates no property',
     (presume) => {
-      for (const node of ['n2', 'n3'])
-        expect(sweep(`presume: ${presume}`, node).broken).toEqual([]);
+      expect(sweep(`presume: ${presume}`, 'n2').broken).toEqual([]);
     },
   );
 

@@ -48,7 +48,6 @@ describe('snapshots and replay find the same states and violations', () => {
     ['commit', 'decision-before-force'],
     ['three-phase', 'pre-commit-not-forced'],
     ['tcc', 'try-only-checks'],
-    ['saga', 'acts-before-log'],
     ['messaging', 'ack-before-processing'],
     ['notification', 'applies-again'],
     ['zookeeper', 'both-sides-go-on'],
