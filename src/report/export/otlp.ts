@@ -8,6 +8,7 @@ import { Causes } from '../trace/causes.ts';
 import { collectSpans, type FaultSpan } from '../trace/fault-spans.ts';
 import { findOperationRows, type OperationRows } from '../trace/operation-rows.ts';
 import type { RecordedRun } from '../trace/recorded-run.ts';
+import type { ExportOptions } from './exporter.ts';
 
 /**
  * Virtual time 0 is exported as 2020-01-01T00:00:00Z, an arbitrary date that is the same for every
@@ -32,8 +33,15 @@ const SPANS_PER_LINE = 500;
  * parent is that event's cause, and overlapping faults are span events. Ids are derived from the
  * trace hash and the row index, so they are stable and unique to the run.
  */
-export function* exportOtlp(run: RecordedRun): Generator<string> {
-  const { scenario, seed, hash } = run.result;
+export function* exportOtlp(
+  run: RecordedRun,
+  { note }: Pick<ExportOptions, 'note'>,
+): Generator<string> {
+  const { scenario, seed, hash, history } = run.result;
+  if (history.length === 0)
+    note(
+      'the export is empty: otlp has one trace for each client operation, and this run recorded none. Use -f perfetto to export its events',
+    );
   const writer = new SpanWriter(run);
   for (const [node, name] of run.names.entries()) {
     const resource = {
