@@ -55,7 +55,8 @@ export function listUrlPasswords(text: string): string[] {
   );
 }
 
-function toWords(name: string): string {
+/** Returns `api_key` for `apiKey` and `api-key`. */
+export function toWords(name: string): string {
   return name.replaceAll(/(?<=[a-z])(?=[A-Z])|[.-]/g, '_').toLowerCase();
 }
 

@@ -6,7 +6,7 @@
 import { findSecrets, isOrdinaryText, isPublicName } from './find-secrets.ts';
 import { listGenerated } from './generated-text.ts';
 import { isWrittenInSource, MAX_ALIKE_VALUES } from './scan-text.ts';
-import { listEncodedForms, SecretMatcher, type Span } from './secret-matcher.ts';
+import { listDecodings, listEncodedForms, SecretMatcher, type Span } from './secret-matcher.ts';
 
 export const MASK = '***';
 
@@ -18,6 +18,8 @@ export type MaskingRule = EnvEntry | { readonly secret: string } | { readonly pu
 /** Matching takes time in proportion to a secret's length. A private key is shorter than this. */
 const MAX_SECRET_LENGTH = 16_384;
 const MIN_LABELLED_LENGTH = 3;
+/** Fewer decoded bytes are not a key, and could be any data. */
+const MIN_KEY_BYTES = 8;
 /** The text before a password in a URL, a command line or a header. */
 const PREFIX = String.raw`:\/\/[^\s/:@]{0,64}:(?=[^\s/@]*@)|--[a-z-]{0,20}(?:pass(?:word)?|secret|token) |\bbearer `;
 const LABELS = ['pass(?:word|wd)?', 'pwd', 'secret', 'token', 'api[_-]?key'];
@@ -33,11 +35,7 @@ class SecretSet {
 
   /** Returns whether the secret is new. */
   add(whole: string): boolean {
-    // A mask that covered a quote or a backslash at the edge could break the syntax around it.
-    const secret = whole
-      .slice(0, MAX_SECRET_LENGTH)
-      .replace(/^[\s"'\\]+/, '')
-      .replace(/(?<![\s"'\\])[\s"'\\]+$/, '');
+    const secret = trimEdges(whole.slice(0, MAX_SECRET_LENGTH));
     if (secret.length < MIN_LABELLED_LENGTH || secret === MASK || this.secrets.has(secret))
       return false;
     this.secrets.add(secret);
@@ -48,9 +46,8 @@ class SecretSet {
   mask(text: string): string {
     if (this.secrets.size === 0) return text;
     for (const secret of this.#unindexed.splice(0)) {
-      this.#labelled.add(secret);
-      if (!isOrdinaryText(secret)) this.#anywhere.add(secret);
-      for (const form of listEncodedForms(secret)) this.#anywhere.add(form);
+      this.#index(secret);
+      for (const bytes of listDecodings(secret)) this.#indexDecoded(bytes);
     }
     const masked = replaceSpans(text, this.#anywhere.find(text));
     const spans = [...masked.matchAll(getLabelPattern())].flatMap(({ 0: label, index }): Span[] => {
@@ -59,6 +56,22 @@ class SecretSet {
       return end === start || /[\w-]/.test(masked[end] ?? '') ? [] : [[start, end]];
     });
     return replaceSpans(masked, spans);
+  }
+
+  #index(secret: string): void {
+    this.#labelled.add(secret);
+    if (!isOrdinaryText(secret)) this.#anywhere.add(secret);
+    for (const form of listEncodedForms(secret)) this.#anywhere.add(form);
+  }
+
+  /** A program decodes a key to its bytes, and a value of a Kubernetes Secret to text. */
+  #indexDecoded(bytes: Uint8Array): void {
+    if (bytes.length >= MIN_KEY_BYTES)
+      for (const form of listEncodedForms(bytes)) this.#anywhere.add(form);
+    const text = trimEdges(new TextDecoder().decode(bytes));
+    if (/\ufffd|[^\P{Cc}\s]/u.test(text)) return;
+    for (const secret of [text, ...findSecrets('', text, false).map(trimEdges)])
+      if (secret.length >= MIN_LABELLED_LENGTH) this.#index(secret);
   }
 }
 
@@ -185,6 +198,11 @@ function maskValue(value: unknown, copies: Map<object, object>): unknown {
       Reflect.set(copy, maskSecrets(key), maskValue(item, copies));
   }
   return copies.get(value);
+}
+
+/** A mask that covered a quote or a backslash at the edge could break the syntax around it. */
+function trimEdges(secret: string): string {
+  return secret.replace(/^[\s"'\\]+/, '').replace(/(?<![\s"'\\])[\s"'\\]+$/, '');
 }
 
 function isPublic(text: string): boolean {

@@ -1,7 +1,8 @@
-// Finds the secrets in a file without parsing it, because a program may read any format.
+// Finds the secrets in a file by patterns, because a program may read any format.
 
-import { findSecrets, isSecretName, listUrlPasswords } from './find-secrets.ts';
+import { findSecrets, isSecretName, listUrlPasswords, toWords } from './find-secrets.ts';
 import { listGenerated, visitGenerated } from './generated-text.ts';
+import { listNestedValues } from './scan-structure.ts';
 
 /** More generated values of one length under one key are the IDs or checksums of a data set. */
 export const MAX_ALIKE_VALUES = 100;
@@ -14,16 +15,32 @@ const KEY = new RegExp(
 );
 const KEY_BEFORE = new RegExp(String.raw`(?<=(${NAME})["']? ?[:=>][ \t]{0,8}["']?)`, 'y');
 const QUOTED = /\s{0,80}\\?(?:"((?:\\.|[^"\\\n]){1,4096}?)\\?"|'([^'\n]{1,4096})')/y;
-/** It may follow the header of a YAML block. */
-const UNQUOTED = /[ \t]*(?:[|>][-+]?\s+)?([^\s"'<>$[{|=][^\r\n"<]{0,256})/y;
+/** The multi-line strings of TOML, and CDATA. */
+const LONG_QUOTED = /\s{0,80}(?:("""|'{3})([^]{1,4096}?)\1|<!\[CDATA\[([^]{1,4096}?)\]\]>)/y;
+const UNQUOTED = /[ \t]*([^\s"'<>$[{|=][^\r\n"<]{0,256})/y;
+/** A line such as `requirepass value`. */
+const DIRECTIVE = new RegExp(
+  String.raw`^[ \t]*(${NAME})[ \t]+("[^"\n]+"|[^\s=:{]\S*)[ \t]*$`,
+  'gm',
+);
+const NETRC = /^(?:machine[ \t]+\S|default\s+login\s)/m;
+const NETRC_PASSWORD = /\b(password)\s+("[^"\n]+"|\S+)/g;
+const ENTITIES: Readonly<Record<string, string>> = {
+  amp: '&',
+  lt: '<',
+  gt: '>',
+  quot: '"',
+  apos: "'",
+};
 const PRIVATE_KEY = /PRIVATE KEY-----([^-]+)/g;
 /** A reference, a version in a lock file, a literal of JSON, or a message for the user. */
 const NOT_A_VALUE =
   /\$\{|\{\{|^[\^~<>=]*\d+\.[\dx]+\.[\dx]|^null$|^\p{Lu}[\p{L}'’]*(?:[ ,]+[\p{L}'’-]+)+[.!?…:]*$/u;
 
-/** Lists the secrets in a data file. `name` is the file's name without its extension. */
-export function scanData(name: string, text: string): string[] {
-  const isSecretFile = isSecretName(name);
+/** Lists the secrets in a data file. */
+export function scanData(fileName: string, text: string): string[] {
+  const name = fileName.split(/(?<=.)\.(?=\w+$)/).findLast(isSecretName);
+  const isSecretFile = name !== undefined;
   const alike = new Map<string, Set<string>>();
   const secrets = listUrlPasswords(text);
   visitGenerated(text, (word, at) => {
@@ -37,10 +54,31 @@ export function scanData(name: string, text: string): string[] {
   return [
     ...secrets,
     ...[...alike.values()].flatMap((words) => (words.size > MAX_ALIKE_VALUES ? [] : [...words])),
-    ...listNamedValues(text).flatMap(([key, value]) => findSecrets(key, value)),
+    ...[...listNamedValues(text), ...listDirectives(text), ...listNestedValues(text)].flatMap(
+      ([key, value]) => (NOT_A_VALUE.test(value) ? [] : findSecrets(key, value)),
+    ),
     ...[...text.matchAll(PRIVATE_KEY)].flatMap(([, key]) => key!.split(/(?:\s|\\[nr])+/)),
-    ...(isSecretFile && /^[^\s[{<]\S*\s*$/.test(text) ? findSecrets(name, text.trim()) : []),
+    ...(isSecretFile && isOneValue(name, text.trim()) ? findSecrets(name, text.trim()) : []),
   ];
+}
+
+/** `password.txt` may hold several words, but those of `password-reset.txt` are a message. */
+function isOneValue(name: string, text: string): boolean {
+  if (/^[[{<]|\n/.test(text)) return false;
+  if (!/\s/.test(text)) return true;
+  return isSecretName(toWords(name).split('_').at(-1)!) && !/^[\w.-]+(?:: | ?=)/.test(text);
+}
+
+/** Lists the secrets that only a space separates from their names. */
+function listDirectives(text: string): [key: string, value: string][] {
+  return [...text.matchAll(NETRC.test(text) ? NETRC_PASSWORD : DIRECTIVE)]
+    .filter(([, key]) => isSecretKey(key!))
+    .map(([, key, value]) => [key!, value!.replace(/^"(.*)"$/, '$1')]);
+}
+
+/** In data, a bare `key` is nearly always that of a map. */
+function isSecretKey(key: string): boolean {
+  return !/^keys?$/i.test(key) && isSecretName(key);
 }
 
 // What the user's code spells out. It becomes a secret when a call uses it as a credential.
@@ -71,9 +109,15 @@ function listNamedValues(text: string, needsQuotes = false): [key: string, value
   for (const { 0: match, 1: key, index } of text.matchAll(KEY)) {
     // `findSecrets` finds the parameters inside the previous value.
     if (index + match.length < lineEnd && match.endsWith('=')) continue;
-    // In data, a bare `key` is nearly always that of a map.
-    if (/^keys?$/i.test(key!) || !isSecretName(key!)) continue;
-    QUOTED.lastIndex = UNQUOTED.lastIndex = index + match.length;
+    if (!isSecretKey(key!)) continue;
+    LONG_QUOTED.lastIndex = QUOTED.lastIndex = UNQUOTED.lastIndex = index + match.length;
+    const [, quotes, long, data] = LONG_QUOTED.exec(text) ?? [];
+    if (long !== undefined || data !== undefined) {
+      const whole = (long ?? data!).trim();
+      // In TOML, a backslash at the end of a line joins it to the next.
+      found.push([key!, quotes === '"""' ? unescape(whole.replaceAll(/\\\r?\n\s*/g, '')) : whole]);
+      continue;
+    }
     const quoted = QUOTED.exec(text);
     const line = quoted !== null || needsQuotes ? undefined : UNQUOTED.exec(text)?.[1];
     if (line !== undefined) lineEnd = UNQUOTED.lastIndex;
@@ -83,9 +127,18 @@ function listNamedValues(text: string, needsQuotes = false): [key: string, value
     const first = value.split(/[\s,;&}]/, 1)[0]!;
     const values =
       quoted !== null ? [unescape(value)] : /["']:$/.test(match) ? [first] : [value, first];
+    if (value.includes('&')) values.push(decodeEntities(value));
     for (const one of values) if (!NOT_A_VALUE.test(one)) found.push([key!, one]);
   }
   return found;
+}
+
+function decodeEntities(text: string): string {
+  return text.replaceAll(
+    /&(?:(amp|lt|gt|quot|apos)|#(\d{1,5}|x[\dA-Fa-f]{1,4}));/g,
+    (_, name?: string, code?: string) =>
+      name === undefined ? String.fromCodePoint(Number(`0${code!}`)) : ENTITIES[name]!,
+  );
 }
 
 function unescape(text: string): string {

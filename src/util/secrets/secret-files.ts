@@ -32,7 +32,7 @@ export function addFileSecrets(file: string, bytes: Uint8Array): void {
       addSecrets(scanSource(text));
       continue;
     }
-    addSecrets(scanData(name.replace(/(?<=.)\.\w+$/, ''), text));
+    addSecrets(scanData(name, text));
     // Variables have fingerprints, and their names are labels.
     const isEnvFile = ENV_FILE_NAME.test(name) || FIRST_ASSIGNMENT.test(text);
     if (isEnvFile && bytes.length <= MAX_ENV_FILE_BYTES)

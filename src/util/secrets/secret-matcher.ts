@@ -185,9 +185,24 @@ function toHex(code: number, digits: number): string {
   return code.toString(16).padStart(digits, '0');
 }
 
+/** Returns the bytes that a secret stands for, if it can be read as hexadecimal or base64. */
+export function listDecodings(secret: string): Uint8Array[] {
+  const hex = /^(?:0x)?((?:[\da-f]{2})+)$/i.exec(secret)?.[1];
+  const base64 = /^([\w+/-]+)={0,2}$/.exec(secret)?.[1]?.replaceAll('-', '+').replaceAll('_', '/');
+  if (base64 === undefined || base64.length < MIN_ENCODED_LENGTH) return [];
+  return [
+    ...(hex === undefined
+      ? []
+      : [Uint8Array.from(hex.match(/../g)!, (pair) => Number.parseInt(pair, 16))]),
+    ...(base64.length % 4 === 1
+      ? []
+      : [Uint8Array.from(atob(base64), (byte) => byte.charCodeAt(0))]),
+  ];
+}
+
 /** Returns a secret as its bytes are printed, and as it appears at each position of a text in base64. */
-export function listEncodedForms(secret: string): string[] {
-  const bytes = [...encode(secret)];
+export function listEncodedForms(secret: string | Uint8Array): string[] {
+  const bytes = [...(typeof secret === 'string' ? encode(secret) : secret)];
   const binary = bytes.map((byte) => String.fromCharCode(byte)).join('');
   // The first and last characters also depend on the bytes around the secret.
   const base64 = [0, 1, 2].map((shift) =>

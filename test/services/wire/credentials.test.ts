@@ -2,6 +2,8 @@ import { hash } from 'node:crypto';
 
 import { expect, it } from 'vitest';
 
+import { MongodbDecoder } from '../../../src/services/servers/mongodb/call-decoder.ts';
+import { encodeResponse } from '../../../src/services/servers/mongodb/messages.ts';
 import { MysqlDecoder } from '../../../src/services/servers/mysql/call-decoder.ts';
 import { AmqpDecoder } from '../../../src/services/servers/rabbitmq/call-decoder.ts';
 import { SmtpDecoder } from '../../../src/services/servers/smtp/call-decoder.ts';
@@ -34,6 +36,12 @@ function logInToMysql(password: string): string[] {
   return [`${String.fromCharCode(body.length)}\0\0\x01${body}`];
 }
 
+function createMongodbUser(pwd: string): string[] {
+  const body = new Map(Object.entries({ createUser: 'ann', pwd, $db: 'admin' }));
+  // A request and a response have the same form.
+  return [encodeResponse({ id: 0, isQuery: false }, 1, body).toString('latin1')];
+}
+
 const CASES = Object.entries({
   bearer: [(secret) => get(`Authorization: Bearer ${secret}`)],
   basic: [(secret) => get(`Proxy-Authorization: Basic ${btoa(`ann:${secret}`)}`)],
@@ -54,6 +62,7 @@ const CASES = Object.entries({
   role: [(secret) => query(`alter role ann password '${secret}'`)],
   identified: [(secret) => query(`create user ann identified by '${secret}'`)],
   mysql: [logInToMysql, MysqlDecoder],
+  mongodb: [createMongodbUser, MongodbDecoder],
   plain: [(secret) => [`AUTH PLAIN ${btoa(`\0ann\0${secret}`)}\r\n`], SmtpDecoder],
   smtp: [
     (secret) => ['AUTH LOGIN\r\n', '334 \r\n', 'YW5u\r\n', '334 \r\n', `${btoa(secret)}\r\n`],

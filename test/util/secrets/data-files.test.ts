@@ -1,0 +1,68 @@
+import { hash } from 'node:crypto';
+import { inspect } from 'node:util';
+
+import { expect, it } from 'vitest';
+
+import { addSecrets, addVariables, maskSecrets } from '../../../src/util/secrets/mask-secrets.ts';
+import { scanData } from '../../../src/util/secrets/scan-text.ts';
+
+it.each([
+  ['a.yaml', 'passwords: [plum-otter-violin-harbour]', 'plum-otter-violin-harbour'],
+  ['a.yaml', 'db:\n  webhookSecrets:\n  - one\n  # old\n  - pear-badger\nport: 1', 'pear-badger'],
+  ['a.yaml', 'db: { api_keys: {partner: Summer2027!} }', 'Summer2027!'],
+  ['a.yaml', 'api_keys:\r\n  email: Winter2027!\r\n', 'Winter2027!'],
+  ['a.yaml', '- passphrase: >-\n    maple tundra\n    walrus\n  id: 1', 'maple tundra walrus'],
+  ['a.yaml', "password: 'Doubl3d''Quote!Tail'", "Doubl3d'Quote!Tail"],
+  ['a.yaml', 'data:\n  app.yaml: |\n    secret: |\n      fig-heron\n', 'fig-heron'],
+  ['a.json', '{"keys":["Another$ecret#Phrase"]}', 'Another$ecret#Phrase'],
+  ['a.json', '{"keys":["keyboard cat asleep"]}', 'keyboard cat asleep'],
+  ['a.json', '{"a":[{}],"passwords":{"b":[],"admin":"hunter-two"}}', 'hunter-two'],
+  ['a.jsonl', '{"id":1}\n{"auth":{"users":{"ann":"Hunter2!Hunter"}}}', 'Hunter2!Hunter'],
+  ['a.toml', 'password = """\nquiet lantern mango river"""', 'quiet lantern mango river'],
+  ['a.toml', 'password = """\nquiet \\\n  lantern"""', 'quiet lantern'],
+  ['a.toml', 'passwords = [\n  "one",\n  "plum=otter",\n]', 'plum=otter'],
+  ['a.toml', '[api_keys]\npartner = "plum-otter"\n[db]', 'plum-otter'],
+  ['a.xml', '<password>Amp&amp;Xml&#33;Pw10</password>', 'Amp&Xml!Pw10'],
+  ['a.xml', '<password><![CDATA[plum<otter]]></password>', 'plum<otter'],
+  ['.netrc', 'machine idp login svc password Nautilus#Deep7', 'Nautilus#Deep7'],
+  ['redis.conf', 'port 6379\nrequirepass plum-otter\n', 'plum-otter'],
+  ['password.txt', 'damson toffee glacier\n', 'damson toffee glacier'],
+  ['passphrase.txt', 'Rhubarb Custard Meteor', 'Rhubarb Custard Meteor'],
+  ['unlock.key', 'ginger biscuit avalanche\n', 'ginger biscuit avalanche'],
+])('finds the secret in %s: %j', (file, text, secret) => {
+  expect(scanData(file, text)).toContain(secret);
+});
+
+it.each([
+  [
+    'a.yaml',
+    'auth:\n  issuer: https://id.test/shop\n  ttl: 15m\n  realm: shop-admin\n  alg: RS256',
+  ],
+  ['a.yaml', 'auth:\n  roles: [admin, read-only]\n  scope: read write admin\n  type: Auth0Login'],
+  ['a.yaml', 'keys:\n  - order-17\n  - USER#123\nroutingKeys:\n  - order.created'],
+  ['a.yaml', 'secrets:\n  smtp:\n    file: ./secrets/smtp\nhosts:\n  - shop-db'],
+  ['a.json', '{"authOptions":{"realm":"shop-admin"},"keys":{"open":"orders:pending"}}'],
+  ['a.json', '{"tokens":[{"id":"token-17"}],"passwords":[],"hosts":["shop-db"]}'],
+  ['password-reset.txt', 'follow this link'],
+  ['auth.yaml', 'mode: basic-login'],
+])('keeps the settings in %s: %j', (file, text) => {
+  expect(scanData(file, text)).toEqual([]);
+});
+
+it.each(['{"a":', '[', 'a: {', '- '])('survives a file that nests %j deeply', (opening) => {
+  expect(() => scanData('a', `${opening.repeat(5_000)}secrets: [a]`)).not.toThrow();
+});
+
+it.each(['base64', 'base64url', 'hex'] as const)('masks the bytes of a key in %s', (encoding) => {
+  const key = hash('sha256', encoding, 'buffer');
+  addVariables([['AES_KEY', key.toString(encoding)]]);
+  expect(maskSecrets(`${inspect(key)} ${JSON.stringify([...key])} ${key.toString('hex')}`)).toBe(
+    '<Buffer ***> [***] ***',
+  );
+});
+
+it('masks the decoded values of a Kubernetes Secret', () => {
+  const data = `db-password: ${btoa('Kube!Made#Up\n')}\n  url: ${btoa('mysql://app:made-up-pw@db')}`;
+  addSecrets(scanData('secret.yaml', `kind: Secret\ndata:\n  ${data}`));
+  expect(maskSecrets('rejected Kube!Made#Up and made-up-pw')).toBe('rejected *** and ***');
+});
