@@ -124,6 +124,7 @@ export function createProgram(setExit: SetExit, isDryRun = false): Command {
       const hasLocalCode = needsCode(PROJECT_SCENARIOS);
       if (protocol.length === 0 && !hasLocalCode && !args.some(mayNeedCode)) return;
       progress.show('loading your code...');
+      if (runsCorpus) (await import('./runs/recorded-shell.ts')).restoreCorpusShell(args[0]!);
       const { loadUserCode: loadUserCode } = await import('./inputs/load-user-code.ts');
       await loadUserCode(args, protocol);
       const { loadChangedScenarios: loadChangedScenarios } =

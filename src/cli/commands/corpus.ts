@@ -18,6 +18,7 @@ import { listCorpusFiles, readExpectation, type CorpusFile } from '../inputs/cor
 import { createEntryReport, formatEntryReport, type EntryReport } from '../runs/entry-report.ts';
 import { openEntrySource, type EntrySource } from '../runs/entry-source.ts';
 import { openRun } from '../runs/open-run.ts';
+import { switchShell } from '../runs/recorded-shell.ts';
 import { saveEntry, updateEntry, type OpenedFailure } from '../runs/save-entry.ts';
 import { findShrunkRun, listShrunkCandidates } from '../runs/shrunk-runs.ts';
 import { CommandError, EXIT, exitFor, formatSummary } from '../io/exit-codes.ts';
@@ -274,6 +275,8 @@ async function verifyAll(
       )
       .map(({ pinned }) => pinned);
     const source = sources.get(file)!;
+    // A worker reads the Compose files once, when it starts.
+    if (switchShell(file.scenarioFile)) await background.close();
     progress.show(`corpus: ${rows.size} of ${entries.length} entries done, running ${file.name}`);
     const end = await background.run(
       'verify',

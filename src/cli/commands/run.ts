@@ -30,6 +30,7 @@ import {
   readText,
   selectScenarios,
 } from '../inputs/find-scenarios.ts';
+import { warnIfShellDiffers } from '../runs/recorded-shell.ts';
 import { print, printLines, getStdoutStyle, printStderr } from '../io/output.ts';
 import { checkRunsFolder } from '../io/output-path.ts';
 import { ProgressPrinter } from '../io/progress.ts';
@@ -131,6 +132,7 @@ async function readScenarios(
 ): Promise<{ readonly read: readonly Scenario[]; readonly codes: readonly number[] }> {
   const { read, codes } = await onNextMacrotask(() =>
     readEach(withChanges(selectScenarios(withDefaultScenarios(names)), set), ({ file }) => {
+      warnIfShellDiffers(file);
       const scenario = loadScenario(file);
       const isGenerated = isSuite(scenario) || selectsSmallRun(seed, scenario.defaultSeed);
       return { file, scenario, isGenerated };

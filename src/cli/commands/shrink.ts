@@ -35,6 +35,7 @@ import {
 import { onNextMacrotask } from '../../sim/index.ts';
 import { Background } from '../background/background.ts';
 import { explainInBackground, shrinkInBackground } from '../background/shrink-in-background.ts';
+import { recordShell } from '../runs/recorded-shell.ts';
 import { CommandError, EXIT } from '../io/exit-codes.ts';
 import { withChanges } from '../inputs/changed-scenarios.ts';
 import { selectScenarios, readSource } from '../inputs/find-scenarios.ts';
@@ -156,7 +157,8 @@ function createShrunkDocument(
   name: string,
   origin: RunOrigin,
 ): ScenarioDocument {
-  const secrets = fingerprintSecrets(toRunSubject(PROTOCOLS[document.protocol]!));
+  const subject = toRunSubject(PROTOCOLS[document.protocol]!);
+  const secrets = { ...fingerprintSecrets(subject), ...(subject.variables && recordShell()) };
   return {
     ...omit(document, 'claim', 'source', 'baseline', 'tags'),
     name,

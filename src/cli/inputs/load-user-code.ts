@@ -8,6 +8,7 @@ import { CommandError } from '../io/exit-codes.ts';
 import { printStderr } from '../io/output.ts';
 import { selectModuleScenarios, recordLoadFailure } from './user-code.ts';
 import { detectResultKind } from './result-file.ts';
+import { restoreShell } from '../runs/recorded-shell.ts';
 import { readRunRecord, resolveRecordedPath, resolveRunFolder } from '../runs/run-folder.ts';
 import {
   PROJECT_SCENARIOS,
@@ -26,6 +27,7 @@ export async function loadUserCode(
   protocols: readonly string[],
 ): Promise<void> {
   NodeOutput.isEchoed = false;
+  restoreShell(args);
   const recorded = args.flatMap((argument) => listRecordedModules(argument, protocols));
   const named = args.flatMap((argument) => resolveCodeFile(argument) ?? []);
   const overrides = protocols.map((argument) => resolveCodeFile(argument) ?? argument);

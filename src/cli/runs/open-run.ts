@@ -25,6 +25,7 @@ import { hashJson, packageVersion, recordOrigin } from '../../report/index.ts';
 import { readRunFolder, resolveRecordedPath, resolveRunFolder } from './run-folder.ts';
 import { printStderr } from '../io/output.ts';
 import { writeGenerated } from './write-generated.ts';
+import { warnIfShellDiffers } from './recorded-shell.ts';
 import { readRecordedSecrets, warnIfSecretsDiffer } from './recorded-secrets.ts';
 
 /** A resolved `<run>` argument: a scenario, a seed, and the recording if there is one. */
@@ -118,6 +119,7 @@ export function openRun(
     return openGenerated(file, seed, { swarm });
   const scenarioText = readText(file);
   const environment = readRecordedSecrets(entries[0]!.file);
+  warnIfShellDiffers(entries[0]!.file);
   warnIfSecretsDiffer(arg, environment, scenario);
   return { ...UNRECORDED, scenario, seed: seed ?? scenario.defaultSeed, scenarioText, environment };
 }

@@ -22,6 +22,7 @@ import { isInput, omit, readTextFile, realPath, slugify, writeOutput } from '../
 import { readExpectation, type CorpusFile } from '../inputs/corpus-files.ts';
 import { readText } from '../inputs/find-scenarios.ts';
 import { writeCorpusScenario } from './corpus-scenario.ts';
+import { recordShell } from './recorded-shell.ts';
 import { describeSource } from './run-source.ts';
 import { writeScenarioText } from './scenario-files.ts';
 import { CORPUS_FILE } from '../io/output-kinds.ts';
@@ -79,7 +80,7 @@ export function saveEntry(failure: OpenedFailure, options: EntryOptions): SavedE
   const document = schedule === null ? written : withExplicitFaults(written, schedule);
   const { source, original } = failure.origin;
   const file = source.file && relative(realPath(dir), resolve(source.file)).replaceAll(sep, '/');
-  const expectation = recordExpectation(
+  const recorded = recordExpectation(
     withDocument(subject, document),
     seed,
     expected,
@@ -90,6 +91,11 @@ export function saveEntry(failure: OpenedFailure, options: EntryOptions): SavedE
       isKnown,
     },
   );
+  const { environment } = recorded;
+  const expectation = {
+    ...recorded,
+    ...(environment && { environment: { ...environment, ...recordShell() } }),
+  };
   const name = options.replaces === true ? options.name : findFreeName(options, expectation);
   const scenarioFile = join(dir, `${name}.yaml`);
   const expectFile = join(dir, `${name}.expect.json`);

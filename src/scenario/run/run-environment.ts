@@ -5,7 +5,7 @@ import { describeSecretChange, fingerprintSecrets } from './secret-changes.ts';
 
 /**
  * `node`, `platform`, `arch`, the version of each database engine under its name, and the
- * fingerprint of each secret under `$NAME`.
+ * fingerprint of each secret under `$NAME`. A corpus entry adds `shell`.
  */
 export type RunEnvironment = Readonly<Record<string, string>>;
 
@@ -29,7 +29,7 @@ export function getRunEnvironment({
 /** Returns, for example, `Node.js v22.1.0, processor x64`. */
 export function formatEnvironment(environment: RunEnvironment): string {
   return Object.entries(environment)
-    .filter(([key]) => !key.startsWith('$'))
+    .filter(([key]) => !key.startsWith('$') && key !== 'shell')
     .map(([key, value]) => `${LABELS[key] ?? key} ${value}`)
     .join(', ');
 }

@@ -18,7 +18,9 @@ export const originSchema = z.strictObject({
   original: storedDocumentSchema.describe('the scenario of the run before shrinking').optional(),
   secrets: z
     .record(z.string(), z.string())
-    .describe('the fingerprints of the secrets that the run had')
+    .describe(
+      'the fingerprints of the secrets that the run had, and the other variables of its shell',
+    )
     .optional(),
 });
 
