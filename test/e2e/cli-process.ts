@@ -1,10 +1,12 @@
-import { execFileSync, fork, type ChildProcess } from 'node:child_process';
+import { fork, type ChildProcess } from 'node:child_process';
 import { once } from 'node:events';
 import { setImmediate } from 'node:timers/promises';
 import { afterAll } from 'vitest';
 
-import { environment, requireBuild, type CliOptions, type CliResult } from './cli.ts';
+import { environment, requireBuild, splitWords, type CliOptions, type CliResult } from './cli.ts';
 import { collectSuggestions } from './suggestions.ts';
+
+export { splitWords };
 
 const PROGRAM = new URL('cli-process.mjs', import.meta.url);
 const BUILT = new URL('../../dist/cli/main.js', import.meta.url);
@@ -22,6 +24,7 @@ export class CliProcess {
   #child: ChildProcess | null = null;
   /** The output of user code or Node.js. A command of its own would have it on stderr. */
   #otherOutput = '';
+  #unloads = false;
 
   /** Runs a command in the project's folder. A string is split into words as in a shell. */
   async run(
@@ -41,11 +44,18 @@ export class CliProcess {
         child.off('close', fail);
         resolve(reply);
       });
-      child.send({ folder, args, env: environment(options) });
+      child.send({ folder, args, env: environment(options), unloads: this.#unloads });
+      this.#unloads = false;
     });
     // The other output was written before the reply, but may be read after it.
     await setImmediate();
     return collectSuggestions(args, { ...result, stderr: result.stderr + this.#otherOutput });
+  }
+
+  /** Makes the next command forget the user's modules. It can then load others, from new paths. */
+  unload(): this {
+    this.#unloads = true;
+    return this;
   }
 
   /** Ends the process. The next command starts a new one. */
@@ -71,12 +81,4 @@ export function useCliProcess(): CliProcess {
   const cli = new CliProcess();
   afterAll(() => cli.restart());
   return cli;
-}
-
-/** Returns the arguments of a line, without the name of the program. */
-export function splitWords(line: string, cwd: string): string[] {
-  const script = `printf '%s\\0' ${line.replace(/^(?:npx )?splitbrain /, '')}`;
-  return execFileSync('bash', ['--norc', '-c', script], { cwd, encoding: 'utf8' })
-    .split('\0')
-    .slice(0, -1);
 }

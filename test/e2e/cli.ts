@@ -1,5 +1,5 @@
-import { spawnSync } from 'node:child_process';
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { execFileSync, spawnSync } from 'node:child_process';
+import { mkdtempSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -30,6 +30,8 @@ export interface CliResult {
 
 export interface CliOptions {
   readonly env?: Readonly<Record<string, string>>;
+  /** Replaces the built CLI, for a command in this process. */
+  readonly run?: CommandLine;
 }
 
 /** Removes the color settings of the developer's terminal from the environment. */
@@ -73,14 +75,11 @@ const SIGNALS = ['SIGINT', 'SIGTERM'] as const;
 
 let isRunning = false;
 
-/**
- * Runs a command in this process, with `folder` as the working directory. `run` replaces the built
- * CLI.
- */
+/** Runs a command in this process, with `folder` as the working directory. */
 export async function cliIn(
   folder: string,
   args: readonly string[],
-  { run = built, ...options }: CliOptions & { readonly run?: CommandLine } = {},
+  { run = built, ...options }: CliOptions = {},
 ): Promise<CliResult> {
   if (isRunning) throw new Error('a process has one working folder: await the command before');
   const [home, env] = [process.cwd(), { ...process.env }];
@@ -101,10 +100,18 @@ export async function cliIn(
   }
 }
 
+/** Returns the arguments of a line, without the name of the program. */
+export function splitWords(line: string, cwd: string): string[] {
+  const script = `printf '%s\\0' ${line.replace(/^(?:npx )?splitbrain /, '')}`;
+  return execFileSync('bash', ['--norc', '-c', script], { cwd, encoding: 'utf8' })
+    .split('\0')
+    .slice(0, -1);
+}
+
 /** A temporary directory in which tests run the built CLI. */
 export class Workshop {
-  readonly folder = mkdtempSync(join(tmpdir(), 'splitbrain-e2e-'));
-
+  readonly #firstFolder = mkdtempSync(join(tmpdir(), 'splitbrain-e2e-'));
+  #moves = 0;
   readonly #run: CommandLine;
   readonly #followedKinds = new Set<string>();
 
@@ -114,9 +121,34 @@ export class Workshop {
     this.#run = run;
   }
 
-  /** Runs a command in this process, where the code is already loaded and compiled. */
-  cli(args: readonly string[], options: CliOptions = {}): Promise<CliResult> {
+  get folder(): string {
+    return this.#moves === 0 ? this.#firstFolder : `${this.#firstFolder}-${this.#moves}`;
+  }
+
+  /**
+   * Runs a command in this process, where the code is already loaded and compiled. A string is
+   * split into words as in a shell.
+   */
+  cli(command: string | readonly string[], options: CliOptions = {}): Promise<CliResult> {
+    const args = typeof command === 'string' ? splitWords(command, this.folder) : command;
     return cliIn(this.folder, args, { run: this.#run, ...options });
+  }
+
+  /**
+   * Makes later commands find and read the user's modules and services again. A process reads each
+   * path only once, so this moves the folder.
+   */
+  async reload(): Promise<void> {
+    const before = this.folder;
+    this.#moves += 1;
+    renameSync(before, this.folder);
+    await unloadUserCode();
+  }
+
+  /** Runs a command in this process, but without the user code of earlier commands. */
+  async fresh(command: string | readonly string[], options: CliOptions = {}): Promise<CliResult> {
+    await this.reload();
+    return this.cli(command, options);
   }
 
   /**
@@ -136,10 +168,7 @@ export class Workshop {
     return result;
   }
 
-  /**
-   * Runs a command in a new process. Use it to test start-up, exit and cross-process determinism,
-   * and for user modules and services, which a process loads only once.
-   */
+  /** Runs a command in a new process, to test start-up, exit and cross-process determinism. */
   spawned(args: readonly string[], options: CliOptions = {}): CliResult {
     const child = spawnSync(process.execPath, [BIN, ...args], this.#options(options));
     return collectSuggestions(args, this.#result(child));
