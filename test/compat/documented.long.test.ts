@@ -14,6 +14,7 @@ import {
 import { fieldsOf, flagsOf, listExports, verdictsOf } from '../../tools/compat/surface.mjs';
 import { CliProcess } from '../e2e/cli-process.ts';
 import { requireBuild } from '../e2e/cli.ts';
+import { BENCH_JSON, DOCTOR_JSON } from '../e2e/json-shapes.ts';
 import { findCorrection, listDifferences } from './changed-results.ts';
 
 const ROOT = fileURLToPath(new URL('../../', import.meta.url));
@@ -108,7 +109,15 @@ describe('the documented command line', () => {
   });
 
   it.each(json)('prints every JSON field of $args', async ({ args, fields }) => {
-    const now = fieldsOf((await runJson(args)).output);
+    const { exitCode, output } = await runJson(args);
+    if (args[0] === 'doctor')
+      expect([exitCode, DOCTOR_JSON.parse(output).findings.filter(({ ok }) => !ok)]).toEqual([
+        0,
+        [],
+      ]);
+    if (args[0] === 'bench')
+      expect(BENCH_JSON.parse(output).metrics['ratioTraceOn']).toBeGreaterThan(0);
+    const now = fieldsOf(output);
     const lost = Object.entries(fields).filter(([path, types]) => {
       const kinds = now[path]?.split('|');
       // A field that was null in every sample must still exist, but its other type is unknown.

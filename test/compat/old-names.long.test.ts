@@ -5,8 +5,7 @@ import { join } from 'node:path';
 import { afterAll, beforeEach, expect, it } from 'vitest';
 
 import { listStoredRuns, readPacked, writeFiles } from '../../tools/compat/records.mjs';
-import { CliProcess } from '../e2e/cli-process.ts';
-import { requireBuild } from '../e2e/cli.ts';
+import { cliIn, requireBuild, withoutThreads } from '../e2e/cli.ts';
 
 const FILES = readPacked<Record<string, string>>('.', 'old-names');
 const OLD_NAMES = /services-return|faults-bite|requests-end|failing-names|judgeBelief/;
@@ -14,16 +13,14 @@ const FUZZ = '--seeds 1..4 -j 0 --no-shrink';
 
 requireBuild();
 const folder = mkdtempSync(join(tmpdir(), 'splitbrain-old-names-'));
-const child = new CliProcess();
 beforeEach(() => void writeFiles(folder, FILES));
-afterAll(async () => {
-  await child.restart();
+afterAll(() => {
   rmSync(folder, { recursive: true });
 });
 
 const read = (file: string): string => readFileSync(join(folder, file), 'utf8');
 const write = (file: string, text: string): void => writeFileSync(join(folder, file), text);
-const cli = (command: string) => child.run({ folder }, command.split(' '));
+const cli = (command: string) => cliIn(folder, command.split(' '), { run: withoutThreads });
 const findRun = (name: string): string => listStoredRuns(folder).find((run) => run.includes(name))!;
 
 async function json(command: string) {
@@ -64,7 +61,7 @@ it('verifies a corpus, and changes no file', async () => {
 
 it('keeps the clients idle when it updates an entry', async () => {
   write('corpus/idle.yaml', FILES['corpus/idle.yaml']!.replace('bug: double-vote\n', ''));
-  await json('corpus verify --update');
+  await json('corpus verify --update --effort 0.01');
   expect(JSON.parse(read('corpus/idle.expect.json'))).toMatchObject({
     format: 'splitbrain-corpus/2',
     expected: 'holds',

@@ -6,6 +6,7 @@ import { readChapters } from '../../src/cli/report/read-chapters.ts';
 import { JOBS } from '../../src/page/playground/engine/jobs.ts';
 import { parseLink } from '../../src/page/playground/link.ts';
 import { Workbench } from '../../src/page/playground/workbench.ts';
+import { compileScenario, PROTOCOLS } from '../../src/scenario/index.ts';
 import { findClaim, listScenarioFiles } from '../../src/search/index.ts';
 import { listReleasesWith, readPacked, readRecorded } from '../../tools/compat/records.mjs';
 
@@ -49,7 +50,7 @@ describe.each(listReleasesWith('playground.json'))('the playground of %s', (rele
   describe.each(readRecorded(release, 'playground.json'))('$name', (saved) => {
     it('opens the link to the bundled scenario', async () => {
       const { sources } = await parseLink(saved.runLink, LISTED);
-      expect(JOBS.run(sources[0]).setup.document.name).toBe(saved.name);
+      expect(sources).toMatchObject([LISTED.find(({ name }) => name.endsWith(`/${saved.name}`))!]);
     });
 
     it('opens the shared link and the saved file as the same run', async () => {
@@ -57,10 +58,12 @@ describe.each(listReleasesWith('playground.json'))('the playground of %s', (rele
       const linked = JOBS.run(sources[0]);
       expect(atUs).toBe(700_000);
       expect(linked.setup.document.faults.map(({ id }) => id)).toEqual(saved.faults);
-      const open = (text: string) => JOBS.run({ name: 'saved.yaml', text });
-      expect(open(saved.file).setup.document.faults).toEqual(linked.setup.document.faults);
       // A link is known to come from the playground. A file of this release does not say so.
-      expect(open(`edited: true\n${saved.file}`).run.head.hash).toBe(linked.run.head.hash);
+      const opened = JOBS.run({ name: 'saved.yaml', text: `edited: true\n${saved.file}` });
+      expect(opened.run.head.hash).toBe(linked.run.head.hash);
+      expect(
+        compileScenario(saved.file, 'saved.yaml', PROTOCOLS).faults.map(({ id }) => id),
+      ).toEqual(saved.faults);
     });
   });
 });

@@ -22,7 +22,9 @@ interface Stored {
 const UPGRADED =
   /atatime|judgebelief|lookevery|lostanswerrate|failingnames|faultsbite|astold|promises|figures/i;
 
-/** Most scenarios are the same in several releases, and are compiled only once. */
+const PROSE = /^(?:#.*|(?:title|claim|source):.*(?:\n .*)*)\n/gm;
+
+/** Most scenarios have the same settings in several releases, and are compiled only once. */
 const compiled = new Set<string>();
 
 describe.each(RELEASES)('scenario files written for %s', (release) => {
@@ -30,10 +32,11 @@ describe.each(RELEASES)('scenario files written for %s', (release) => {
 
   it('all bundled scenarios still compile', () => {
     const rejected = Object.entries(stored.files).flatMap(([file, text]) => {
-      if (compiled.has(text)) return [];
+      const settings = text.replaceAll(PROSE, '');
+      if (compiled.has(settings)) return [];
       try {
         compileScenario(text, file, PROTOCOLS);
-        compiled.add(text);
+        compiled.add(settings);
         return [];
       } catch (error) {
         return [String(error)];

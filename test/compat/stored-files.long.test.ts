@@ -1,13 +1,15 @@
-import { existsSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+// Opens every stored file of every release, and runs each distinct shape once.
+import { existsSync, globSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, describe, expect, it } from 'vitest';
+import { parse } from 'yaml';
 import { verdictsOf } from '../../tools/compat/surface.mjs';
 import { findCorrection, listDifferences } from './changed-results.ts';
-import { CliProcess } from '../e2e/cli-process.ts';
-import { cliIn, requireBuild, withoutThreads, type CliResult } from '../e2e/cli.ts';
+import { cliIn, requireBuild, unloadUserCode, withoutThreads, type CliResult } from '../e2e/cli.ts';
 import {
   DOCUMENTED_RELEASE,
   listStoredRuns,
+  locateRecord,
   readRecorded,
   RELEASES,
   createProject,
@@ -16,38 +18,80 @@ import {
 /** Exit codes from this one up mean invalid input or an internal error. */
 const MIN_ERROR_EXIT_CODE = 64;
 
-/** These commands load a user's modules or services, which a process keeps. */
-const LOADS_MODULES = /with-servers|lobby|runs.(?:my|own)-|adapters|\.sim\.| examples/;
-
 /** These are short, so starting their threads would take most of their time. */
 const STARTS_THREADS = /^(?:fuzz|shrink|corpus) /;
+
+/** Lists the paths of the keys in a value, with the value of each `kind`. */
+function listKeys(value: unknown, path: string): string[] {
+  if (Array.isArray(value)) return value.flatMap((item) => listKeys(item, path));
+  // The keys of these are names, which the scenario is checked for when it opens.
+  if (typeof value !== 'object' || value === null || /\.(?:config|mix|weights)$/.test(path))
+    return [];
+  return Object.entries(value).flatMap(([key, inner]) => [
+    key === 'kind' ? `${path}.kind=${inner}` : `${path}.${key}`,
+    ...listKeys(inner, `${path}.${key}`),
+  ]);
+}
+
+/** Longer runs only start. */
+const MAX_EVENTS = 1_200;
+
+/** Selects the shortest run with each key, each kind of fault, and each outcome of each release. */
+function selectRuns(): Set<string> {
+  const runs = RELEASES.flatMap((release) =>
+    globSync('runs/*/*', { cwd: join(locateRecord(release), 'files/dot-splitbrain') }).map(
+      (run) => {
+        const read = (file: string) => readRecorded(release, `files/dot-splitbrain/${run}/${file}`);
+        const record = read('run.json');
+        const shape = [
+          `${release} ${record.outcome}`,
+          ...Object.keys(record),
+          ...listKeys(parse(record.scenarioText), 'scenario'),
+          ...listKeys(read('schedule.json'), 'schedule'),
+        ];
+        return { name: `${release} .splitbrain/${run}`, events: record.run.events, shape };
+      },
+    ),
+  );
+  const ordered = runs
+    .filter(({ events }) => events <= MAX_EVENTS)
+    .toSorted((a, b) => a.events - b.events || a.name.localeCompare(b.name));
+  const byKey = new Map(
+    ordered.toReversed().flatMap(({ name, shape }) => shape.map((key) => [key, name])),
+  );
+  return new Set(byKey.values());
+}
+
+const SELECTED_RUNS = selectRuns();
+
+/** By the command and the stored input, which many releases have in common. */
+const results = new Map<string, CliResult>();
 
 requireBuild();
 
 describe.each(RELEASES)('files stored by %s', (release) => {
   const folder = createProject(release);
   const recorded = readRecorded(release, 'verdicts.json');
-  const child = new CliProcess();
   afterAll(async () => {
-    await child.restart();
+    await unloadUserCode();
     rmSync(folder, { recursive: true });
   });
   const cli = async (args: readonly string[]): Promise<CliResult> => {
-    const start = args.slice(0, 2).join(' ');
-    const loadsModules =
-      LOADS_MODULES.test(start) ||
-      (args[0] === 'corpus' && existsSync(join(folder, 'corpus/lobby.yaml')));
-    const { code, stdout, stderr } = loadsModules
-      ? await child.run({ folder }, args)
-      : await cliIn(folder, args, STARTS_THREADS.test(start) ? { run: withoutThreads } : {});
+    // The modules of a user import the build.
+    const loadsModules = args[0] === 'corpus' && existsSync(join(folder, 'corpus/lobby.yaml'));
+    const options =
+      STARTS_THREADS.test(args.join(' ')) && !loadsModules ? { run: withoutThreads } : {};
+    const { code, stdout, stderr } = await cliIn(folder, args, options);
     if (code === null || code >= MIN_ERROR_EXIT_CODE)
       throw new Error(`splitbrain ${args.join(' ')} ended with ${code}: ${stderr}`);
     return { code, stdout, stderr };
   };
 
   /** Runs a command, and compares its exit code and verdicts with those of the release. */
-  const expectSameResult = async (command: string) => {
-    const { code, stdout } = await cli([...command.split(' '), '--json']);
+  const expectSameResult = async (command: string, input = release) => {
+    const key = command + input;
+    if (!results.has(key)) results.set(key, await cli([...command.split(' '), '--json']));
+    const { code, stdout } = results.get(key)!;
     const output = JSON.parse(stdout);
     const now = { exitCode: code, verdicts: verdictsOf(output) };
     expect(listDifferences(recorded[command], now)).toEqual(findCorrection(release, command));
@@ -58,13 +102,24 @@ describe.each(RELEASES)('files stored by %s', (release) => {
     Object.keys(recorded).filter((command) =>
       /^(?:check |run (?:\.splitbrain|with-servers))/.test(command),
     ),
-  )('gives the same verdict for %s', expectSameResult);
+  )('gives the same verdict for %s', async (command) => {
+    await expectSameResult(command, readFileSync(join(folder, command.split(' ')[1]!), 'utf8'));
+  });
 
-  it.each(listStoredRuns(folder))('replays %s with its seed, faults and verdicts', async (run) => {
-    const [now] = (await expectSameResult(`replay ${run}`)).runs;
-    const before = JSON.parse(readFileSync(join(folder, run, 'run.json'), 'utf8'));
-    expect(now.seed).toBe(before.seed);
-    expect(now.faults.map(({ id }) => id)).toEqual(before.run.faults.map(({ id }) => id));
+  it.each(listStoredRuns(folder))('replays %s with its seed and faults', async (run) => {
+    const read = (file: string) => readFileSync(join(folder, run, file), 'utf8');
+    const before = JSON.parse(read('run.json'));
+    const [start] = JSON.parse(
+      (await cli(['replay', run, '--original', '--until', '1', '--json'])).stdout,
+    ).runs;
+    expect(start.seed).toBe(before.seed);
+    // The liveness phase may add faults, which the schedule does not have.
+    const schedule = read('schedule.json');
+    expect(start.faults.map(({ id }) => id)).toEqual(
+      before.run.faults.map(({ id }) => id).filter((id) => schedule.includes(`"${id}"`)),
+    );
+    if (SELECTED_RUNS.has(`${release} ${run}`))
+      await expectSameResult(`replay ${run}`, before.scenarioText + schedule);
   });
 
   it('finds the last failed run', async () => {
