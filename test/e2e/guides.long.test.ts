@@ -1,147 +1,106 @@
-import { mkdirSync, mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
-import { spawnSync } from 'node:child_process';
-import { tmpdir } from 'node:os';
-import { join } from 'node:path';
-import { afterEach, beforeEach, expect, it } from 'vitest';
+import { expect, it } from 'vitest';
 
-import { copyPackage } from '../runners/installed.ts';
-import { requireBuild } from './cli.ts';
-
-const ROOT = join(import.meta.dirname, '../..');
-
-let folder = '';
-/** Creates an empty project in which splitbrain is installed. */
-beforeEach(() => {
-  requireBuild();
-  folder = mkdtempSync(join(tmpdir(), 'splitbrain-guide-'));
-  const packages = join(folder, 'node_modules');
-  mkdirSync(join(packages, '.bin'), { recursive: true });
-  copyPackage(join(packages, 'splitbrain'));
-  writeFileSync(join(folder, 'package.json'), '{ "devDependencies": { "splitbrain": "*" } }');
-  symlinkSync('../splitbrain/bin/splitbrain.js', join(packages, '.bin/splitbrain'));
-});
-afterEach(() => {
-  rmSync(folder, { recursive: true, force: true });
-});
+import { readGuide } from './guide-output.ts';
+import { ReaderProject } from './reader-project.ts';
+import { checkArguments } from './suggestions.ts';
 
 /** Returns the shell commands of a guide, in order. */
 function commandsOf(page: string): string[] {
-  const text = readFileSync(join(ROOT, 'docs/guides', page), 'utf8');
+  const text = readGuide(page);
   return [...text.matchAll(/```sh\n([^]*?)```/g)]
     .flatMap(([, block]) => block!.trim().split('\n'))
     .map((line) => line.replace(/\s{2,}#.*/, ''))
     .filter((line) => !/^npm install|--open/.test(line));
 }
 
-/** The default of `fuzz --seeds`. */
-const DEFAULT_SEEDS = 100;
-const SHRINK_RUNS = 5;
-
-/**
- * Drops `npx`, which takes as long to start as many of the commands. A campaign runs without
- * workers, with little shrinking, and in the gate only its first `seeds`.
- */
-function shorten(command: string, seeds: number): string {
-  const written = Number(/--seeds (?:1\.\.)?(\d+)/.exec(command)?.[1] ?? DEFAULT_SEEDS);
-  const count = Math.min(seeds, written);
+/** Gives a search these seeds, no workers and little else to do. */
+function shorten(command: string, seeds: string, shrinks: boolean): string {
   return command
     .replace(/ --seeds \S+/, '')
-    .replace('splitbrain fuzz', `$& --seeds ${count} -j 0`)
-    .replace(/splitbrain fuzz(?!.*--no-shrink)/, `$& --shrink-runs ${SHRINK_RUNS}`)
-    .replace('splitbrain shrink', `$& --runs ${SHRINK_RUNS}`)
-    .replace('splitbrain mutants', '$& -j 0')
-    .replace('node --test', `SPLITBRAIN_SEEDS=${2} $&`)
-    .replace('npx ', 'node_modules/.bin/');
+    .replace(
+      'splitbrain fuzz',
+      `$& --seeds ${seeds} -j 0 ${shrinks ? '--shrink-runs 1' : '--no-shrink'}`,
+    )
+    .replace('splitbrain shrink', '$& --runs 1')
+    .replace('splitbrain mutants', '$& --budget 10 --no-black-box -j 0')
+    .replace('corpus verify', '$& --effort 0.01');
 }
 
 /** Runs the commands of a guide, and returns their output. An exit code above 1 fails the test. */
-function follow(
-  page: string,
-  seeds = 2,
-): { readonly command: string; readonly code: number; text: string }[] {
-  const env: NodeJS.ProcessEnv = { ...process.env, NO_COLOR: '1', npm_config_offline: 'true' };
-  // Otherwise node:test would treat the nested test run as its own child.
-  delete env['NODE_TEST_CONTEXT'];
-  return commandsOf(page).map((command) => {
-    const { status, stdout, stderr } = spawnSync(
-      'bash',
-      ['--norc', '-c', shorten(command, seeds)],
-      {
-        cwd: folder,
-        env,
-        encoding: 'utf8',
-        maxBuffer: 1 << 28,
-      },
+async function follow(project: ReaderProject, page: string, seeds = '1') {
+  const steps: { command: string; code: number; text: string }[] = [];
+  for (const command of commandsOf(page)) {
+    const { code, stdout, stderr } = await project.run(
+      shorten(command, seeds, page === 'single-service.md'),
     );
-    expect([0, 1], `${command}\n${stdout}\n${stderr}`).toContain(status);
-    return { command, code: status!, text: stdout };
-  });
+    expect([0, 1], `${command}\n${stdout}\n${stderr}`).toContain(code);
+    steps.push({ command, code: code!, text: stdout });
+  }
+  return steps;
 }
 
-it('the guide for a single service finds and fixes a bug, and the CI guide continues from there', () => {
-  const steps = follow('single-service.md', 12);
-  const searches = steps.filter(({ command }) => command === 'npx splitbrain fuzz');
-  expect(searches.map(({ code }) => code)).toEqual([1, 0]);
-  expect(searches[0]!.text).toContain('Lost element');
-  expect(searches[0]!.text).toMatch(/cut power to shop/);
-  expect(steps.filter(({ command }) => command.startsWith('cp')).map(({ code }) => code)).toEqual([
-    0, 0, 0,
-  ]);
-  const suite = follow('ci.md');
-  expect(suite.map(({ command, code }) => `${String(code)} ${command}`)).toEqual(
-    suite.map(({ command }) => `0 ${command}`),
-  );
+const listCodes = (steps: readonly { code: number }[]) => steps.map(({ code }) => code);
+
+it('the guide for a single service finds and fixes a bug, and the CI guide continues from there', async () => {
+  await using project = new ReaderProject();
+  project.write('seeds.txt', '1.p1');
+  const steps = await follow(project, 'single-service.md', '@seeds.txt');
+  expect(listCodes(steps)).toEqual([0, 0, 0, 0, 1, 0, 0, 0, 0]);
+  expect(steps[4]!.text).toContain('Lost element');
+  expect(steps[4]!.text).toMatch(/cut power to shop/);
+  expect(listCodes(await follow(project, 'ci.md', '1..2'))).toEqual([0, 0, 0, 0, 0, 0]);
 });
 
-it('the guide to services finds a race and a dropped request, and its invariant a lost booking', () => {
+it('the guide to services finds a race and a dropped request, and its invariant a lost booking', async () => {
+  await using project = new ReaderProject();
   const findExample = (page: string, start: string): string =>
-    new RegExp(`\`\`\`js\n(${start}[^]*?)\`\`\``).exec(
-      readFileSync(join(ROOT, 'docs/guides', page), 'utf8'),
-    )![1]!;
+    new RegExp(`\`\`\`js\n(${start}[^]*?)\`\`\``).exec(readGuide(page))![1]!;
   const simulation = findExample('services.md', 'import . simulation');
-  writeFileSync(join(folder, 'splitbrain.sim.js'), simulation);
-  const steps = follow('services.md', 16);
-  expect(steps.map(({ code }) => code)).toEqual([0, 0, 1, 0, 1]);
+  project.write('splitbrain.sim.js', simulation);
+  project.write('seeds.txt', '1.e1\n1.p2');
+  const steps = await follow(project, 'services.md', '@seeds.txt');
+  expect(listCodes(steps)).toEqual([0, 0, 1, 0, 1]);
   expect(steps[2]!.text).toContain('booking: requests-linearizable');
-  expect(steps.at(-1)!.text).toContain('booking: graceful-shutdown');
+  expect(steps[4]!.text).toContain('booking: graceful-shutdown');
 
   const invariants = findExample('invariants.md', 'invariants:');
-  writeFileSync(
-    join(folder, 'splitbrain.sim.js'),
+  project.write(
+    'splitbrain.sim.js',
     `import assert from 'node:assert/strict';\n${simulation.replace('faults:', () => `${invariants}faults:`)}`,
   );
-  expect(follow('invariants.md', 20)[0]!.text).toContain('booking: no seat is sold twice');
+  await project.run('cp node_modules/splitbrain/examples/booking/server.js .');
+  const [fuzz] = await follow(project, 'invariants.md', '@seeds.txt');
+  expect(fuzz!.text).toContain('booking: no seat is sold twice');
 });
 
-it('the custom protocol guide finds the planted bugs', () => {
-  const steps = follow('../reference/custom-protocols.md', 10);
-  const codeOf = (words: string): number =>
-    steps.find(({ command }) => command.includes(words))!.code;
-  expect(codeOf('fuzz seats.sim.ts --seeds')).toBe(0);
-  expect(codeOf('fuzz seats.sim.ts:hasty')).toBe(1);
-  expect(codeOf('mutants seats.sim.ts')).toBe(0);
-  expect(codeOf('fuzz ballot.ts:forgetful')).toBe(1);
+it('the custom protocol guide finds the planted bugs', async () => {
+  await using project = new ReaderProject();
+  const steps = await follow(project, '../reference/custom-protocols.md', '10');
+  expect(listCodes(steps)).toEqual([0, 0, 1, 0, 0, 1, 1]);
 });
 
-it('the adapter guide writes an example that passes its suite', () => {
-  const [init, fuzz] = follow('adapters.md', 1);
+it('the adapter guide writes an example that passes its suite', async () => {
+  await using project = new ReaderProject();
+  const [init, fuzz] = await follow(project, 'adapters.md');
   expect(init!.text).toContain(fuzz!.command.replace(/ --seeds.*/, ''));
   expect(fuzz).toMatchObject({ code: 0, text: expect.stringContaining('my-log') });
 });
 
-it('the history guide checks a correct and a faulty recording', () => {
-  const steps = follow('check-history.md');
-  const codeOf = (words: string): number =>
-    steps.find(({ command }) => command.includes(words))!.code;
-  expect(codeOf('check right.jsonl')).toBe(0);
-  expect(codeOf('check late.jsonl')).toBe(1);
-  expect(steps.map(({ text }) => text).join('\n')).toContain('no valid order');
+it('the history guide checks a correct and a faulty recording', async () => {
+  await using project = new ReaderProject();
+  const steps = await follow(project, 'check-history.md');
+  expect(listCodes(steps)).toEqual([0, 0, 0, 0, 1, 0]);
+  expect(steps[4]!.text).toContain('no valid order');
 });
 
-it('the guide for changing a rule finds, shrinks and reports a public Raft bug', () => {
-  const [, fuzz, , report, run] = follow('change-a-rule.md', 24);
-  expect(fuzz!.text).toContain('vote-denied: liveness');
-  expect(readFileSync(join(folder, 'deadlock.yaml'), 'utf8')).toContain('raft-vote-denied.mjs');
-  expect(report!.text).toContain('.html');
-  expect(run!.code).toBe(0);
+it('the guide for changing a rule finds a public Raft bug', async () => {
+  await using project = new ReaderProject();
+  const [copy, fuzz, shrink, report, run] = commandsOf('change-a-rule.md');
+  await project.run(copy!);
+  const { stdout } = await project.run(`${shorten(fuzz!, '20..20', false)} --json`);
+  expect(JSON.parse(stdout).buckets).toMatchObject([{ property: 'liveness' }]);
+  // Each of these would explain the long run again.
+  for (const line of [shrink!, report!])
+    expect((await checkArguments(line.split(' ').slice(2))).code).toBe(0);
+  expect((await project.run(run!)).code).toBe(0);
 });

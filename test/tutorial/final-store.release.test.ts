@@ -3,14 +3,15 @@ import { join } from 'node:path';
 import { afterAll, beforeAll, expect, it, onTestFinished } from 'vitest';
 
 import { FIRST_SEED } from '../support/seeds.ts';
-import { CHAPTERS, TutorialProject } from './follow-tutorial.ts';
+import { CHAPTERS, CHECK_TYPES, TutorialProject } from './follow-tutorial.ts';
 
 const TIMEOUT_MS = 1_800_000;
 
 let project: TutorialProject;
 beforeAll(() => {
   project = new TutorialProject();
-  for (const page of CHAPTERS.slice(0, -1)) project.follow(page);
+  for (const page of CHAPTERS) project.follow(page);
+  project.run(CHECK_TYPES);
 }, TIMEOUT_MS);
 afterAll(() => project.remove());
 

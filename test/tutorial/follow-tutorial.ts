@@ -28,6 +28,42 @@ export const CHAPTERS = [
     .sort(),
 ];
 
+export function listBlocks(page: string): { language: string; block: string }[] {
+  return [...readFileSync(join(PAGES, page), 'utf8').matchAll(/^```(\w*)\n([^]*?)\n```$/gm)].map(
+    ([, language, block]) => ({ language, block }),
+  );
+}
+
+export const getFileName = (block: string): string => /^ ?\/\/ (\S+\.ts)\n/.exec(block)![1];
+
+export const getExitCode = (line: string): number =>
+  Number(/# exits with (\d+)/.exec(line)?.[1] ?? 0);
+
+export const CHECK_TYPES = `node "${ROOT}/node_modules/typescript-native/bin/tsc" --noEmit --strict --skipLibCheck --module nodenext --types node --typeRoots "${ROOT}/node_modules/@types" *.ts`;
+
+/** Each hunk must match in exactly one place, or a reader could not apply it either. */
+export function applyDiff(before: string, diff: string): string {
+  let code = before;
+  for (const hunk of diff.split(/^ \/\/ (?:\.\.\.|\S+\.ts)\n/m).slice(1)) {
+    const lines = hunk.trimEnd().split('\n');
+    const without = (sign: string) =>
+      lines.flatMap((line) => (line.startsWith(sign) ? [] : `${line.slice(1)}\n`)).join('');
+    const parts = code.split(without('+'));
+    expect(parts, hunk).toHaveLength(2);
+    code = parts.join(without('-'));
+  }
+  return code;
+}
+
+export function expectQuotation(output: string, quotation: string): void {
+  let rest = `\n${output}`;
+  for (const part of quotation.split(/^ *\.\.\.$/m).filter((one) => one.trim() !== '')) {
+    const lines = `\n${part.replaceAll(/^\n+|\n+$/g, '')}\n`;
+    expect(rest).toContain(lines);
+    rest = rest.slice(rest.indexOf(lines) + lines.length - 1);
+  }
+}
+
 /** A folder that contains only the packed file, until `follow` is called. */
 export class TutorialProject {
   readonly folder = mkdtempSync(join(tmpdir(), 'splitbrain-tutorial-'));
@@ -42,29 +78,15 @@ export class TutorialProject {
   }
 
   follow(page: string): void {
-    const text = readFileSync(join(PAGES, page), 'utf8');
-    for (const [, language, block] of text.matchAll(/^```(\w*)\n([^]*?)\n```$/gm)) {
-      if (language === 'ts') writeFileSync(this.#locateFile(block), `${block}\n`);
-      else if (language === 'diff') this.applyDiff(block);
+    for (const { language, block } of listBlocks(page)) {
+      const locate = () => join(this.folder, getFileName(block));
+      if (language === 'ts') writeFileSync(locate(), `${block}\n`);
+      else if (language === 'diff')
+        writeFileSync(locate(), applyDiff(readFileSync(locate(), 'utf8'), block));
       else if (language === 'sh') for (const line of block.split('\n')) this.run(line);
-      else if (language === 'text') this.#expectOutput(block);
+      else if (language === 'text') expectQuotation(this.#output, block);
       else throw new Error(`${page} has a block of the unknown language "${language}"`);
     }
-  }
-
-  /** Each hunk must match in exactly one place, or a reader could not apply it either. */
-  applyDiff(diff: string): void {
-    const file = this.#locateFile(diff);
-    let code = readFileSync(file, 'utf8');
-    for (const hunk of diff.split(/^ \/\/ (?:\.\.\.|\S+\.ts)\n/m).slice(1)) {
-      const lines = hunk.trimEnd().split('\n');
-      const without = (sign: string) =>
-        lines.flatMap((line) => (line.startsWith(sign) ? [] : `${line.slice(1)}\n`)).join('');
-      const parts = code.split(without('+'));
-      expect(parts, hunk).toHaveLength(2);
-      code = parts.join(without('-'));
-    }
-    writeFileSync(file, code);
   }
 
   run(line: string): string {
@@ -86,33 +108,12 @@ export class TutorialProject {
       },
     });
     this.#output = stdout + stderr;
-    const exitCode = Number(/# exits with (\d+)/.exec(line)?.[1] ?? 0);
-    expect(status, `${line}\n${this.#output}`).toBe(exitCode);
+    expect(status, `${line}\n${this.#output}`).toBe(getExitCode(line));
     return this.#output;
-  }
-
-  checkTypes(): void {
-    const types = `--types node --typeRoots "${ROOT}/node_modules/@types"`;
-    this.run(
-      `node "${ROOT}/node_modules/typescript-native/bin/tsc" --noEmit --strict --skipLibCheck --module nodenext ${types} *.ts`,
-    );
   }
 
   remove(): void {
     rmSync(this.folder, { recursive: true, force: true });
-  }
-
-  #locateFile(block: string): string {
-    return join(this.folder, /^ ?\/\/ (\S+\.ts)\n/.exec(block)![1]);
-  }
-
-  #expectOutput(quotation: string): void {
-    let rest = `\n${this.#output}`;
-    for (const part of quotation.split(/^ *\.\.\.$/m).filter((one) => one.trim() !== '')) {
-      const lines = `\n${part.replaceAll(/^\n+|\n+$/g, '')}\n`;
-      expect(rest).toContain(lines);
-      rest = rest.slice(rest.indexOf(lines) + lines.length - 1);
-    }
   }
 
   /** The repository's pinned Vitest stands in for the newest, so that the test needs no network. */
