@@ -6,7 +6,7 @@ afterAll(() => {
   shop.remove();
 });
 
-it('gives a simulation file the classes of splitbrain/resilience', () => {
+it('gives a simulation file the classes of splitbrain/resilience', async () => {
   const file = shop.write(
     'breaker.sim.js',
     `import * as root from 'splitbrain';
@@ -14,7 +14,7 @@ it('gives a simulation file the classes of splitbrain/resilience', () => {
     const found = ['CircuitBreaker', 'Retry'].filter((name) => name in resilience);
     export default root.simulation({ name: found.join('-').toLowerCase(), nodes: { a: () => ({}) } });`,
   );
-  const { stdout, stderr } = shop.spawned(['run', file, '--json']);
+  const { stdout, stderr } = await shop.fresh(['run', file, '--json']);
   expect(stderr).toBe('');
   expect(JSON.parse(stdout)).toMatchObject({ runs: [{ scenario: 'circuitbreaker-retry' }] });
 });

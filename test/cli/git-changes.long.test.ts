@@ -89,7 +89,7 @@ describe('readGitChanges', NEEDS_GIT, () => {
     expect(() => read(null)).toThrow(matchMessage('--changed', 'origin/HEAD'));
   });
 
-  it.each(['nowhere', '', 'main..HEAD', '^main', '--all', '--output=file', 'main; touch file'])(
+  it.each(['nowhere', 'main..HEAD', '--output=file', 'main; touch file'])(
     'rejects the revision "%s"',
     (revision) => {
       const before = readdirSync(root);

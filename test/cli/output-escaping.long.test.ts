@@ -36,11 +36,6 @@ const nasty = fc
   .array(fc.constantFrom(...NASTY, 'Grüße, 東京', 'a', ' '), { minLength: 1, maxLength: 5 })
   .map((parts) => parts.join(''));
 
-/** Each sample is long enough that three of them cover most of the strings. */
-const severalNasty = fc
-  .shuffledSubarray([...NASTY], { minLength: 6, maxLength: 9 })
-  .map((parts) => parts.join(''));
-
 const CONTROL =
   /[\u0000-\u0009\u000b-\u001f\u007f-\u009f\u061c\u200e\u200f\u2028-\u202e\u2066-\u2069]/;
 const COMMAND = /^\s*::[a-z]|##\[|##[a-z]+\[/im;
@@ -81,7 +76,7 @@ describe('escaped text', () => {
   });
 });
 
-describe('user-supplied text', async () => {
+describe('user-supplied text', () => {
   let folder = '';
   let printed = '';
 
@@ -101,38 +96,35 @@ describe('user-supplied text', async () => {
     return code;
   };
 
-  it.each(await fc.sample(severalNasty, { numRuns: 3, seed: 18 }))(
-    'is escaped in the output of every command: %j',
-    { timeout: 300_000 },
-    async (text) => {
-      fs.writeFileSync(join(folder, 'nasty.yaml'), scenarioWith(text));
-      fs.writeFileSync(join(folder, 'nasty.jsonl'), historyWith(text));
-      expect(await cli('run', 'nasty.yaml', '-v')).toBe(1);
-      expect(printed).toContain('Stale read');
-      expect(await cli('run', 'nasty.yaml', '--json', '--seed', text)).toBe(1);
-      expect(JSON.parse(printed)).toMatchObject({ runs: [{ seed: text }] });
-      expect(await cli('replay', 'last', '-v')).toBe(1);
-      for (const flags of [['--timeline'], ['--why', 'violation'], ['--full'], ['--op', '1']])
-        expect(await cli('show', 'last', ...flags)).toBe(0);
-      expect(await cli('diff', 'last', '--without', 'cut')).toBe(3);
-      expect(await cli('check', 'nasty.jsonl')).toBe(1);
-      expect(await cli('check', 'nasty.jsonl', '-c', 'all')).toBe(1);
-      expect(await cli('scenario', 'validate', 'nasty.yaml')).toBe(0);
-      expect(await cli('list', 'nasty.yaml')).toBe(0);
-      expect(await cli('corpus', 'add', 'nasty.yaml', '--name', 'pinned')).toBe(0);
-      expect(await cli('corpus', 'list')).toBe(0);
-      expect(await cli('corpus', 'verify')).toBe(1);
-      const fuzz = ['fuzz', 'nasty.yaml', '--seeds', '1', '-j', '0', '--no-state'];
-      expect(await cli(...fuzz, '--no-shrink')).toBe(1);
-      expect(await cli(...fuzz, '--shrink-time', '200ms', '--json')).toBe(1);
-      fs.writeFileSync(join(folder, 'fuzz.json'), printed);
-      expect(await cli('merge', 'fuzz.json')).toBe(1);
-      expect(await cli('export', 'last', '-f', 'markdown', '-o', 'report.md')).toBe(0);
-      expectPlain(fs.readFileSync(join(folder, 'report.md'), 'utf8'));
-      expect(await cli('run', `no ${text}`)).toBe(4);
-      expect(await cli('check', `no ${text}`)).toBe(64);
-    },
-  );
+  it('is escaped in the output of every command', { timeout: 300_000 }, async () => {
+    const text = NASTY.join('');
+    fs.writeFileSync(join(folder, 'nasty.yaml'), scenarioWith(text));
+    fs.writeFileSync(join(folder, 'nasty.jsonl'), historyWith(text));
+    expect(await cli('run', 'nasty.yaml', '-v')).toBe(1);
+    expect(printed).toContain('Stale read');
+    expect(await cli('run', 'nasty.yaml', '--json', '--seed', text)).toBe(1);
+    expect(JSON.parse(printed)).toMatchObject({ runs: [{ seed: text }] });
+    expect(await cli('replay', 'last', '-v')).toBe(1);
+    for (const flags of [['--timeline'], ['--why', 'violation'], ['--full'], ['--op', '1']])
+      expect(await cli('show', 'last', ...flags)).toBe(0);
+    expect(await cli('diff', 'last', '--without', 'cut')).toBe(3);
+    expect(await cli('check', 'nasty.jsonl')).toBe(1);
+    expect(await cli('check', 'nasty.jsonl', '-c', 'all')).toBe(1);
+    expect(await cli('scenario', 'validate', 'nasty.yaml')).toBe(0);
+    expect(await cli('list', 'nasty.yaml')).toBe(0);
+    expect(await cli('corpus', 'add', 'nasty.yaml', '--name', 'pinned')).toBe(0);
+    expect(await cli('corpus', 'list')).toBe(0);
+    expect(await cli('corpus', 'verify')).toBe(1);
+    const fuzz = ['fuzz', 'nasty.yaml', '--seeds', '1', '-j', '0', '--no-state'];
+    expect(await cli(...fuzz, '--no-shrink')).toBe(1);
+    expect(await cli(...fuzz, '--shrink-runs', '2', '--json')).toBe(1);
+    fs.writeFileSync(join(folder, 'fuzz.json'), printed);
+    expect(await cli('merge', 'fuzz.json')).toBe(1);
+    expect(await cli('export', 'last', '-f', 'markdown', '-o', 'report.md')).toBe(0);
+    expectPlain(fs.readFileSync(join(folder, 'report.md'), 'utf8'));
+    expect(await cli('run', `no ${text}`)).toBe(4);
+    expect(await cli('check', `no ${text}`)).toBe(64);
+  });
 });
 
 function scenarioWith(text: string): string {

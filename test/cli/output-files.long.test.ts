@@ -3,7 +3,7 @@ import { mkdirSync, readdirSync, readFileSync } from 'node:fs';
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest';
 
 import { EXPORT_FORMATS } from '../../src/report/index.ts';
-import { Workshop } from '../e2e/cli.ts';
+import { withoutThreads, Workshop } from '../e2e/cli.ts';
 
 const SOUND = 'protocol: raft\nduration: 200ms\nworkload: default\n';
 const SERVER = `import { createServer } from 'node:http';
@@ -17,7 +17,7 @@ faults: none
 `;
 const FUZZ = 'fuzz sound.yaml --seeds 1 -j 0';
 const BUGGY = 'fuzz default-faults -j 0 --set bug=half-is-enough';
-const SHRINK = 'shrink showcase --runs 2';
+const SHRINK = 'shrink showcase --runs 1';
 
 let shop: Workshop;
 const cli = (line: string, where = shop) => where.cli(line.split(' '));
@@ -26,7 +26,7 @@ const list = (where: Workshop): string[] =>
   readdirSync(where.path('.'), { recursive: true, encoding: 'utf8' }).sort();
 
 beforeAll(async () => {
-  shop = new Workshop();
+  shop = new Workshop(withoutThreads);
   shop.write('sound.yaml', SOUND);
   shop.write('mine.yaml', SOUND);
   shop.write('mine.xml', '<?xml version="1.0"?>\n<testsuites name="vitest tests"></testsuites>\n');
@@ -149,14 +149,14 @@ describe('--no-files', () => {
     expect(list(project)).toEqual(before);
   });
 
-  it('lets workers load services that --set has changed', () => {
+  it('lets workers load services that --set has changed', async () => {
     const project = createProject();
     project.write('app.mjs', SERVER);
     project.write('client.mjs', CLIENT);
     project.write('app.yaml', SERVICES);
     const before = list(project);
     const line = 'fuzz app.yaml --seeds 1 -j 1 --strategy random --set clients=2 --no-files';
-    const { code, stderr } = project.spawned(line.split(' '));
+    const { code, stderr } = await project.fresh(line);
     expect(code, stderr).toBe(0);
     expect(list(project)).toEqual(before);
   });

@@ -5,26 +5,23 @@ import { afterAll, afterEach, beforeAll, describe, expect, it } from 'vitest';
 import { matchMessage } from '../message.ts';
 import { PROJECT } from '../services/campaign/changed-project.ts';
 import { commit, git, NEEDS_GIT, writeFiles } from '../support/git.ts';
-import { Workshop } from './cli.ts';
-import { useCliProcess } from './cli-process.ts';
-
-const cli = useCliProcess();
+import { cliIn, Workshop } from './cli.ts';
 
 describe('fuzz --changed', NEEDS_GIT, () => {
   const shop = new Workshop();
-  const app = shop.path('my app');
+  const app = () => shop.path('my app');
   const env = { CI: '', GITHUB_ACTIONS: '', GITHUB_BASE_REF: 'main' };
   const run = (line: string, more = {}) =>
-    cli.run({ folder: app }, line, { env: { ...env, ...more } });
+    cliIn(app(), line.trim().split(' '), { env: { ...env, ...more } });
   const fuzz = (line: string, more = {}) => run(`fuzz --changed --no-shrink -j 0 ${line}`, more);
   const edit = (file: keyof typeof PROJECT) => {
-    writeFiles(app, { [file]: `${PROJECT[file]}\n` });
-    return cli.restart();
+    writeFiles(app(), { [file]: `${PROJECT[file]}\n` });
+    return shop.reload();
   };
 
   beforeAll(() => {
     git(shop.folder, 'init');
-    writeFiles(app, PROJECT);
+    writeFiles(app(), PROJECT);
     mkdirSync(shop.path('node_modules'));
     symlinkSync(join(import.meta.dirname, '../..'), shop.path('node_modules/splitbrain'));
     const base = commit(shop.folder, { '.gitignore': 'dist\nnode_modules\n' });
@@ -39,11 +36,11 @@ describe('fuzz --changed', NEEDS_GIT, () => {
 
   it('finds a bug in changed code with any workers and shards, and names the run', async () => {
     await edit('enqueue.mjs');
-    const { code, stdout } = await fuzz('--seeds 6 --workers 2 --json');
+    const { code, stdout } = await fuzz('--seeds 6 --workers 1 --json');
     expect(code).toBe(1);
     for (const index of [1, 2]) {
       const shard = await fuzz(`--seeds 6 --shard ${index}/2 --json`);
-      writeFiles(app, { [`shard-${index}.json`]: shard.stdout });
+      writeFiles(app(), { [`shard-${index}.json`]: shard.stdout });
     }
     const whole = JSON.parse(stdout);
     const merged = JSON.parse((await run('merge shard-1.json shard-2.json --json')).stdout);
@@ -75,11 +72,11 @@ describe('fuzz --changed', NEEDS_GIT, () => {
 
   it('passes without a run if only documentation changed, also in shards', async () => {
     await edit('README.md');
-    const summary = { GITHUB_ACTIONS: 'true', GITHUB_STEP_SUMMARY: join(app, 'summary.txt') };
+    const summary = { GITHUB_ACTIONS: 'true', GITHUB_STEP_SUMMARY: join(app(), 'summary.txt') };
     for (const index of [1, 2]) {
       const shard = await fuzz(`--shard ${index}/2 --junit junit.xml --json`, summary);
       expect(shard.code).toBe(0);
-      writeFiles(app, { [`shard-${index}.json`]: shard.stdout });
+      writeFiles(app(), { [`shard-${index}.json`]: shard.stdout });
     }
     expect(readFileSync(summary.GITHUB_STEP_SUMMARY, 'utf8')).toContain('README');
     const { code, stdout } = await run('merge shard-1.json shard-2.json');

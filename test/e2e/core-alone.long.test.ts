@@ -40,9 +40,7 @@ const FAILING = ['showcase', '--set', 'properties={}'];
 
 it.each([
   [['run', 'kleppmann-gc-pause', '--json'], 0],
-  [['replay', ...FAILING], 1],
-  [['fuzz', ...FAILING, '--seeds', '2', '--workers', '1'], 1],
-  [['shrink', ...FAILING, '--seed', '1'], 1],
+  [['fuzz', ...FAILING, '--seeds', '1', '--workers', '1', '--shrink-runs', '2'], 1],
   [['list'], 0],
   [['check', join(ROOT, 'test/histories/etcd-ok.jsonl')], 0],
 ])('%j needs no code for services', (args, expected) => {

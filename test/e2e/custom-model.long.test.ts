@@ -5,9 +5,6 @@ import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 
 import { matchMessage } from '../message.ts';
 import { Workshop } from './cli.ts';
-import { useCliProcess } from './cli-process.ts';
-
-const cli = useCliProcess();
 
 const HISTORY = [
   [0, 'deposit', 100, null],
@@ -31,7 +28,7 @@ afterAll(() => {
 
 describe('a user-defined model on the command line', () => {
   it('checks a history with a TypeScript model, without a build', async () => {
-    const { code, stdout, stderr } = await cli.run(shop, [
+    const { code, stdout, stderr } = await shop.cli([
       'check',
       'history.jsonl',
       '--model',
@@ -49,9 +46,9 @@ describe('a user-defined model on the command line', () => {
        const type = (name) => ({ name, functions: ['deposit', 'withdraw'], init: () => 0, step });
        module.exports = { lax: type('lax'), other: type('other') };`,
     );
-    const named = await cli.run(shop, ['check', 'history.jsonl', '--model', 'types.cjs:lax']);
+    const named = await shop.cli(['check', 'history.jsonl', '--model', 'types.cjs:lax']);
     expect([named.code, named.stdout]).toEqual([0, expect.stringContaining('lax: passed')]);
-    const unnamed = await cli.run(shop, ['check', 'history.jsonl', '--model', 'types.cjs']);
+    const unnamed = await shop.cli(['check', 'history.jsonl', '--model', 'types.cjs']);
     expect([unnamed.code, unnamed.stderr]).toEqual([
       64,
       matchMessage('lax, other', 'types.cjs:lax'),
@@ -67,7 +64,7 @@ describe('a user-defined model on the command line', () => {
     ],
   ])('rejects %s with an explanation', async (file, text, message) => {
     shop.write(file, text);
-    const { code, stderr } = await cli.run(shop, ['check', 'history.jsonl', '--model', file]);
+    const { code, stderr } = await shop.cli(['check', 'history.jsonl', '--model', file]);
     expect([code, stderr]).toEqual([64, message]);
   });
 
@@ -104,20 +101,20 @@ export default simulation({
 });`,
     );
     const violation = matchMessage('c1', 'withdraw 10 -> true', 'a balance of 0');
-    const run = await cli.run(shop, ['run', 'bank.ts', '-v']);
+    const run = await shop.cli(['run', 'bank.ts', '-v']);
     expect([run.code, run.stderr]).toEqual([1, '']);
     expect(run.stdout).toEqual(violation);
-    await cli.restart();
-    const shown = await cli.run(shop, ['show', 'last-failed']);
+    await shop.reload();
+    const shown = await shop.cli(['show', 'last-failed']);
     expect([shown.code, shown.stderr, shown.stdout]).toEqual([
       0,
       '',
       expect.stringContaining('c1 invokes: withdraw 10'),
     ]);
-    await cli.restart();
-    const report = await cli.run(shop, ['report', 'last-failed', '-o', 'bank.html']);
+    await shop.reload();
+    const report = await shop.cli(['report', 'last-failed', '-o', 'bank.html']);
     expect([report.code, report.stderr]).toEqual([0, '']);
-    const stopped = await cli.run(shop, ['run', 'bank.ts', '--stop-at-violation']);
+    const stopped = await shop.cli(['run', 'bank.ts', '--stop-at-violation']);
     expect([stopped.code, stopped.stdout]).toEqual([1, violation]);
   });
 });

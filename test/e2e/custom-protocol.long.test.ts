@@ -26,57 +26,46 @@ afterAll(() => {
 });
 
 describe('a TypeScript file with a user-defined protocol', () => {
-  it('runs its scenarios, and the run folder replays', () => {
-    const { code, stdout, stderr } = shop.spawned(['run', 'ballot.ts']);
+  it('runs its scenarios, and the run folder replays with the lines of its sends', async () => {
+    const { code, stdout, stderr } = await shop.fresh(['run', 'ballot.ts']);
     expect([code, stderr]).toEqual([1, '']);
     expect(stdout).toContain('✓ calm');
     expect(stdout).toContain('Lost increment: ');
     expect(stdout).toMatch(/✗ forgetful › linearizable .*--expect \w+/s);
-    const replayed = shop.spawned(['replay', 'last-failed']);
+    const replayed = await shop.fresh('replay last-failed --json');
     expect(replayed.code).toBe(1);
-    expect(replayed.stdout).toEqual(matchMessage('verified:'));
-  });
-
-  it('gets the lines of its sends in the steps of a failure', () => {
-    const { stdout } = shop.spawned(['run', 'ballot.ts:forgetful', '--json', '--no-files']);
     const lines = readFileSync(join(shop.folder, 'ballot.ts'), 'utf8').split('\n');
     const reply = lines.findIndex((line) => line.includes('this.env.reply')) + 1;
-    const { steps } = JSON.parse(stdout).runs[0].past;
+    const { steps } = JSON.parse(replayed.stdout).runs[0].past;
     expect(steps).toContainEqual(expect.objectContaining({ origins: [[`ballot.ts:${reply}`]] }));
   });
 
-  it('is fuzzed on several threads, and provides its protocol to scenario files', () => {
-    const fuzzed = shop.spawned([
-      'fuzz',
-      'ballot.ts:forgetful',
-      '--seeds',
-      '4',
-      '-j',
-      '2',
-      '--no-shrink',
-    ]);
-    expect(fuzzed.stdout).toContain('0 passed, 4 failed, 0 inconclusive');
+  it('is fuzzed in a worker, and provides its protocol to scenario files', async () => {
+    const fuzzed = await shop.fresh('fuzz ballot.ts:calm --seeds 1 -j 1');
+    expect(fuzzed.stdout).toContain('1 passed, 0 failed, 0 inconclusive');
     shop.write(
       'by-file.yaml',
       'name: by-file\ntitle: t\nprotocol: ballot\ntopology: { servers: 1, clients: 1 }\nduration: 1s\nscript: [{ at: 1ms, client: c1, do: increment }]\n',
     );
-    const { code, stdout } = shop.spawned(['run', 'by-file.yaml', '--protocol', 'ballot.ts']);
+    const { code, stdout } = await shop.fresh(['run', 'by-file.yaml', '--protocol', 'ballot.ts']);
     expect([code, stdout]).toEqual([0, expect.stringContaining('1 of 1 operation succeeded')]);
   });
 
-  it('is named in the shrunk file, which otherwise needs --protocol', () => {
-    shop.spawned(['shrink', 'ballot.ts:forgetful', '-o', 'small.yaml', '--runs', '10']);
+  it('is named in the shrunk file, which otherwise needs --protocol', async () => {
+    await shop.fresh(['shrink', 'ballot.ts:forgetful', '-o', 'small.yaml', '--runs', '2']);
     const text = readFileSync(join(shop.folder, 'small.yaml'), 'utf8');
     expect(text).toContain('protocolFile: ballot.ts\n');
-    expect(shop.spawned(['corpus', 'add', 'small.yaml']).code).toBe(0);
+    expect((await shop.fresh(['corpus', 'add', 'small.yaml'])).code).toBe(0);
     shop.write('small.yaml', text.replace('protocolFile: ballot.ts\n', ''));
-    const { code, stderr } = shop.spawned(['corpus', 'add', 'small.yaml']);
+    const { code, stderr } = await shop.fresh(['corpus', 'add', 'small.yaml']);
     expect([code, stderr]).toEqual([64, expect.stringContaining('--protocol <file>')]);
-    expect(shop.spawned(['corpus', 'add', 'small.yaml', '--protocol', 'ballot.ts']).code).toBe(0);
+    expect(
+      (await shop.fresh(['corpus', 'add', 'small.yaml', '--protocol', 'ballot.ts'])).code,
+    ).toBe(0);
   });
 
-  it('reports what was expected if it exports no protocol', () => {
-    const { code, stderr } = shop.spawned(['run', 'lonely.ts']);
+  it('reports what was expected if it exports no protocol', async () => {
+    const { code, stderr } = await shop.fresh(['run', 'lonely.ts']);
     expect(code).toBe(64);
     expect(stderr).toEqual(matchMessage('lonely.ts', 'simTest', 'export default'));
   });

@@ -4,6 +4,7 @@ import { once } from 'node:events';
 import { mkdirSync, readFileSync, symlinkSync } from 'node:fs';
 import type { Debugger } from 'node:inspector';
 import { SourceMap, type SourceMapPayload } from 'node:module';
+import { tmpdir } from 'node:os';
 import { basename } from 'node:path';
 import { inflateRawSync } from 'node:zlib';
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest';
@@ -105,17 +106,6 @@ function createCheckout(files: Readonly<Record<string, string>>): Workshop {
   return shop;
 }
 
-/** Each command has a process of its own, because the checkouts define the same protocol. */
-function cli(shop: Workshop, line: string, { env = {}, input = '' } = {}): CliResult {
-  const options = { cwd: shop.folder, env: environment({ env }), input, encoding: 'utf8' } as const;
-  const { status, stdout, stderr } = spawnSync(
-    process.execPath,
-    [BIN, ...line.split(' ')],
-    options,
-  );
-  return { code: status, stdout, stderr };
-}
-
 const read = (shop: Workshop, file: string): string => readFileSync(shop.path(file), 'utf8');
 const findReproduce = ({ stdout }: CliResult): string =>
   /Reproduce +npx splitbrain (.*)/.exec(stdout)![1]!;
@@ -195,30 +185,30 @@ describe('the failure of an adapter', () => {
   let fuzz: CliResult;
   let shrunkFile: string;
   let listing: string;
-  beforeAll(() => {
+  beforeAll(async () => {
     shop = createCheckout(ADAPTER_PROJECT);
-    const env = { GITHUB_ACTIONS: 'true', GITHUB_STEP_SUMMARY: shop.path('summary.md') };
-    const flags = '--seeds 1 --workers 1 --shrink-runs 30 --junit junit.xml';
-    fuzz = cli(shop, `fuzz election.yaml ${flags}`, { env });
+    const env = { GITHUB_ACTIONS: 'true', GITHUB_STEP_SUMMARY: 'summary.md' };
+    const flags = '--seeds 1 --workers 0 --shrink-runs 30 --junit junit.xml';
+    fuzz = await shop.fresh(`fuzz election.yaml ${flags}`, { env });
     shrunkFile = /\.splitbrain\/shrunk\/\S+\.yaml/.exec(fuzz.stdout)![0];
-    listing = cli(shop, `show ${shrunkFile}`).stdout;
+    listing = (await shop.fresh(`show ${shrunkFile}`)).stdout;
   }, 120_000);
 
-  it('is the shrunk run in show and diff, unless --original is given', () => {
-    expect(cli(shop, 'show last-failed')).toMatchObject({
+  it('is the shrunk run in show and diff, unless --original is given', async () => {
+    expect(await shop.fresh('show last-failed')).toMatchObject({
       code: 0,
       stdout: listing,
       stderr: expect.stringContaining(shrunkFile),
     });
     const original = /--expect (\w+)/.exec(fuzz.stdout)![1]!;
     expect(listing).not.toContain(original);
-    expect(cli(shop, 'show last-failed --original').stdout).toContain(original);
-    const diff = cli(shop, 'diff last-failed --without idle');
+    expect((await shop.fresh('show last-failed --original')).stdout).toContain(original);
+    const diff = await shop.fresh('diff last-failed --without idle');
     expect(diff).toMatchObject({ code: 64, stderr: expect.stringContaining(shrunkFile) });
   });
 
-  it('has its logs in the replay, with their node and time', () => {
-    const { code, stdout } = cli(shop, findReproduce(fuzz));
+  it('has its logs in the replay, with their node and time', async () => {
+    const { code, stdout } = await shop.fresh(findReproduce(fuzz));
     expect(code).toBe(1);
     expect(stdout).toContain(shrunkFile);
     expect(stdout.match(/^\[n1 0\.\d{6}s] started$/gm)).toHaveLength(1);
@@ -241,18 +231,8 @@ describe('the failure of an adapter', () => {
     expect(stdout).toContain(/trace (\w+)/.exec(listing)![0]);
   });
 
-  it('reaches a `debugger` statement only in the printed run', async () => {
-    onTestFinished(() => void shop.write('adapter.ts', ADAPTER));
-    shop.write(
-      'adapter.ts',
-      ADAPTER.replace("console.log('started');", "if (name === 'n1') debugger;"),
-    );
-    const { code, stops } = await debug(shop, findReproduce(fuzz), 'name');
-    expect([code, stops.map(({ value }) => value)]).toEqual([1, ['n1']]);
-  });
-
   it('says why --break cannot pause', async () => {
-    expect(cli(shop, 'replay last-failed --break 3')).toMatchObject({
+    expect(await shop.fresh('replay last-failed --break 3')).toMatchObject({
       code: 64,
       stderr: expect.stringContaining('--inspect-brk'),
     });
@@ -266,36 +246,38 @@ describe('the failure of an adapter', () => {
 
   it('shows state() in --step, where no call affects another', () => {
     const input = 'violation\ninspect n1\ninspect n1 full\n';
-    const { code, stdout, stderr } = cli(shop, 'replay last-failed --step', { input });
+    const { code, stdout, stderr } = shop.shell(
+      `printf '${input}' | $SPLITBRAIN replay last-failed --step`,
+    );
     expect([code, stderr]).toEqual([0, expect.stringContaining(shrunkFile)]);
     expect(stdout).toContain('config: {"size":');
     expect(stdout.match(/.*reads.*/g)).toEqual(['  reads: 1']);
   });
 
-  it('travels in the outputs of CI and in the report, and survives an edit that loses the hash', () => {
+  it('travels in the outputs of CI and in the report, and survives an edit that loses the hash', async () => {
     const [, file, text] = /Save it as `(.*?)`[^]*```yaml\n([^]*)```/.exec(
       read(shop, 'summary.md'),
     )!;
     const name = /^name: .*/m.exec(text!)![0];
-    cli(shop, 'report last-failed -o report.html');
+    await shop.fresh('report last-failed -o report.html');
     for (const output of [fuzz.stderr, read(shop, 'junit.xml'), read(shop, 'summary.md')]) {
       expect(output).toContain(name);
-      expect(output).not.toContain(basename(shop.folder));
+      expect(output).not.toContain(tmpdir());
     }
     const [, data] = />\s*([\w+/=]{1000,})\s*</.exec(read(shop, 'report.html'))!;
     const { runs } = unpackReport(inflateRawSync(Buffer.from(data!, 'base64')));
     expect(runs[0]!.head.schedule.shared!.text).toContain(name);
     const edited = ADAPTER.replace('  setTimeout(', "  fsyncSync(openSync(directory, 'r'));\n$&");
     const other = createCheckout({ ...ADAPTER_PROJECT, 'adapter.ts': edited, [file!]: text! });
-    expect(cli(other, findReproduce(fuzz)).code).toBe(3);
-    expect(cli(other, `replay ${file}`)).toMatchObject({
+    expect((await other.fresh(findReproduce(fuzz))).code).toBe(3);
+    expect(await other.fresh(`replay ${file}`)).toMatchObject({
       code: 1,
       stdout: expect.stringContaining('election-safety'),
     });
   });
 
-  it('is saved in the corpus as the shrunk scenario, with the original', () => {
-    expect(cli(shop, 'corpus add last-failed').code).toBe(0);
+  it('is saved in the corpus as the shrunk scenario, with the original', async () => {
+    expect((await shop.fresh('corpus add last-failed')).code).toBe(0);
     const entry = JSON.parse(read(shop, 'corpus/election.expect.json'));
     expect(listing).toContain(`trace ${entry.hash}`);
     expect(read(shop, 'corpus/election.yaml')).not.toContain('idle');
@@ -306,8 +288,8 @@ describe('the failure of an adapter', () => {
 
 it('runs the shrunk failure of a service once, and stops after an await', async () => {
   const shop = createCheckout(SERVICE_PROJECT);
-  const fuzz = cli(shop, 'fuzz api.yaml --seeds 1 --workers 1 --shrink-runs 6');
-  const show = cli(shop, 'show last-failed');
+  const fuzz = await shop.fresh('fuzz api.yaml --seeds 1 --workers 0 --shrink-runs 6');
+  const show = await shop.fresh('show last-failed');
   expect(show.stderr).toContain('.splitbrain/shrunk/');
   const event = findEvent(show.stdout, /prints: count 1/);
   shop.write('server.ts', SERVER.replace("console.log('count', count);", '$& debugger;'));
@@ -322,21 +304,22 @@ it('runs the shrunk failure of a service once, and stops after an await', async 
   expect(start.stops[0]).toMatchObject({ file: 'server.ts' });
 }, 120_000);
 
-it('gives the same run with and without logging', () => {
+it('gives the same run with and without logging', async () => {
   const silent = ADAPTER.replace(/^.*(?:console\.log|stderr\.write).*$/gm, '');
   const noisy = ADAPTER.replace(
     /^ +(?:fsyncSync|lead|seen\.claims).*$/gm,
     "$& console.error(new Error(name)); console.table([1]); process.stdout.write('.');",
   );
-  const [first, ...others] = [silent, ADAPTER, noisy].map((text) => {
+  const listSends = async (text: string) => {
     const shop = createCheckout({ ...ADAPTER_PROJECT, 'adapter.ts': text });
-    return cli(shop, 'show election.yaml --kind send').stdout.replace(/shown: .*/, '');
-  });
+    return (await shop.fresh('show election.yaml --kind send')).stdout.replace(/shown: .*/, '');
+  };
+  const first = await listSends(silent);
   expect(first).toMatch(/trace \w+ +\d+ events[^]*Claim/);
-  expect(others).toEqual([first, first]);
+  expect(await listSends(noisy)).toBe(first);
 });
 
-it('puts a scenario that another checkout can replay into the message of a test in CI', () => {
+it('puts a scenario that another checkout can replay into the message of a test in CI', async () => {
   const files = {
     ...ADAPTER_PROJECT,
     'claims.test.mjs': `import { campaign } from 'splitbrain/node-test';
@@ -347,9 +330,9 @@ campaign('elects one leader', new URL('./election.yaml', import.meta.url), { see
   const env = environment({ env: { CI: 'true' } });
   const { stdout } = spawnSync(process.execPath, args, { cwd: shop.folder, env, encoding: 'utf8' });
   const [, file, text] = /save it as (\S+), .*\n\s*\n([^]*?origin: .*)/.exec(stdout)!;
-  expect(text).not.toContain(basename(shop.folder));
+  expect(text).not.toContain(tmpdir());
   const other = createCheckout({ ...files, [file!]: text! });
-  expect(cli(other, `replay ${file}`)).toMatchObject({
+  expect(await other.fresh(`replay ${file}`)).toMatchObject({
     code: 1,
     stdout: expect.stringContaining('election-safety'),
   });

@@ -24,6 +24,7 @@ let shop: Workshop;
 beforeAll(() => {
   shop = new Workshop();
   shop.write('buggy.yaml', BUGGY);
+  shop.write('calm.yaml', BUGGY.replace('bug: no-up-to-date-check\n', '').replace('5s', '500ms'));
 });
 afterAll(() => {
   shop.remove();
@@ -58,7 +59,7 @@ async function interrupt(
 
 describe('a signal', () => {
   it('interrupts fuzz during shrinking, and the summary is still printed', async () => {
-    const child = start('fuzz', 'buggy.yaml', '--seeds', '8', '-j', '1', '--shrink-time', '1h');
+    const child = start('fuzz', 'buggy.yaml', '--seeds', '1', '-j', '1', '--shrink-time', '1h');
     // The failing run is saved just before it is shrunk.
     const { code, stdout, stderr } = await interrupt(
       child,
@@ -73,7 +74,6 @@ describe('a signal', () => {
 
 describe('shrink without a violation', () => {
   it('exits immediately', async () => {
-    shop.write('calm.yaml', BUGGY.replace('bug: no-up-to-date-check\n', ''));
     const child = start('shrink', 'calm.yaml');
     let stderr = '';
     child.stderr.on('data', (data: Buffer) => (stderr += data.toString()));
@@ -146,12 +146,8 @@ describe('a run folder that cannot be written', () => {
 
 describe('a closed pipe', () => {
   it.each([
-    ['run buggy.yaml -v', 1],
-    ['run buggy.yaml --json', 1],
-    ['fuzz buggy.yaml --seeds 2 -j 0 --no-state --no-shrink', 1],
-    ['show buggy.yaml', 0],
-    ['export buggy.yaml -f jsonl', 0],
-    ['list', 0],
+    ['run showcase --set properties={} -v', 1],
+    ['export showcase -f jsonl', 0],
   ])('does not change the exit code of %s', (line, code) => {
     const ended = shop.shell(`$SPLITBRAIN ${line} | true; echo "\${PIPESTATUS[0]}"`);
     expect(ended.stdout).toBe(`${code}\n`);
@@ -163,11 +159,11 @@ describe('two campaigns with one state file', () => {
   it('are rejected, unless the first process has died', async () => {
     const args = [
       'fuzz',
-      'buggy.yaml',
+      'calm.yaml',
       '--seeds',
       '100000',
       '-j',
-      '1',
+      '0',
       '--no-shrink',
       '--state',
       'one.jsonl',
@@ -175,7 +171,7 @@ describe('two campaigns with one state file', () => {
     const child = start(...args);
     const lock = shop.path('one.jsonl.lock');
     while (!existsSync(lock)) await new Promise((resolve) => setTimeout(resolve, 20));
-    const second = shop.spawned(args);
+    const second = await shop.cli(args);
     expect(second.code).toBe(64);
     expect(second.stderr).toEqual(matchMessage('one.jsonl'));
     expect(second.stderr).toContain(String(child.pid));
@@ -184,16 +180,16 @@ describe('two campaigns with one state file', () => {
     await gone;
     expect(existsSync(lock)).toBe(true);
     const third = await shop.cli(
-      'fuzz buggy.yaml --seeds 1 -j 0 --no-shrink --state one.jsonl'.split(' '),
+      'fuzz calm.yaml --seeds 1 -j 0 --no-shrink --state one.jsonl'.split(' '),
     );
-    expect(third.code).toBe(1);
+    expect(third.code).toBe(0);
     expect(existsSync(lock)).toBe(false);
   });
 
   it('count duplicated seeds once on resume', async () => {
     const args = [
       'fuzz',
-      'buggy.yaml',
+      'calm.yaml',
       '--seeds',
       '3',
       '-j',

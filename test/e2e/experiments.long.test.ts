@@ -1,10 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { afterAll, beforeEach, expect, it } from 'vitest';
 
-import { Workshop } from './cli.ts';
-import { useCliProcess } from './cli-process.ts';
-
-const cli = useCliProcess();
+import { withoutThreads, Workshop } from './cli.ts';
 
 const workshop = new Workshop();
 afterAll(() => {
@@ -14,7 +11,8 @@ afterAll(() => {
 const read = (name: string): string =>
   readFileSync(new URL(`../services/campaign/lobby/${name}`, import.meta.url), 'utf8');
 
-beforeEach(() => {
+beforeEach(async () => {
+  await workshop.reload();
   workshop.write('server.mjs', read('server.js'));
   workshop.write('client.mjs', read('client.js'));
   workshop.write(
@@ -29,7 +27,7 @@ checks: { requests-linearizable: true, requests-atomic: true, graceful-shutdown:
   );
 });
 
-const run = (line: string) => cli.run(workshop, line);
+const run = (line: string) => workshop.cli(line);
 const fuzz = async (flags: string): Promise<string> =>
   (await run(`fuzz lobby.yaml --json ${flags}`)).stdout;
 
@@ -41,7 +39,7 @@ it('has the same result with workers and in shards', async () => {
   for (const index of [1, 2])
     workshop.write(
       `${index}.json`,
-      await fuzz(`${flags} -j ${index === 1 ? 2 : 0} --shard ${index}/2`),
+      await fuzz(`${flags} -j ${index === 1 ? 1 : 0} --shard ${index}/2`),
     );
   const merged = JSON.parse((await run('merge 2.json 1.json --json')).stdout);
   expect(merged.tally).toEqual(whole.tally);
@@ -52,22 +50,24 @@ it('replays a failure, and keeps its meaning in the corpus', async () => {
   const { buckets, shrunk } = JSON.parse(await fuzz('--strategy experiments --seeds 1 -j 0'));
   const { hash } = buckets[0];
   expect(shrunk).toMatchObject([{ hash, runs: 1, experiment: { check: 'requests-linearizable' } }]);
-  for (const target of ['lobby.yaml --seed 1.e1', 'last-failed', shrunk[0].file])
+  for (const target of ['lobby.yaml --seed 1.e1', shrunk[0].file])
     expect((await run(`replay ${target} --expect ${hash}`)).code, target).toBe(1);
 
   expect(JSON.parse((await run('corpus add last-failed --json')).stdout)).toMatchObject({
     hash,
     seed: '1',
   });
-  const verify = () => {
-    const { code, stdout } = workshop.spawned(['corpus', 'verify', '--json']);
+  const verify = async () => {
+    const { code, stdout } = await workshop.fresh('corpus verify --json --effort 0.1', {
+      run: withoutThreads,
+    });
     return [JSON.parse(stdout).entries[0].status, code];
   };
-  expect(verify()).toEqual(['still failing', 1]);
+  expect(await verify()).toEqual(['still failing', 1]);
   workshop.write('server.mjs', read('server.js').replace("process.env.BUG !== '1' && ", ''));
-  expect(verify()).toEqual(['fixed', 0]);
+  expect(await verify()).toEqual(['fixed', 0]);
   workshop.write('client.mjs', read('client.js').replaceAll('/members', '/players'));
-  expect(verify()).toEqual(['stale', 2]);
+  expect(await verify()).toEqual(['stale', 2]);
 });
 
 it('announces a failure once while the campaign continues', async () => {
@@ -78,20 +78,20 @@ it('announces a failure once while the campaign continues', async () => {
   expect(stderr).toContain('replay lobby.yaml --seed 1.e1');
 });
 
-it.each([1, 3])('runs %i clients of a simulation with --set', async (count) => {
+it('runs more clients of a simulation with --set', async () => {
   workshop.write(
-    `counted-${count}.sim.mjs`,
+    `counted.sim.mjs`,
     `import assert from 'node:assert';
     import { simulation } from 'splitbrain';
     export default simulation({
-      name: 'counted-${count}',
+      name: 'counted',
       services: { api: { entry: './server.mjs' } },
       clients: 2,
       learned: [{ setup() {}, client: ({ http }) => http.get('api', '/members') }],
-      invariants: { sent: ({ responses }) => assert.equal(responses('GET /members').length, ${count}) },
+      invariants: { sent: ({ responses }) => assert.equal(responses('GET /members').length, 3) },
     });`,
   );
-  expect(await run(`run counted-${count}.sim.mjs --set clients=${count}`)).toMatchObject({
+  expect(await run(`run counted.sim.mjs --set clients=3`)).toMatchObject({
     code: 0,
   });
 });

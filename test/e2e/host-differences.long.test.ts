@@ -45,20 +45,20 @@ it('shows the platform of the host only to packages that choose a binary', () =>
   expect(result.code, result.stdout).toBe(0);
 });
 
-it('names the processor when a run from another one differs', () => {
+it('names the processor when a run from another one differs', async () => {
   shop.write(
     'math.sim.mjs',
     `${IMPORTS} export default simulation({ name: 'math', services: { cache: redis() }, client: async () => {}, duration: '1s' });`,
   );
-  shop.spawned(['run', 'math.sim.mjs']);
+  await shop.fresh(['run', 'math.sim.mjs']);
   const file = join(readFileSync(shop.path('.splitbrain/runs/last'), 'utf8').trim(), 'run.json');
   const record = JSON.parse(readFileSync(shop.path(file), 'utf8')) as { environment: object };
   const environment = { ...record.environment, arch: 'mips' };
   shop.write(file, JSON.stringify({ ...record, hash: '0'.repeat(16), environment }));
-  expect(shop.spawned(['replay', 'last']).stderr).toMatch(
+  expect((await shop.fresh(['replay', 'last'])).stderr).toMatch(
     new RegExp(`processor mips.*processor ${process.arch}`),
   );
-  expect(shop.spawned(['replay', 'math.sim.mjs', '--expect', '0000']).stderr).toContain(
+  expect((await shop.fresh(['replay', 'math.sim.mjs', '--expect', '0000'])).stderr).toContain(
     `Node.js ${process.version}, platform ${process.platform}, processor ${process.arch}`,
   );
 });
@@ -95,7 +95,7 @@ it.each([
   [['FLUSHALL'], null],
   [['EVAL', "redis.call('FLUSHALL')", '0'], null],
   [['FLUSHDB'], '10'],
-])('after %j and a power loss, a saved key is %s', (command, value) => {
+])('after %j and a power loss, a saved key is %s', async (command, value) => {
   shop.write(
     'flush.sim.mjs',
     `${IMPORTS} export default simulation({
@@ -114,6 +114,6 @@ it.each([
       invariants: { price: async ({ redis }) => assert.equal(await redis('cache', 'GET', 'price'), ${JSON.stringify(value)}) },
     });`,
   );
-  const result = shop.spawned(['run', 'flush.sim.mjs']);
+  const result = await shop.fresh(['run', 'flush.sim.mjs']);
   expect(result.code, result.stdout + result.stderr).toBe(0);
 });

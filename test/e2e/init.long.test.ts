@@ -3,7 +3,7 @@ import { afterEach, beforeEach, expect, it } from 'vitest';
 
 import { matchMessage } from '../message.ts';
 import { writeFiles } from '../services/project/inspect/project-folder.ts';
-import { Workshop } from './cli.ts';
+import { cliIn, Workshop } from './cli.ts';
 
 let shop: Workshop;
 
@@ -58,15 +58,15 @@ createServer((request, response) => response.end('{ "id": 7 }')).listen(3000);
   expect(readFileSync(shop.path('scenarios/shop.client.js'), 'utf8')).toContain(
     "http.get('shop', `/orders/${order.id}`)",
   );
-  const fuzzed = shop.spawned(['fuzz', '--seeds', '2', '--workers', '0']);
+  const fuzzed = await shop.fresh(['fuzz', '--seeds', '2', '--workers', '0']);
   expect(fuzzed.stdout).toContain('2 passed, 0 failed');
 });
 
-it('points to the schema of the installed package, also in a parent folder', () => {
+it('points to the schema of the installed package, also in a parent folder', async () => {
   mkdirSync(shop.path('node_modules/splitbrain'), { recursive: true });
   mkdirSync(shop.path('packages/api'), { recursive: true });
   shop.write('packages/api/server.js', '');
-  expect(shop.shell('cd packages/api && $SPLITBRAIN init ./server.js').code).toBe(2);
+  expect((await cliIn(shop.path('packages/api'), ['init', './server.js'])).code).toBe(2);
   expect(readFileSync(shop.path('packages/api/scenarios/server.yaml'), 'utf8')).toContain(
     '$schema=../../../node_modules/splitbrain/scenarios/scenario.schema.json\n',
   );
@@ -79,7 +79,7 @@ it('`fuzz` reports a service that never responds', async () => {
     "import { createServer } from 'node:http';\ncreateServer(() => {}).listen(3000);\n",
   );
   await shop.cli(['init', './mute.js']);
-  const { stdout } = shop.spawned(['fuzz', '--seeds', '2', '--workers', '0']);
+  const { stdout } = await shop.fresh(['fuzz', '--seeds', '2', '--workers', '0']);
   expect(stdout).toEqual(matchMessage('run'));
 });
 
@@ -113,11 +113,11 @@ it('writes a simulation of a project that runs without edits, and checks the sta
   expect(
     `${summary}Next:${next.replace(/(?<=--silent ).*?(?= {3})/, 'ROOT').replaceAll(/ {3,}/g, '   ')}`,
   ).toMatchSnapshot();
-  expect(shop.spawned(['fuzz', '--seeds', '3', '--workers', '0']).stdout).toContain(
+  expect((await shop.fresh(['fuzz', '--seeds', '3', '--workers', '0'])).stdout).toContain(
     '3 passed, 0 failed',
   );
   shop.write('.env', 'CREATED=200\nAUDIT_URL=https://audit.example.com\n');
-  expect(shop.spawned(['run']).stdout).toContain('responded 200, not 201');
+  expect((await shop.fresh(['run'])).stdout).toContain('responded 200, not 201');
   expect((await shop.cli(['init'])).stdout).toContain('updated splitbrain.sim.mjs');
   expect((await shop.cli(['init', '--example'])).stdout).toContain('simulation/order-numbers');
 });

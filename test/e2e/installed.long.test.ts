@@ -56,8 +56,8 @@ it('the bundled examples run from node_modules', () => {
   expect(run('node_modules/splitbrain/examples/seats.sim.ts')).toContain('✓ shop');
 });
 
+// The tests above have run it.
 it('writes nothing into its own folder when it runs or is imported', () => {
-  run('showcase');
   const program = "require('splitbrain'); import('splitbrain/services');";
   execFileSync(process.execPath, ['-e', program], { cwd: project });
   expect(listInstalledFiles()).toEqual(filesAfterInstall);

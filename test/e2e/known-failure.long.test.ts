@@ -3,16 +3,13 @@ import { join } from 'node:path';
 import { afterAll, beforeAll, expect, it } from 'vitest';
 
 import { matchMessage } from '../message.ts';
-import { type CliResult, Workshop } from './cli.ts';
-import { useCliProcess } from './cli-process.ts';
-
-const cli = useCliProcess();
+import { type CliResult, withoutThreads, Workshop } from './cli.ts';
 
 const ROOT = join(import.meta.dirname, '../..');
 
 let shop: Workshop;
 beforeAll(() => {
-  shop = new Workshop();
+  shop = new Workshop(withoutThreads);
   mkdirSync(shop.path('scenarios'));
   cpSync(join(ROOT, 'examples/orders/server.js'), shop.path('shop.mjs'));
   cpSync(join(ROOT, 'examples/orders/client.js'), shop.path('scenarios/shop.client.mjs'));
@@ -46,12 +43,12 @@ it('a known bug does not fail a campaign, but a new bug does, and so does its fi
   const [add, verify, fuzz] = recipe();
   // Seed 12 finds a file truncated by a kill. Seed 7 also finds an order lost in a power loss.
   const search = (seeds: string, more = ''): Promise<CliResult> =>
-    cli.run(shop, `${fuzz!} --seeds ${seeds} --no-state --no-shrink --no-files -j 0${more}`);
+    shop.cli(`${fuzz!} --seeds ${seeds} --no-state --no-shrink --no-files -j 0${more}`);
 
   shop.write('seeds', '12\n14\n');
-  expect((await cli.run(shop, ['run', 'scenarios/shop.yaml', '--seed', '12'])).code).toBe(1);
-  expect((await cli.run(shop, add!)).code).toBe(0);
-  expect((await cli.run(shop, verify!)).code).toBe(0);
+  expect((await shop.cli(['run', 'scenarios/shop.yaml', '--seed', '12'])).code).toBe(1);
+  expect((await shop.cli(add!)).code).toBe(0);
+  expect((await shop.cli(`${verify!} --effort 0.1`)).code).toBe(0);
   const known = await search('@seeds');
   expect(known.code).toBe(0);
   expect(known.stdout).toMatch(/shop: no-exceptions: SyntaxError .*JSON.parse.* 1 of 2 runs/);
@@ -65,17 +62,17 @@ it('a known bug does not fail a campaign, but a new bug does, and so does its fi
     knownFailures: [{ signature: 'no-exceptions: SyntaxError in JSON.parse', seed: '7' }],
   });
   shop.write('shard.json', (await search('@seeds', ' --json')).stdout);
-  const merged = shop.spawned(['merge', 'shard.json']);
+  const merged = await shop.fresh(['merge', 'shard.json']);
   expect(merged.code).toBe(0);
   expect(merged.stdout).toEqual(matchMessage(/known/i));
 
   const recorded = readFileSync(shop.path('.splitbrain/runs/last'), 'utf8').trim();
   cpSync(join(ROOT, 'examples/orders/fixed.js'), shop.path('shop.mjs'));
-  await cli.restart();
-  const gone = await cli.run(shop, verify!);
+  await shop.reload();
+  const gone = await shop.cli(`${verify!} --effort 0.1`);
   expect(gone.code).toBe(1);
   expect(gone.stdout).toEqual(matchMessage('"expected"', '"holds"'));
-  const replayed = await cli.run(shop, ['replay', recorded]);
+  const replayed = await shop.cli(['replay', recorded]);
   expect(replayed.code).toBe(3);
   expect(replayed.stderr).toEqual(matchMessage(/^! /, 'scenario'));
 });

@@ -1,9 +1,6 @@
 import { afterAll, expect, it } from 'vitest';
 
 import { Workshop } from './cli.ts';
-import { useCliProcess } from './cli-process.ts';
-
-const cli = useCliProcess();
 
 const shop = new Workshop();
 afterAll(() => {
@@ -11,7 +8,7 @@ afterAll(() => {
 });
 
 const QUIET = '--no-shrink --no-state --no-files --bail -j 0 --verify-determinism 0';
-const fuzz = (line: string) => cli.run(shop, `fuzz ${line} ${QUIET}`);
+const fuzz = (line: string) => shop.cli(`fuzz ${line} ${QUIET}`);
 
 /** Writes a protocol whose clients keep the data in `map`. The monitor is one that they share. */
 function writeStore(name: string, map: string, checks = "model: 'kv'"): void {
@@ -114,6 +111,9 @@ export default simulation({
   );
   expect(await fuzz('causal --protocol gossip.mjs --seeds 3')).toMatchObject({ code: 0 });
   const { stdout } = await fuzz('sequential --protocol gossip.mjs');
-  const again = shop.spawned(/Reproduce +npx splitbrain (.*)/.exec(stdout)![1]!.split(' '));
-  expect([again.code, again.stdout]).toEqual([1, expect.stringContaining('sequential')]);
+  // Unlike `replay`, this command does not spend time on an explanation.
+  const run = /Reproduce +npx splitbrain replay (.*) --expect/.exec(stdout)![1]!;
+  expect(JSON.parse((await shop.fresh(`corpus add ${run} --json`)).stdout).property).toBe(
+    'sequential',
+  );
 });

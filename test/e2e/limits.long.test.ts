@@ -3,12 +3,9 @@ import { mkdirSync, readFileSync } from 'node:fs';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 
 import { matchMessage } from '../message.ts';
-import { requireBuild, Workshop } from './cli.ts';
-import { useCliProcess } from './cli-process.ts';
+import { requireBuild, withoutThreads, Workshop } from './cli.ts';
 
-const cli = useCliProcess();
-
-const workshop = new Workshop();
+const workshop = new Workshop(withoutThreads);
 const scenario = (entry: string): string =>
   `name: ${entry}\nservices:\n  api: { entry: ./${entry}.cjs }\nduration: 1s\n`;
 
@@ -32,7 +29,7 @@ afterAll(() => {
 });
 
 test('a package that tests for a feature and falls back passes with a note, from a .YAML file', async () => {
-  const { code, stdout } = await cli.run(workshop, ['run', 'probe.YAML']);
+  const { code, stdout } = await workshop.cli(['run', 'probe.YAML']);
   expect(stdout.replaceAll(/\s+/g, ' ')).toEqual(
     matchMessage('api', 'dgram.createSocket', 'probe.cjs:1', 'metrics'),
   );
@@ -40,7 +37,7 @@ test('a package that tests for a feature and falls back passes with a note, from
 });
 
 test('a campaign in which some seeds reach a limit exits with 2, and every output names it', async () => {
-  const fuzz = await cli.run(workshop, [
+  const fuzz = await workshop.cli([
     'fuzz',
     'sometimes.yaml',
     '--seeds',
@@ -59,7 +56,7 @@ test('a campaign in which some seeds reach a limit exits with 2, and every outpu
   });
 
   workshop.write('fuzz.json', fuzz.stdout);
-  const merged = workshop.spawned(['merge', 'fuzz.json', '--junit', 'junit.xml']);
+  const merged = await workshop.fresh(['merge', 'fuzz.json', '--junit', 'junit.xml']);
   expect(merged.code).toBe(2);
   for (const text of [merged.stdout, readFileSync(workshop.path('junit.xml'), 'utf8')]) {
     expect(text).toContain('vm.measureMemory');
@@ -70,11 +67,9 @@ test('a campaign in which some seeds reach a limit exits with 2, and every outpu
 test('a pinned failure is not reported as fixed when its run stops at a limit', async () => {
   workshop.write('pinned.yaml', scenario('pinned'));
   workshop.write('pinned.cjs', "setTimeout(() => { throw new Error('bug'); }, 100);");
-  expect(
-    (await cli.run(workshop, ['corpus', 'add', 'pinned.yaml', '--expect', 'holds'])).code,
-  ).toBe(0);
+  expect((await workshop.cli(['corpus', 'add', 'pinned.yaml', '--expect', 'holds'])).code).toBe(0);
   workshop.write('pinned.cjs', "require('vm').measureMemory();");
-  const { code, stdout } = workshop.spawned(['corpus', 'verify']);
+  const { code, stdout } = await workshop.fresh(['corpus', 'verify']);
   expect(stdout).toEqual(matchMessage('api', 'vm.measureMemory'));
   expect(code).toBe(2);
 });

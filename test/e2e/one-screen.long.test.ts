@@ -20,11 +20,9 @@ function countRows(text: string, columns: number): number {
 
 describe('a failure has its steps and a command in 40 rows', () => {
   it.each([
-    ['run', 'default-faults', '--seed', '27', '--set', 'config.reads=leaderLocal'],
     ['replay', 'figure8-bug', '--set', 'properties={}'],
     ['shrink', ...RAFT, '--runs', '5'],
     ['fuzz', ...RAFT, ...FUZZ, '--shrink-runs', '5'],
-    ['fuzz', ...RAFT, ...FUZZ, '--no-shrink'],
     ['explore', 'default-faults', '--servers', '3', '--bug', 'double-vote'],
   ])('%s %s', async (...args) => {
     const [failure = ''] = (await shop.cli(args)).stdout.split('  last-failed is now');

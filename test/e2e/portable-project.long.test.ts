@@ -1,4 +1,3 @@
-import { spawnSync } from 'node:child_process';
 import {
   existsSync,
   mkdirSync,
@@ -11,11 +10,20 @@ import {
 import { dirname, join } from 'node:path';
 import { inflateRawSync } from 'node:zlib';
 
-import { afterAll, describe, expect, it } from 'vitest';
+import { afterAll, expect, it } from 'vitest';
 
 import { unpackReport } from '../../src/report/html/container.ts';
 import { matchMessage } from '../message.ts';
-import { BIN, Workshop, type CliResult } from './cli.ts';
+import {
+  BIN,
+  cliIn,
+  splitWords,
+  unloadUserCode,
+  withoutThreads,
+  Workshop,
+  type CliOptions,
+  type CliResult,
+} from './cli.ts';
 
 const workshop = new Workshop();
 afterAll(() => {
@@ -56,7 +64,11 @@ export const withRestart = make('with-restart', [{ id: 'restart', kind: 'kill', 
 class Project {
   folder: string;
 
-  constructor(name: string) {
+  readonly #options: CliOptions;
+
+  /** @param options A project that loads no module of its own needs no threads. */
+  constructor(name: string, options: CliOptions = {}) {
+    this.#options = options;
     this.folder = workshop.path(name);
     for (const [file, text] of Object.entries(FILES)) this.write(file, text);
   }
@@ -70,33 +82,24 @@ class Project {
     return readFileSync(join(this.folder, file), 'utf8');
   }
 
-  /** Runs a line as pasted into a shell, with this build in place of `npx splitbrain`. */
-  paste(line: string): CliResult {
-    const script = `npx() { shift; "$NODE" "$BIN" "$@"; }; ${line}`;
-    const env = { ...process.env, NODE: process.execPath, BIN, NO_COLOR: '1' };
-    const options = { cwd: this.folder, env, encoding: 'utf8' } as const;
-    const { status, stdout, stderr } = spawnSync('bash', ['--norc', '-c', script], options);
-    return { code: status, stdout, stderr };
-  }
-
-  cli(words: string): CliResult {
-    return this.paste(`npx splitbrain ${words}`);
-  }
-
-  move(name: string): void {
-    renameSync(this.folder, workshop.path(name));
-    this.folder = workshop.path(name);
+  /** Runs a command as pasted into a shell. The project has moved since the command before. */
+  async cli(line: string, from = '.'): Promise<CliResult> {
+    renameSync(this.folder, `${this.folder}+`);
+    this.folder += '+';
+    await unloadUserCode();
+    const cwd = join(this.folder, from);
+    return cliIn(cwd, splitWords(line, cwd), this.#options);
   }
 
   /** Saves the files of a Markdown export and runs its command. */
-  follow(markdown: string): CliResult {
+  follow(markdown: string): Promise<CliResult> {
     for (const [, file, text] of markdown.matchAll(/`(.+)`:\n\n```yaml\n([^]*?)```/g)) {
       // An export must never ask the user to overwrite a file.
       const path = join(this.folder, file!);
       if (existsSync(path)) expect(readFileSync(path, 'utf8').trimEnd()).toBe(text!.trimEnd());
       else this.write(file!, text!);
     }
-    return this.paste(/```sh\n(.*)/.exec(markdown)![1]!);
+    return this.cli(/```sh\n(.*)/.exec(markdown)![1]!);
   }
 }
 
@@ -114,109 +117,105 @@ function expectReproduced({ code, stdout, stderr }: CliResult): void {
   expect(code).toBe(1);
 }
 
-describe.each([
-  ['a services file', 'my app/ids.yaml'],
-  ['an export of a program', 'my app/ids.sim.js:withRestart'],
-])('a failure found in %s', (kind, word) => {
-  it('is reproduced, kept and exported without --protocol after the project has moved', () => {
-    const project = new Project(kind);
-    const fuzz = project.cli(
-      `fuzz "$PWD/${word}" --seeds 1 -j 0 --no-shrink --json --junit junit.xml`,
-    );
-    project.write('fuzz.json', fuzz.stdout);
-    const [{ reproduce }] = (JSON.parse(fuzz.stdout) as { buckets: [{ reproduce: string }] })
-      .buckets;
-    const shrink = project.cli('shrink last-failed -v').stdout;
-    for (const text of [reproduce, shrink, project.read('junit.xml')]) {
-      expect(text).not.toContain(workshop.folder);
-      expect(text).not.toContain('--protocol');
-    }
+it('a failure is reproduced, kept and exported without --protocol after the project has moved', async () => {
+  const project = new Project('moved', { run: withoutThreads });
+  const fuzz = await project.cli(
+    `fuzz "$PWD/my app/ids.yaml" --seeds 1 -j 0 --no-shrink --json --junit junit.xml`,
+  );
+  project.write('fuzz.json', fuzz.stdout);
+  const [{ reproduce }] = (JSON.parse(fuzz.stdout) as { buckets: [{ reproduce: string }] }).buckets;
+  const shrink = (await project.cli('shrink last-failed -v --runs 2')).stdout;
+  for (const text of [reproduce, shrink, project.read('junit.xml')]) {
+    expect(text).not.toContain(workshop.folder);
+    expect(text).not.toContain('--protocol');
+  }
 
-    project.move(`${kind}, moved`);
-    expectReproduced(project.paste(reproduce));
-    expectReproduced(project.paste(commandAfter('Inspect', shrink)));
-    expect(project.cli('report fuzz.json -o report.html').code).toBe(0);
-    expect(reportCommand(project.read('report.html'))).toBe(reproduce);
-    expect(project.paste(`${commandAfter('Save', shrink)} --name ids`).code).toBe(0);
-    const markdown = project.cli('export corpus/ids.yaml --format markdown').stdout;
-    expect(markdown.split('## Reproduce')[1]).toEqual(matchMessage('checkout'));
-    expect(markdown.split('## Reproduce')[1]).not.toContain(workshop.folder);
+  expectReproduced(await project.cli(reproduce));
+  expectReproduced(await project.cli(commandAfter('Inspect', shrink)));
+  expect((await project.cli('report fuzz.json -o report.html')).code).toBe(0);
+  expect(reportCommand(project.read('report.html'))).toBe(reproduce);
+  expect((await project.cli(`${commandAfter('Save', shrink)} --name ids`)).code).toBe(0);
+  const markdown = (await project.cli('export corpus/ids.yaml --format markdown')).stdout;
+  expect(markdown.split('## Reproduce')[1]).toEqual(matchMessage('checkout'));
+  expect(markdown.split('## Reproduce')[1]).not.toContain(workshop.folder);
 
-    rmSync(join(project.folder, '.splitbrain'), { recursive: true });
-    project.move(`${kind}, cloned`);
-    expectReproduced(project.follow(markdown));
-    // Not product wording: the test runs this command.
-    const verify = project.paste('cd "my app" && npx splitbrain corpus verify --dir ../corpus');
-    expect(verify.stdout, verify.stderr).toContain('ids: still failing');
-  });
+  rmSync(join(project.folder, '.splitbrain'), { recursive: true });
+  expectReproduced(await project.follow(markdown));
+  const verify = await project.cli('corpus verify --dir ../corpus', 'my app');
+  expect(verify.stdout, verify.stderr).toContain('ids: still failing');
 });
 
-it('exports a services file as the user wrote it, and a copy of one that --set changed', () => {
-  const project = new Project('markdown');
-  const plain = project.cli('export "my app/ids.yaml" --format markdown').stdout;
+it('exports a services file as the user wrote it, and a copy of one that --set changed', async () => {
+  const project = new Project('markdown', { run: withoutThreads });
+  const plain = (await project.cli('export "my app/ids.yaml" --format markdown')).stdout;
   expect(plain).toContain(FILES['my app/ids.yaml']);
   expect(plain.match(/.*`:(?=\n\n```yaml)/g)).toEqual([matchMessage('`my app/ids.yaml`')]);
-  expectReproduced(project.follow(plain));
+  expectReproduced(await project.follow(plain));
 
-  project.cli('run "my app/ids.yaml" --set clients.count=2');
-  const changed = project.cli('export last --format markdown').stdout;
-  project.cli('corpus add last');
+  await project.cli('run "my app/ids.yaml" --set clients.count=2');
+  const changed = (await project.cli('export last --format markdown')).stdout;
+  await project.cli('corpus add last');
   rmSync(join(project.folder, '.splitbrain'), { recursive: true });
-  expectReproduced(project.follow(changed));
-  expect(project.cli('corpus verify').stdout).toContain('ids: still failing');
+  expectReproduced(await project.follow(changed));
+  expect((await project.cli('corpus verify')).stdout).toContain('ids: still failing');
 });
 
-it('names a missing protocolFile, takes --protocol instead, and never overwrites a services file', () => {
-  const project = new Project('missing');
-  const overwrite = project.cli('corpus add "my app/ids.yaml" --dir "my app"');
+it('names a missing protocolFile, takes --protocol instead, and never overwrites a services file', async () => {
+  const project = new Project('missing', { run: withoutThreads });
+  const overwrite = await project.cli('corpus add "my app/ids.yaml" --dir "my app"');
   expect(overwrite.stderr).toEqual(matchMessage());
-  project.cli('corpus add "my app/ids.yaml"');
+  await project.cli('corpus add "my app/ids.yaml"');
   renameSync(join(project.folder, 'my app'), join(project.folder, 'app'));
-  const missing = project.cli('corpus verify');
+  const missing = await project.cli('corpus verify');
   expect(missing.stderr).toEqual(
     matchMessage(/corpus.ids\.yaml:\d+:1: protocolFile/, 'my app/ids.yaml'),
   );
   expect(missing.code).toBe(64);
-  expect(project.cli('corpus verify --protocol app/ids.yaml').stdout).toContain('still failing');
+  expect((await project.cli('corpus verify --protocol app/ids.yaml')).stdout).toContain(
+    'still failing',
+  );
 });
 
-it('selects a simulation by its name first, and otherwise by its export', () => {
+it('selects a simulation by its name first, and otherwise by its export', async () => {
   const project = new Project('exports');
   const words = ['default', 'withRestart', 'calm'].map((name) => `"my app/ids.sim.js:${name}"`);
-  const { stdout, stderr } = project.cli(`run ${words.join(' ')} --json`);
+  const { stdout, stderr } = await project.cli(`run ${words.join(' ')} --json`);
   const { runs } = JSON.parse(stdout) as { runs: { scenario: string }[] };
   expect(runs.map(({ scenario }) => scenario)).toEqual(['calm', 'with-restart']);
   expect(stderr).toEqual(matchMessage('calm', 'my app/ids.sim.js:quiet'));
-  const unknown = project.cli('run "my app/ids.sim.js:other"');
+  const unknown = await project.cli('run "my app/ids.sim.js:other"');
   expect(unknown.stderr).toEqual(matchMessage('calm, default, withRestart'));
   expect(unknown.code).toBe(4);
 });
 
-it('campaign() takes names and exports, and its failure gives commands that work', () => {
+it('campaign() takes names and exports, and its failure gives commands that work', async () => {
   const project = new Project('test runner');
   mkdirSync(join(project.folder, 'node_modules'));
   symlinkSync(dirname(dirname(BIN)), join(project.folder, 'node_modules/splitbrain'));
   project.write(
     'a.test.js',
     `import { campaign } from 'splitbrain/node-test';
-    campaign('by name', 'default-faults', { seeds: 1 });
-    campaign('misspelled', 'default-fault', { seeds: 1 });
-    campaign('by export', 'my app/ids.sim.js:withRestart', { seeds: 1, shrink: false });
+    campaign('by name', 'default-faults', { seeds: 1, freshSeeds: 0 });
+    campaign('misspelled', 'default-fault', { seeds: 1, freshSeeds: 0 });
+    campaign('by export', 'my app/ids.sim.js:withRestart', { seeds: 1, freshSeeds: 0, shrink: false });
     campaign('planted', \`{ name: planted, title: t, protocol: raft, bug: ack-before-sync, duration: 1s,
-      topology: { servers: 3, clients: 1 }, workload: { mix: { write: 1 } } }\`, { seeds: 1 });`,
+      topology: { servers: 3, clients: 1 }, workload: { mix: { write: 1 } } }\`, { seeds: 1, freshSeeds: 0 });`,
   );
-  const { stdout } = project.paste('"$NODE" --test --test-reporter tap a.test.js');
+  const { stdout } = workshop.shell(
+    `cd 'test runner' && '${process.execPath}' --test --test-reporter tap a.test.js`,
+  );
   expect(stdout).toMatch(/^ok \d - by name/m);
   expect(stdout).toEqual(matchMessage('"default-faults"'));
   expect(stdout).toContain('clients 1 -> 0');
   expect(stdout).not.toContain('NOT EXERCISED');
-  project.move('test runner, moved');
-  expect(project.cli('replay last-failed').stdout).toMatch(/^✗ planted(?![^]*NOT EXERCISED)/);
-  const look = project.paste(commandAfter('Inspect', stdout));
+  expect((await project.cli('replay last-failed')).stdout).toMatch(
+    /^✗ planted(?![^]*NOT EXERCISED)/,
+  );
+  const look = await project.cli(commandAfter('Inspect', stdout));
   expect(look.code, look.stderr).toBe(0);
 });
 
-it('advises a command that locates the divergence of a non-deterministic run', () => {
+it('advises a command that locates the divergence of a non-deterministic run', async () => {
   const project = new Project('divergence');
   project.write(
     'leak.sim.js',
@@ -226,9 +225,9 @@ it('advises a command that locates the divergence of a non-deterministic run', (
       services: { web: { entry: new URL('./my app/server.js', import.meta.url) } },
       async client({ http, wait }) { await wait('100ms'); await http.get('web', '/' + ++runs); } });`,
   );
-  const { stderr } = project.cli('replay leak.sim.js');
+  const { stderr } = await project.cli('replay leak.sim.js');
   expect(stderr).toContain('NON-DETERMINISTIC');
-  const diff = project.paste(commandAfter('run:', stderr));
+  const diff = await project.cli(commandAfter('run:', stderr));
   expect(diff.stdout).toContain('GET /2');
   expect(diff.code).toBe(3);
 });

@@ -1,9 +1,6 @@
 import { afterAll, beforeAll, expect, it } from 'vitest';
 
 import { Workshop } from './cli.ts';
-import { useCliProcess } from './cli-process.ts';
-
-const cli = useCliProcess();
 
 const IMPORT = "import { defineProtocol } from 'splitbrain';";
 const define = (name: string): string => `
@@ -29,19 +26,18 @@ afterAll(() => {
 });
 
 it("a suite runs the file's only protocol, and prints a command that does so too", async () => {
-  const { code, stdout, stderr } = await cli.run(
-    shop,
+  const { code, stdout, stderr } = await shop.cli(
     'fuzz raft --protocol mine.mjs --seeds 1 -j 1 --no-shrink',
   );
   expect([code, stderr]).toEqual([1, expect.stringContaining('mine.mjs')]);
-  await cli.restart();
-  const again = await cli.run(shop, /Reproduce +npx splitbrain (.*)/.exec(stdout)![1]!);
+  await shop.reload();
+  const again = await shop.cli(/Reproduce +npx splitbrain (.*)/.exec(stdout)![1]!);
   expect([again.code, again.stdout]).toEqual([1, expect.stringContaining('unwritten')]);
-  expect((await cli.run(shop, 'replay last-failed --protocol two.mjs')).code).toBe(64);
+  expect((await shop.cli('replay last-failed --protocol two.mjs')).code).toBe(64);
 });
 
 it.each(['run raft', 'explore raft'])('`%s` runs it too', async (line) => {
-  const { code, stdout } = await cli.run(shop, `${line} --protocol mine.mjs`);
+  const { code, stdout } = await shop.cli(`${line} --protocol mine.mjs`);
   expect([code, stdout]).toEqual([1, expect.stringContaining('unwritten')]);
 });
 
@@ -55,7 +51,7 @@ it.each([
   ['mutants mine.mjs', '`bugs`'],
   ['doctor --protocol mine.mjs', '--protocol'],
 ])('`%s` is rejected', async (line, named) => {
-  expect(await cli.run(shop, line)).toMatchObject({
+  expect(await shop.cli(line)).toMatchObject({
     code: 64,
     stderr: expect.stringContaining(named),
   });

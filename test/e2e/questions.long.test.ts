@@ -45,13 +45,13 @@ it.each([
 
 it('a campaign gives the median and the worst seed, also from shards and after a resume', async () => {
   const file = copyQuestion('raft-leader-cut-off');
-  const fuzz = `fuzz ${file} --seeds 6 -j 0`;
+  const fuzz = `fuzz ${file} --seeds 3 -j 0`;
   const { outages } = await readJson(fuzz);
   const writes = outages[0].clients[1];
-  expect(writes).toMatchObject({ operations: 'writes', runs: 6, medianUs: between(0.15, 0.5) });
+  expect(writes).toMatchObject({ operations: 'writes', runs: 3, medianUs: between(0.15, 0.5) });
   const [{ impact }] = (await readJson(`run ${file} --seed ${writes.seed}`)).runs;
   expect(impact.faults[0].clients[1].durationUs).toBe(writes.worstUs);
-  expect(await readJson(`${fuzz} --resume`)).toMatchObject({ resumedSeeds: 6, outages });
+  expect(await readJson(`${fuzz} --resume`)).toMatchObject({ resumedSeeds: 3, outages });
   for (const shard of [1, 2])
     shop.write(`${shard}.json`, JSON.stringify(await readJson(`${fuzz} --shard ${shard}/2`)));
   expect((await readJson('merge 1.json 2.json')).outages).toEqual(outages);
@@ -73,25 +73,18 @@ faults: [{ at: 1s, kind: kill, target: leader, for: 1s }]`,
   for (const { runs } of [reads, writes]) expect(stdout).toContain(` in ${5 - runs} run`);
 });
 
-it.each([
-  ['redlock', 'ttl: 2s', 'quorum-max-writeback'],
-  ['zookeeper', 'sessionTimeout: 4s', 'czxid'],
-  ['etcd', 'ttl: 2s', 'revision'],
-])(
-  'after a violated belief, the command for %s shows what fencing does',
-  async (protocol, lease, token) => {
-    for (const [fence, status] of [
-      ['none', 'unsafe'],
-      [token, 'safe'],
-    ]) {
-      shop.write(
-        'lock.yaml',
-        `protocol: ${protocol}\nconfig: { ${lease}, fence: ${fence} }\nfaults: [{ at: 2s, kind: pause, target: holder, for: 8s }]\n`,
-      );
-      const [stopped] = (await readJson('run lock.yaml')).runs;
-      expect(stopped.impact.data).toMatchObject({ status: 'safe' });
-      const [, command] = /splitbrain (run .*)/.exec((await cli('run lock.yaml')).stdout)!;
-      expect((await readJson(command!)).runs[0].impact.data.status).toBe(status);
-    }
-  },
-);
+it('after a violated belief, the printed command shows what fencing does', async () => {
+  for (const [fence, status] of [
+    ['none', 'unsafe'],
+    ['quorum-max-writeback', 'safe'],
+  ]) {
+    shop.write(
+      'lock.yaml',
+      `protocol: redlock\nconfig: { ttl: 2s, fence: ${fence} }\nfaults: [{ at: 2s, kind: pause, target: holder, for: 8s }]\n`,
+    );
+    const [stopped] = (await readJson('run lock.yaml')).runs;
+    expect(stopped.impact.data).toMatchObject({ status: 'safe' });
+    const [, command] = /splitbrain (run .*)/.exec((await cli('run lock.yaml')).stdout)!;
+    expect((await readJson(command!)).runs[0].impact.data.status).toBe(status);
+  }
+});

@@ -1,17 +1,23 @@
-import { execFileSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { expect, it, onTestFinished } from 'vitest';
 
+import { pagesOf } from '../../tools/docs/pages.mjs';
 import { Workshop } from './cli.ts';
 
 const root = new URL('../../', import.meta.url);
 
-it('the output and code blocks of the docs are current', () => {
-  const script = fileURLToPath(new URL('tools/docs/readme.mjs', root));
-  expect(() =>
-    execFileSync(process.execPath, [script, '--check'], { stdio: 'pipe' }),
-  ).not.toThrow();
+it('the code blocks of the docs are current', () => {
+  const blocks = pagesOf(fileURLToPath(root)).flatMap((page) => [
+    ...readFileSync(new URL(page, root), 'utf8').matchAll(
+      /<!-- file: ([^#\s]+)(#\w+)? -->\n\n```\w*\n([^]*?)```/g,
+    ),
+  ]);
+  expect(blocks).not.toEqual([]);
+  for (const [, file, declaration, block] of blocks)
+    expect(readFileSync(new URL(file!, root), 'utf8').trimEnd(), 'run `npm run docs`').toEqual(
+      declaration === undefined ? block!.trimEnd() : expect.stringContaining(block!.trimEnd()),
+    );
 });
 
 it('the shortest protocol test has fewer than 40 lines', () => {

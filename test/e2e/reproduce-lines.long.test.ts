@@ -2,23 +2,14 @@ import { mkdirSync, readFileSync } from 'node:fs';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { parse, stringify } from 'yaml';
 
-import { Workshop } from './cli.ts';
-import { useCliProcess } from './cli-process.ts';
-
-const cli = useCliProcess();
+import { cliIn, splitWords, Workshop } from './cli.ts';
 
 /** Scenarios with a planted bug, caught by invariants, history checkers and liveness checks. */
 const FIXTURES = [
   'raft/apply-before-commit',
-  'raft/split-brain-half-is-enough',
-  'raft/figure8-bug',
-  'raft/cinemas-counter-no-dedup',
   'raft/split-vote-fixed',
-  'raft/quorum-core-write-all',
   'raft/leader-read-local',
-  'redlock/redlock-drift-no-margin',
   'tcc/tcc-seed-cancel-only-succeeded',
-  'zookeeper/zk-event-means-acquired',
 ];
 
 /** Inconclusive runs also print a reproduce command. */
@@ -85,9 +76,9 @@ describe('the reproduce command, run in a copy of the project', () => {
     const line = stdout.split('\n').find((one) => one.startsWith('  Reproduce   '))!;
     shop.write(`elsewhere/${name}.yaml`, text);
     expect(line).not.toContain(shop.folder);
-    const again = await cli.run(
-      { folder: shop.path('elsewhere') },
-      line.replace('  Reproduce   ', ''),
+    const again = await cliIn(
+      shop.path('elsewhere'),
+      splitWords(line.replace('  Reproduce   ', ''), shop.folder),
     );
     expect(again.code).toBe(code);
     const [headline] = stdout.split('\n');

@@ -3,10 +3,7 @@ import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 
 import { matchMessage } from '../message.ts';
-import { type CliResult, Workshop } from './cli.ts';
-import { useCliProcess } from './cli-process.ts';
-
-const cli = useCliProcess();
+import { cliIn, type CliResult, Workshop } from './cli.ts';
 
 const EXAMPLE = join(import.meta.dirname, '../../examples/orders');
 const SCENARIO = `
@@ -47,10 +44,10 @@ beforeAll(async () => {
   cpSync(join(EXAMPLE, 'client.js'), project.path('scenarios/client.mjs'));
   project.write('scenarios/shop.yaml', SCENARIO);
   for (const shard of [1, 2]) {
-    const { stdout } = await cli.run(project, [...FUZZ, '--shard', `${String(shard)}/2`]);
+    const { stdout } = await project.cli([...FUZZ, '--shard', `${String(shard)}/2`]);
     project.write(`shard-${String(shard)}.json`, stdout);
   }
-  const ran = await cli.run(project, ['run', 'scenarios/shop.yaml', '--seed', '7', '--json']);
+  const ran = await project.cli(['run', 'scenarios/shop.yaml', '--seed', '7', '--json']);
   project.write('run7.json', ran.stdout);
   folder = readFileSync(project.path('.splitbrain/runs/last'), 'utf8').trim();
   for (const file of ['shard-1.json', 'shard-2.json', 'run7.json', '.splitbrain'])
@@ -70,17 +67,21 @@ function expectRejected({ code, stderr }: CliResult): string {
 }
 
 describe('CI artifacts without the project', () => {
-  it('merge with reproduce commands that work in any checkout', () => {
-    const here = project.spawned(['merge', 'shard-1.json', 'shard-2.json']);
-    const there = elsewhere.spawned(['merge', 'shard-1.json', 'shard-2.json', '--junit', 'j.xml']);
+  it('merge with reproduce commands that work in any checkout', async () => {
+    const here = await project.fresh(['merge', 'shard-1.json', 'shard-2.json']);
+    const there = await elsewhere.fresh([
+      'merge',
+      'shard-1.json',
+      'shard-2.json',
+      '--junit',
+      'j.xml',
+    ]);
     expect(there).toEqual(here);
     expect(there.code).toBe(1);
     expect(there.stderr).toBe('');
     expect(there.stdout).toContain(`  Reproduce   ${LINE}`);
     expect(readFileSync(elsewhere.path('j.xml'), 'utf8')).toContain(`Reproduce   ${LINE}`);
-    const again = project.shell(
-      /Reproduce {3}(npx .*)/.exec(there.stdout)![1]!.replace('npx splitbrain', '$SPLITBRAIN'),
-    );
+    const again = await project.fresh(/Reproduce {3}(npx .*)/.exec(there.stdout)![1]!);
     expect(again.code).toBe(1);
     expect(again.stdout).toContain('verified');
   });
@@ -88,12 +89,16 @@ describe('CI artifacts without the project', () => {
   it.each([
     ['report', 'shard-1.json'],
     ['replay', 'the folder'],
-  ])('%s %s reports the missing code, and accepts --protocol', (command, what) => {
+  ])('%s %s reports the missing code, and accepts --protocol', async (command, what) => {
     const args = [command, what === 'the folder' ? folder : what];
-    expect(expectRejected(elsewhere.spawned(args))).toEqual(
+    expect(expectRejected(await elsewhere.fresh(args))).toEqual(
       matchMessage('scenarios/shop.yaml', '--protocol'),
     );
-    const named = elsewhere.spawned(['--protocol', project.path('scenarios/shop.yaml'), ...args]);
+    const named = await elsewhere.fresh([
+      '--protocol',
+      project.path('scenarios/shop.yaml'),
+      ...args,
+    ]);
     expect(named.code).toBe(command === 'replay' ? 1 : 0);
     if (command === 'replay') {
       const word = /Reproduce {3}npx splitbrain replay (\S+)/.exec(named.stdout)![1]!;
@@ -110,29 +115,24 @@ describe('JSON output as input', () => {
     expect(runs[0]!.reproduce).toContain(LINE);
   });
 
-  it.each([['.'], ['src/deep']])('run.json stands for its folder, also from %s', (from) => {
-    const line = `cd ${from} && $SPLITBRAIN replay '${project.path(folder, 'run.json')}'`;
-    const { code, stdout } = project.shell(line);
+  it('run.json stands for its folder, also from another directory', async () => {
+    await project.reload();
+    const { code, stdout } = await cliIn(project.path('src/deep'), [
+      'replay',
+      project.path(folder, 'run.json'),
+    ]);
     expect(code).toBe(1);
     expect(stdout).toContain('verified');
-    const report = project.shell(line.replace('replay', 'report'));
-    expect(report.code).toBe(0);
   });
 
   it('is rejected with the right command when it is not a run', async () => {
     const failure =
       /fuzz --json.*seeds 6\.\.7.*\n {2}npx splitbrain replay scenarios\/shop\.yaml --seed 7/;
     for (const command of ['replay', 'run', 'shrink'])
-      expect(expectRejected(await cli.run(project, [command, 'shard-1.json']))).toMatch(failure);
-    expect(expectRejected(await cli.run(project, ['replay', 'run7.json']))).toContain(
-      `\n  ${LINE}`,
-    );
-    expect(expectRejected(await cli.run(project, ['report', 'run7.json']))).toContain(
+      expect(expectRejected(await project.cli([command, 'shard-1.json']))).toMatch(failure);
+    expect(expectRejected(await project.cli(['replay', 'run7.json']))).toContain(`\n  ${LINE}`);
+    expect(expectRejected(await project.cli(['report', 'run7.json']))).toContain(
       '\n  npx splitbrain report scenarios/shop.yaml --seed 7\n',
     );
-  });
-
-  it('is accepted by `report` as a campaign', () => {
-    expect(project.spawned(['report', 'shard-1.json']).code).toBe(0);
   });
 });

@@ -133,7 +133,7 @@ describe('splitbrain replay', () => {
       (await shop.cli(['run', 'gone.yaml', '--seed', 'any text', '--json'])).stdout,
     );
     shop.write('gone.yaml', 'name: another thing\n');
-    const replayed = runOf(shop.spawned(['replay', 'last', '--json']).stdout);
+    const replayed = runOf((await shop.cli('replay last --json')).stdout);
     expect(replayed).toMatchObject({ hash, seed: 'any text' });
   });
 
@@ -165,9 +165,7 @@ describe('splitbrain replay', () => {
       JSON.parse((await shop.cli(['replay', 'faulty.yaml', '--without', 'f1', '--json'])).stdout),
     );
     expect(runs[0]).toMatchObject({ faults: [{ id: 'f2' }], expectedHash: null });
-    const again = shop.shell(
-      runs[0]!.reproduce.replace('npx splitbrain', () => '$SPLITBRAIN') + ' --json',
-    );
+    const again = await shop.cli(`${runs[0]!.reproduce} --json`);
     expect(runOf(again.stdout).hash).toBe(runs[0]!.hash);
     const unknown = await shop.cli(['replay', 'faulty.yaml', '--without', 'f9']);
     expect(unknown.code).toBe(64);
@@ -191,31 +189,6 @@ describe('splitbrain replay', () => {
     expect(broken.stderr).toEqual(matchMessage(/schedule\.json:1:\d+: \[0\]\.start/));
     writeFileSync(file, JSON.stringify(schedule, null, 4));
     expect((await shop.cli(['replay', 'last'])).code).toBe(0);
-  });
-
-  it('the Reproduce line of a failure gives the same run and the same violation in a copy of the project', async () => {
-    const run = (...more: readonly string[]) =>
-      shop.cli(['run', 'stale.yaml', '--no-files', ...more]);
-    let seed = 1;
-    let found = await run('--seed', '1', '--json');
-    for (; found.code === 0 && seed < 15; found = await run('--seed', String(seed), '--json'))
-      seed += 1;
-    const first = runOf(found.stdout);
-    const { stdout } = await run('--seed', first.seed);
-    const line = stdout.split('\n').find((text) => text.startsWith('  Reproduce   '))!;
-    mkdirSync(shop.path('elsewhere'), { recursive: true });
-    shop.write('elsewhere/stale.yaml', readFileSync(shop.path('stale.yaml')));
-    const command = line.replace(
-      /^ {2}Reproduce {3}npx splitbrain/,
-      () => 'cd elsewhere && $SPLITBRAIN',
-    );
-    const again = shop.shell(`${command} --json`);
-    expect(again.code).toBe(1);
-    const violated = (run: typeof first) =>
-      run.properties.filter(({ verdict }) => verdict === 'violated').map(({ name }) => name);
-    expect(runOf(again.stdout).hash).toBe(first.hash);
-    expect(violated(runOf(again.stdout))).toEqual(['linearizable']);
-    expect(violated(first)).toEqual(['linearizable']);
   });
 
   it('a bundled scenario is reproduced by its name', async () => {

@@ -3,7 +3,7 @@ import { fileURLToPath } from 'node:url';
 import { afterEach, beforeEach, expect, it } from 'vitest';
 
 import { locate } from '../services/define/service-runs.ts';
-import { Workshop } from './cli.ts';
+import { withoutThreads, Workshop } from './cli.ts';
 
 let shop: Workshop;
 
@@ -16,7 +16,7 @@ afterEach(() => {
 
 const quotePath = (file: string): string => JSON.stringify(fileURLToPath(locate(file)));
 
-it('exits with 2 for a service that only fails, until the file expects the status', () => {
+it('exits with 2 for a service that only fails, until the file expects the status', async () => {
   const scenario = `name: api
 services:
   api: { entry: ${quotePath('api.mjs')}, env: { POST: 409 } }
@@ -32,18 +32,18 @@ model: none
   for (;;) await wait('1m');
 }`,
   );
-  const failing = shop.spawned(['run', 'api.yaml']);
+  const failing = await shop.fresh(['run', 'api.yaml']);
   expect(failing.code).toBe(2);
   expect(failing.stdout).toContain('1 response (4xx: 1)');
   shop.write('api.yaml', `${scenario}duration: 5s\nexpectedStatuses: [409]\n`);
-  const expected = shop.spawned(['run', 'api.yaml', '--json']);
+  const expected = await shop.fresh(['run', 'api.yaml', '--json']);
   expect(expected.code).toBe(0);
   expect(JSON.parse(expected.stdout)).toMatchObject({
     runs: [{ services: { responses: { '4xx': 1 }, unfinishedClients: ['client1'], exits: [] } }],
   });
 });
 
-it('shrinks the faults of a worker that does not recover', () => {
+it('shrinks the faults of a worker that does not recover', async () => {
   shop.write(
     'worker.yaml',
     `name: worker
@@ -55,12 +55,14 @@ faults:
 duration: 1s
 `,
   );
-  expect(shop.spawned(['shrink', 'worker.yaml', '--seed', '1']).stdout).toContain('faults 2 -> 1');
+  expect(
+    (await shop.fresh(['shrink', 'worker.yaml', '--seed', '1'], { run: withoutThreads })).stdout,
+  ).toContain('faults 2 -> 1');
 });
 
-it.each(['--seeds 1000000 --workers 1', '--seeds 1000000 --workers 0', '--strategy systematic'])(
+it.each(['--seeds 1000000 --workers 1', '--strategy systematic --workers 0'])(
   'ends `fuzz %s` at once if a service throws when it starts',
-  (flags) => {
+  async (flags) => {
     shop.write('api.mjs', `throw new Error('no configuration');`);
     shop.write(
       'client.mjs',
@@ -70,7 +72,7 @@ it.each(['--seeds 1000000 --workers 1', '--seeds 1000000 --workers 0', '--strate
       'api.yaml',
       'name: api\nservices:\n  api: { entry: ./api.mjs }\nclients: { entry: ./client.mjs }\nmodel: none\n',
     );
-    const { code, stdout } = shop.spawned(['fuzz', 'api.yaml', ...flags.split(' ')]);
+    const { code, stdout } = await shop.fresh(['fuzz', 'api.yaml', ...flags.split(' ')]);
     expect(code).toBe(1);
     expect(stdout).toContain('api failed to start');
     expect(stdout).toContain('npx splitbrain replay api.yaml');

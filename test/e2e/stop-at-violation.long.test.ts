@@ -1,8 +1,6 @@
-import { execFileSync } from 'node:child_process';
-import { fileURLToPath } from 'node:url';
 import { expect, it } from 'vitest';
 
-const CLI = fileURLToPath(new URL('../../bin/splitbrain.js', import.meta.url));
+import { cliIn } from './cli.ts';
 
 interface Output {
   readonly runs: readonly {
@@ -11,15 +9,15 @@ interface Output {
   }[];
 }
 
-function showcase(...flags: string[]): Output['runs'][number] {
-  const args = [CLI, 'run', 'showcase', '--json', '--no-files', ...flags];
-  const { runs } = JSON.parse(execFileSync(process.execPath, args, { encoding: 'utf8' })) as Output;
+async function showcase(...flags: string[]): Promise<Output['runs'][number]> {
+  const args = ['run', 'showcase', '--json', '--no-files', ...flags];
+  const { runs } = JSON.parse((await cliIn(import.meta.dirname, args)).stdout) as Output;
   return runs[0]!;
 }
 
-it('run --stop-at-violation stops at the first non-linearizable response', () => {
-  const whole = showcase();
-  const stopped = showcase('--stop-at-violation');
+it('run --stop-at-violation stops at the first non-linearizable response', async () => {
+  const whole = await showcase();
+  const stopped = await showcase('--stop-at-violation');
   expect(stopped.virtualUs).toBeLessThan(whole.virtualUs);
   expect(stopped.properties.find(({ name }) => name === 'linearizable')?.verdict).toBe('violated');
 });

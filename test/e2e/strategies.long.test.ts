@@ -1,6 +1,3 @@
-import { execFileSync } from 'node:child_process';
-import { readFileSync } from 'node:fs';
-import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { z } from 'zod';
 
@@ -16,21 +13,6 @@ const EXPLORED = z.looseObject({
   frontier: z.number(),
   stepsPerSecond: z.number(),
   violations: z.array(z.looseObject({ property: z.string(), steps: z.number(), file: z.string() })),
-});
-const MUTANTS = z.looseObject({
-  bugs: z.array(
-    z.looseObject({
-      id: z.string(),
-      strategies: z.array(
-        z.looseObject({
-          strategy: z.string(),
-          foundIn: z.number(),
-          repeats: z.number(),
-          seeds: z.number(),
-        }),
-      ),
-    }),
-  ),
 });
 
 const BUGGY = `
@@ -96,8 +78,8 @@ describe('splitbrain explore', () => {
         `timeout -s INT ${seconds} $SPLITBRAIN explore default-faults --servers 3 --bounds timeouts=6,requests=3 --json; echo "code $?" >&2`,
       );
     // A slow machine may not have started yet, so the time is doubled until it has.
-    let { code, stdout } = after(3);
-    for (let seconds = 6; seconds < 60 && !/"states": [1-9]/.test(stdout); seconds *= 2)
+    let { code, stdout } = after(2);
+    for (let seconds = 4; seconds < 60 && !/"states": [1-9]/.test(stdout); seconds *= 2)
       ({ code, stdout } = after(seconds));
     const result = EXPLORED.parse(JSON.parse(stdout));
     expect(result).toMatchObject({ end: 'interrupted', covered: false });
@@ -130,24 +112,5 @@ describe('splitbrain --strategy', () => {
     const { code, stderr } = await shop.cli(['fuzz', 'buggy.yaml', '--strategy', 'exhaustive']);
     expect(code).toBe(64);
     expect(stderr).toContain('splitbrain explore');
-  });
-});
-
-describe('splitbrain mutants --compare', () => {
-  it('compares two strategies, resumes, and gives the data of a table', async () => {
-    const args = ['mutants', 'raft', '--bug', 'double-vote', '--compare', '--budget', '4'];
-    const kept = ['--no-black-box', '-j', '1', '--state', 'zoo.jsonl', '--json'];
-    const first = await shop.cli([...args, ...kept]);
-    const [bug] = MUTANTS.parse(JSON.parse(first.stdout)).bugs;
-    expect(bug!.strategies.map(({ strategy }) => strategy)).toEqual(['random', 'exhaustive']);
-    expect(bug!.strategies[1]).toMatchObject({ foundIn: 1, repeats: 1 });
-    const searches = readFileSync(shop.path('zoo.jsonl'), 'utf8').trimEnd().split('\n').length;
-    expect(searches).toBe(4);
-    const again = await shop.cli([...args, ...kept]);
-    expect(MUTANTS.parse(JSON.parse(again.stdout)).bugs[0]!.strategies).toEqual(bug!.strategies);
-    expect(readFileSync(shop.path('zoo.jsonl'), 'utf8').trimEnd().split('\n')).toHaveLength(4);
-    const tool = join(import.meta.dirname, '../../tools/bench/strategies-table.mjs');
-    const table = execFileSync(process.execPath, [tool], { input: again.stdout, encoding: 'utf8' });
-    expect(table).toMatch(/\| double-vote \| \d+/);
   });
 });

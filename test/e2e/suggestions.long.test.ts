@@ -21,7 +21,7 @@ it.each([
   'fuzz bug.yaml --seeds 3 --shrink-runs 3',
   'fuzz bug.yaml --seeds 3 --no-shrink --bail',
   'fuzz bug.yaml --seeds 3 --no-shrink --resume',
-  'fuzz sound.yaml --strategy systematic --time 1s',
+  'fuzz sound.yaml --strategy systematic --time 300ms',
   'run sound.yaml --set bug=half-is-enough --set topology.servers=4 --set faults=network',
   'replay last-failed',
   'shrink last-failed --runs 3',

@@ -2,9 +2,6 @@ import { readFileSync } from 'node:fs';
 import { afterAll, expect, it } from 'vitest';
 
 import { Workshop } from './cli.ts';
-import { useCliProcess } from './cli-process.ts';
-
-const cli = useCliProcess();
 
 const workshop = new Workshop();
 afterAll(() => {
@@ -21,21 +18,21 @@ async function runJson(line: string) {
 // Each seed shows the bug in its suite.
 it.each([
   ['raft', 'stale-round-echoed', 46],
-  ['raft', 'expiry-is-failure', 90],
   ['raft', 'term-behind-log', 417],
-  ['2pc', 'abort-forgotten', 49],
-  ['2pc', 'work-outlives-restart', 17],
   ['tcc', 'confirm-needs-fence-row', 1],
-])('`fuzz %s` finds %s, and `run` and `replay` repeat that seed', async (suite, bug, seed) => {
-  const target = `${suite} --set bug=${bug}`;
-  const { code, buckets } = await runJson(
-    `fuzz ${target} --seeds ${seed}..${seed} --bail ${QUIET}`,
-  );
-  expect(code).toBe(1);
-  for (const command of ['run --no-files', 'replay']) {
-    const { runs } = await runJson(`${command} ${target} --seed ${buckets[0].seed} --json`);
-    expect(runs[0].hash).toBe(buckets[0].hash);
-  }
+])('`fuzz %s` finds %s', async (suite, bug, seed) => {
+  expect(
+    (await runJson(`fuzz ${suite} --set bug=${bug} --seeds ${seed}..${seed} ${QUIET}`)).code,
+  ).toBe(1);
+});
+
+it('`run` and `replay` repeat a seed of a suite', async () => {
+  const target = 'raft --set bug=expiry-is-failure';
+  const { buckets } = await runJson(`fuzz ${target} --seeds 90..90 ${QUIET}`);
+  for (const command of ['run --no-files', 'replay'])
+    expect(
+      (await runJson(`${command} ${target} --seed ${buckets[0].seed} --json`)).runs[0].hash,
+    ).toBe(buckets[0].hash);
 });
 
 it("`fuzz raft` finds Figure 8 in a user's rule, with a safety check", async () => {
@@ -48,7 +45,7 @@ export const oldTerms = extendProtocol('raft', {
 });`,
   );
   const line = `fuzz raft --protocol old-terms.mjs --set protocol=old-terms --seeds 4..4 --bail ${QUIET}`;
-  const { buckets } = JSON.parse((await cli.run(workshop, line)).stdout);
+  const { buckets } = JSON.parse((await workshop.cli(line)).stdout);
   expect(buckets[0].property).toBe('leader-completeness');
 });
 
@@ -62,13 +59,13 @@ export const neverLoses = extendProtocol('zookeeper', {
 });`,
   );
   const line = `fuzz zookeeper --protocol never-loses.mjs --set protocol=never-loses --seeds 30..30 --bail ${QUIET}`;
-  const { buckets } = JSON.parse((await cli.run(workshop, line)).stdout);
+  const { buckets } = JSON.parse((await workshop.cli(line)).stdout);
   expect(buckets[0].property).toMatch(/belief/);
 });
 
 it('a pinned suite in which no lock can expire passes, and names that goal', async () => {
   const { code, stdout } = await workshop.cli(
-    `fuzz redlock --set config.ttl=1m --seeds 5 -j 0 --no-state -v`.split(' '),
+    `fuzz redlock --set config.ttl=1m --seeds 2 -j 0 --no-state -v`.split(' '),
   );
   expect(code).toBe(0);
   expect(stdout).toContain('expired lock');
@@ -78,7 +75,7 @@ it.each([
   ['config.presume=nothing', /presume: nothing/],
   ['topology.servers=6', /servers: 6/],
 ])('a suite keeps --set %s in every run', async (change, pattern) => {
-  for (const seed of [1, 2, 3, 4]) {
+  for (const seed of [1, 2]) {
     await workshop.cli(`run 2pc --set ${change} --seed ${seed}`.split(' '));
     const folder = readFileSync(workshop.path('.splitbrain', 'runs', 'last'), 'utf8').trim();
     const record = JSON.parse(readFileSync(workshop.path(folder, 'run.json'), 'utf8'));

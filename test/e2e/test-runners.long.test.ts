@@ -32,6 +32,6 @@ describe('plain node:test', () => {
     expect(status).toBe(1);
     expect(stdout).toMatch(/leader-killed › promise-after-durable.* {3}seed \d/);
     expect(stdout).toEqual(matchMessage(/faults \d+ -> \d+/));
-    expect(stdout).toMatch(/Reproduce {3}SPLITBRAIN_SEED=\d node --test --test-name-pattern/);
+    expect(stdout).toMatch(/Reproduce {3}SPLITBRAIN_SEED=\d node .*--test --test-name-pattern/);
   });
 });

@@ -47,9 +47,9 @@ test('ui --export names the files that it leaves out, and rejects options of the
   );
 });
 
-test('report --live warns that the page cannot run a custom protocol', () => {
+test('report --live warns that the page cannot run a custom protocol', async () => {
   const file = join(import.meta.dirname, '../../examples/raft-vote-denied.mjs');
-  const { code, stderr } = workshop.spawned(['report', file, '--live', '-o', 'own.html']);
+  const { code, stderr } = await workshop.cli(['report', file, '--live', '-o', 'own.html']);
   expect([code, stderr]).toEqual([0, expect.stringContaining('--live')]);
 });
 

@@ -1,20 +1,9 @@
 // The ways to run a subject. Each returns its outcome, and the verdicts if it shows them.
-import { cpSync, mkdirSync, symlinkSync } from 'node:fs';
 import { createRequire } from 'node:module';
-import { join } from 'node:path';
 
-import type { ReportData } from '../../src/report/html/report-data.ts';
-import { readReport } from '../e2e/read-report.ts';
-import { Workshop } from '../e2e/cli.ts';
+import { createProject, writeReport } from './project.ts';
 
-export const workshop = new Workshop();
-cpSync(join(import.meta.dirname, 'project'), workshop.folder, { recursive: true });
-mkdirSync(workshop.path('node_modules'));
-symlinkSync(
-  join(import.meta.dirname, '../..'),
-  workshop.path('node_modules/splitbrain'),
-  'junction',
-);
+export const workshop = createProject();
 
 const load = createRequire(workshop.path('index.js'));
 export const subjects = load('./subjects.mjs');
@@ -45,21 +34,14 @@ export async function run(...args: string[]): Promise<Answer> {
   return { outcome, verdicts: listVerdicts(json.runs?.[0].properties ?? []) };
 }
 
-/** Returns the data of the page that `report` writes. */
-export async function writeReport(...args: string[]): Promise<ReportData> {
-  const { code, stderr } = await workshop.cli(['report', ...args, '-o', 'report.html']);
-  if (code !== 0) throw new Error(stderr);
-  return readReport(workshop.path('report.html'));
-}
-
 export async function report(...args: string[]): Promise<Answer> {
-  const { outcome, properties } = (await writeReport(...args)).runs[0]!.head;
+  const { outcome, properties } = (await writeReport(workshop, ...args)).runs[0]!.head;
   return { outcome, verdicts: listVerdicts(properties) };
 }
 
 /** Reports the campaign that {@link fuzz} ran last. */
 export async function reportCampaign(): Promise<Answer> {
-  const { verdict } = (await writeReport('fuzz.json')).campaign!;
+  const { verdict } = (await writeReport(workshop, 'fuzz.json')).campaign!;
   return { outcome: verdict === 'violated' ? 'failed' : verdict };
 }
 

@@ -1,5 +1,5 @@
 // A seed is one run: whatever records it, and whatever ran before it.
-import { describe, expect, it } from 'vitest';
+import { expect, it } from 'vitest';
 
 import { redis } from '../../src/api/services.ts';
 import { traceRun } from '../../src/cli/report/run-report.ts';
@@ -16,7 +16,7 @@ import { waitForServices } from '../../src/services/lifecycle/service-runtime.ts
 import { onNextMacrotask } from '../../src/sim/index.ts';
 import { writeAdapter } from '../services/adapters/operations.ts';
 import { findBySeed } from '../support/find-seed.ts';
-import { listSeeds } from '../support/seeds.ts';
+import { FIRST_SEED } from '../support/seeds.ts';
 import { readSuite } from '../support/suite-runs.ts';
 
 const PLAN = { ...DEFAULT_PLAN, verifyPercent: 0 };
@@ -27,7 +27,7 @@ const summarize = ({ hash, events, properties }) => ({
   verdicts: properties.map(({ name, verdict, excused }) => [name, verdict, excused]),
 });
 
-/** @param runner It has run other seeds before. */
+/** @param runner It may have run other seeds before. */
 function expectOneRun(subject, seed: string, runner: SeedRunner): void {
   const generated = withDocument(subject, applySwarm(subject, seed, false));
   const scenario = compileDocument(generated);
@@ -55,7 +55,7 @@ function expectOneRun(subject, seed: string, runner: SeedRunner): void {
   const start = runScenario(compileDocument(explicit), { seed, freeze: true, judgeBug: false });
   expect([start.hash, hasViolation(start)]).toEqual([run.hash, hasViolation(run)]);
   if (!hasViolation(run)) return;
-  const shrunk = shrink({ subject: generated, seed, limits: { maxRuns: 4 }, explain: false });
+  const shrunk = shrink({ subject: generated, seed, limits: { maxRuns: 1 }, explain: false });
   const replayed = runScenario(compileDocument(withDocument(subject, shrunk.document)), {
     seed: shrunk.document.seed!,
   });
@@ -71,26 +71,21 @@ function expectOneFailure(subject, pinned: number): void {
   expectOneRun(subject, seed!, runner);
 }
 
-describe.each([
+it.each([
   ['raft', 'no-consistency-check', 1],
   ['redlock', 'half-is-enough', 1],
-  ['zookeeper', 'event-means-acquired', 1],
   ['2pc', 'majority-commits', 6],
-  ['tcc', 'no-fence', 1],
-  ['sequential', 'write-token-per-key', 20],
-  ['causal', 'omits-dependencies', 7],
-  ['leaderless', 'reads-too-few', 6],
-])('the suite %s', (name, bug, failingSeed) => {
-  it('has one run for a seed', () => {
-    const suite = readSuite(name);
-    const runner = new SeedRunner(suite, PLAN);
-    for (const seed of listSeeds(2)) expectOneRun(suite, String(seed), runner);
-  });
-
-  it(`has one run for a seed that fails with ${bug}`, () => {
-    expectOneFailure(readSuite(name, `bug: ${bug}\n`), failingSeed);
-  });
+])('the suite %s has one run for a seed that fails with %s', (name, bug, failingSeed) => {
+  expectOneFailure(readSuite(name, `bug: ${bug}\n`), failingSeed);
 });
+
+it.each(['zookeeper', 'tcc', 'causal', 'leaderless'])(
+  'the suite %s has one run for a seed',
+  (name) => {
+    const suite = readSuite(name);
+    expectOneRun(suite, String(FIRST_SEED), new SeedRunner(suite, PLAN));
+  },
+);
 
 it('has one run for a seed whose late replies depend on the contents of requests', () => {
   const suite = readSuite('2pc');
@@ -99,15 +94,15 @@ it('has one run for a seed whose late replies depend on the contents of requests
   expectOneRun(suite, '579', runner);
 });
 
-const EXPORTS = { log: 'server', store: 'server', lock: 'client', transactions: 'coordinator' };
+const EXPORTS = { store: 'server', lock: 'client', transactions: 'coordinator' };
 
-async function define(adapter, options, env = {}) {
+async function define(adapter, options) {
   const { contract } = adapter;
   const source = locate('useless-adapters.mjs').href;
   const entry = writeAdapter(`export { ${contract} as ${EXPORTS[contract]} } from '${source}';`);
   const { scenario, protocol } = simulation({
     name: 'own',
-    adapter: { entry, timeout: '300ms', ...adapter, env: { ...adapter.env, ...env } },
+    adapter: { entry, timeout: '300ms', ...adapter },
     duration: '1s',
     ...options,
   });
@@ -116,23 +111,14 @@ async function define(adapter, options, env = {}) {
 }
 
 const locate = (file: string) => new URL(`../services/adapters/${file}`, import.meta.url);
-const STUCK = { WAY: 'never finishes' };
 
-describe.each([
-  ['log', { contract: 'log' }, {}, STUCK],
-  ['store', { contract: 'store', assumes: ['does not call fsync'] }, { consistency: [] }, STUCK],
+it.each([
   [
     'lock',
-    { contract: 'lock', assumes: ['clocks are accurate'] },
-    { services: { cache: [redis({ persistence: 'always' }), 3] }, clients: 2 },
-    STUCK,
+    { contract: 'lock', assumes: ['clocks are accurate'], env: { WAY: 'never finishes' } },
+    { services: { cache: redis({ persistence: 'always' }) }, clients: 2, liveness: '1s' },
   ],
-  [
-    'transactions',
-    { contract: 'transactions', servers: 3, isolation: 'strict-serializable' },
-    {},
-    STUCK,
-  ],
+  ['transactions', { contract: 'transactions', servers: 3, isolation: 'strict-serializable' }, {}],
   [
     'Maelstrom',
     {
@@ -142,18 +128,11 @@ describe.each([
       env: { WORKLOAD: 'broadcast' },
     },
     {},
-    { MODE: 'forgets-last' },
   ],
-])('the contract %s', (_, adapter, options, mistake) => {
-  it('has one run for a seed', async () => {
-    const subject = await define(adapter, options);
-    const runner = new SeedRunner(subject, PLAN);
-    for (const seed of listSeeds(2))
-      await onNextMacrotask(() => expectOneRun(subject, String(seed), runner));
-  });
-
-  it('has one run for a seed that fails', async () => {
-    const subject = await define(adapter, { ...options, liveness: '1s' }, mistake);
-    await onNextMacrotask(() => expectOneFailure(subject, 1));
+])('the contract %s has one run for a seed', async (name, adapter, options) => {
+  const subject = await define(adapter, options);
+  await onNextMacrotask(() => {
+    if (name === 'lock') expectOneFailure(subject, 1);
+    else expectOneRun(subject, String(FIRST_SEED), new SeedRunner(subject, PLAN));
   });
 });

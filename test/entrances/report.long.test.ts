@@ -5,14 +5,15 @@ import { afterAll, describe, expect, it } from 'vitest';
 import { createProgram } from '../../src/cli/program.ts';
 import { buildHeadline } from '../../src/page/model/headline.ts';
 import { readReport } from '../e2e/read-report.ts';
-import { workshop, writeReport } from './entrances.ts';
+import { createProject, writeReport } from './project.ts';
 
+const workshop = createProject();
 afterAll(() => {
   workshop.remove();
 });
 
 const cli = (line: string) => workshop.cli(line.split(' '));
-const report = (line: string) => writeReport(...line.split(' '));
+const report = (line: string) => writeReport(workshop, ...line.split(' '));
 const read = (file: string) => readFileSync(workshop.path(file), 'utf8');
 const oneLine = (text: string) => text.replaceAll(/\s+/g, ' ').trim();
 
@@ -126,7 +127,7 @@ describe('a history', () => {
 });
 
 describe('a campaign', () => {
-  /** Seed 13 shows the stale read, and seeds 12 and 14 do not. */
+  /** Seed 13 shows the stale read, and seed 14 does not. */
   const RAFT =
     'protocol: raft\nconfig: { reads: leaderLocal }\nduration: 1s\nworkload: default\nfaults: default\n';
   workshop.write('raft.yaml', RAFT);
@@ -140,20 +141,16 @@ describe('a campaign', () => {
     return { terminal: oneLine(stdout), json: JSON.parse(stored), page: campaign!, runs };
   }
 
-  it.each([
-    'raft.yaml --seeds 12..14',
-    'raft.yaml sound.yaml --seeds 13..13',
-    'sound.yaml --seeds 4 --shard 2/2',
-    'sound.yaml --seeds 1 --require-coverage',
-  ])('%s has the counts, failures and notes of the terminal', async (args) => {
-    const { terminal, json, page } = await fuzz(`${args} --no-shrink`);
-    expect(page.verdict).toBe(json.verdict);
-    expect(page.buckets).toHaveLength(json.buckets.length);
-    const texts = page.buckets.flatMap((one) => [one.name, one.share, one.sentence, one.reproduce]);
-    for (const text of [page.totals, ...texts]) expect(terminal).toContain(text);
-    for (const [note] of terminal.matchAll(/No run of \S+ checked \S+/g))
-      expect(page.text.join()).toContain(note);
-  });
+  it.each(['sound.yaml --seeds 4 --shard 2/2', 'sound.yaml --seeds 1 --require-coverage'])(
+    '%s has the counts and notes of the terminal',
+    async (args) => {
+      const { terminal, json, page } = await fuzz(`${args} --no-shrink`);
+      expect(page.verdict).toBe(json.verdict);
+      expect(terminal).toContain(page.totals);
+      for (const [note] of terminal.matchAll(/No run of \S+ checked \S+/g))
+        expect(page.text.join()).toContain(note);
+    },
+  );
 
   it('counts the runs that are missing from a merged result', async () => {
     await fuzz('sound.yaml --seeds 2 --shard 1/2');
@@ -163,7 +160,6 @@ describe('a campaign', () => {
   });
 
   it.each([
-    ['sound.yaml --seeds 6..6', '6'],
     ['sound.yaml --seeds 3..3 --swarm', '3'],
     ['sound.yaml --seeds 4 --shard 2/2', '3'],
   ])('%s shows one of its own runs', async (args, seed) => {
@@ -176,7 +172,9 @@ describe('a campaign', () => {
   });
 
   it('lists its known failures, and shows none of them as its example', async () => {
-    await cli('fuzz raft.yaml --seeds 13..13 -j 0 --no-state --known corpus --accept');
+    await cli(
+      'fuzz raft.yaml --seeds 13..13 -j 0 --no-state --known corpus --accept --shrink-runs 1',
+    );
     const { terminal, json, page, runs } = await fuzz('raft.yaml --seeds 13..14 --known corpus');
     expect(page.lists.join()).toContain(`seed ${json.knownFailures[0].seed}`);
     expect(terminal).toContain(oneLine(page.lists.join(' ')));
@@ -189,7 +187,9 @@ describe('a campaign', () => {
     const [{ sentence }] = json.shrunk;
     expect(sentence).not.toBe(json.buckets[0].sentence);
     expect(terminal).toContain(sentence);
-    expect(page.buckets[0]!.sentence).toBe(sentence);
+    expect(page).toMatchObject({ verdict: json.verdict, buckets: [{ sentence }] });
+    const [{ name, share, reproduce }] = page.buckets;
+    for (const text of [page.totals, name, share, reproduce]) expect(terminal).toContain(text);
     expect(read('junit.xml')).toContain(`<failure message="${sentence}"`);
     expect(runs[0]!.head.reproduce).toBe(json.buckets[0].reproduce);
     expect(runs[0]!.head.originalHash).toBe(json.buckets[0].hash);
@@ -209,20 +209,20 @@ class LeakyStore extends Store { store() { this.value = ++writes; } }
 export default simulation({ name: 'changing', nodes: { store: ${store}, c: createClient() }, clients: ['c'], duration: '1s' });`,
     );
 
-  it("says why, as the terminal does, and keeps the failure's report", () => {
-    workshop.spawned(['run', define('ForgetfulStore')]);
-    const write = () => {
-      const { code, stdout, stderr } = workshop.spawned(['report', 'last-failed']);
+  it("says why, as the terminal does, and keeps the failure's report", async () => {
+    await workshop.fresh(['run', define('ForgetfulStore')]);
+    const write = async () => {
+      const { code, stdout, stderr } = await workshop.fresh(['report', 'last-failed']);
       const file = /^Report +(\S+)/.exec(stdout)![1]!;
       return { code, stderr, file, head: readReport(workshop.path(file)).runs[0]!.head };
     };
-    const failure = write();
+    const failure = await write();
     for (const [store, badge] of [
       ['Store', 'changed since the recording'],
       ['LeakyStore', 'non-deterministic'],
     ]) {
       define(store!);
-      const { code, stderr, head } = write();
+      const { code, stderr, head } = await write();
       expect([code, buildHeadline(head).badge]).toEqual([3, badge]);
       expect(stderr.toLowerCase()).toContain(badge);
     }

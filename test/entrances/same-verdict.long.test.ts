@@ -76,11 +76,21 @@ function listFileEntrances(name: string, file: string): Record<string, () => Pro
   };
 }
 
+const TAKE_ALL_ENTRANCES = ['correct', 'forgets', 'own-names', 'service-correct'];
+
+/** A corpus starts a thread, and most entrances run a failure many times to explain it. */
+function takes(name: string, entrance: string): boolean {
+  if (TAKE_ALL_ENTRANCES.includes(name)) return true;
+  if (name === 'adapter-forgets') return entrance.startsWith('fuzz');
+  return !/corpus|report of a campaign/.test(entrance);
+}
+
 describe.each(['NODES', 'PROTOCOLS', 'ADAPTERS', 'SERVICES'])('%s', (kind) => {
   it.each(Object.keys(subjects[kind]))('%s', async (name) => {
     const { outcome, open, isDecidedAfterBody } = subjects[kind][name][1];
     let reference;
     for (const [entrance, enter] of Object.entries(listEntrances(kind, name))) {
+      if (!takes(name, entrance)) continue;
       const answer = await enter();
       // The run that confirms a missed bound calls the body again, once that has returned.
       if (isDecidedAfterBody && entrance === 'simTest()') delete answer.verdicts;

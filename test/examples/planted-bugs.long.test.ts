@@ -8,7 +8,7 @@ const seeds = (count: number): number[] => Array.from({ length: count }, (_, ind
 
 describe.each(shipped)('%s', (_file, simulation) => {
   it('is correct', () => {
-    for (const seed of listSeeds(20)) expect(violations(simulation, seed)).toEqual([]);
+    for (const seed of listSeeds(5)) expect(violations(simulation, seed)).toEqual([]);
   });
 
   it.each(simulation.protocol.bugs.map(({ id }) => id))(

@@ -10,7 +10,7 @@ const ROOT = join(import.meta.dirname, '../..');
 const SHOWN = /^(?:✗| {2}Two| {4}first| {4}status| {4}- | {2}Reproduce)/;
 
 /** Runs an example's test with `node --test` against one version of the server. */
-function runExample(name: string, server: string) {
+function runExample(name: string, server: string, env = {}) {
   const example = join(ROOT, 'examples', name);
   const project = new Workshop();
   onTestFinished(() => project.remove());
@@ -22,7 +22,7 @@ function runExample(name: string, server: string) {
   const test = readFileSync(join(example, `${name}.test.js`), 'utf8');
   project.write(`${name}.test.js`, test.replace('seeds:', 'timeoutMs: 500_000, seeds:'));
   return project.shell(`'${process.execPath}' --test --test-reporter spec`, {
-    env: { CI: 'true' },
+    env: { CI: 'true', ...env },
   });
 }
 
@@ -30,7 +30,11 @@ it('the test of the booking example finds the race', async () => {
   const { code, stdout } = runExample('booking', 'server.js');
   expect(code).toBe(1);
   const [failure] = /✗[^]*?Reproduce.*/.exec(stdout)!;
-  const paragraphs = failure.replaceAll(/^ {2}/gm, '').split('\n\n');
+  // The command keeps the flag with which these tests count their work.
+  const paragraphs = failure
+    .replace(/ --require=\S+/, '')
+    .replaceAll(/^ {2}/gm, '')
+    .split('\n\n');
   const shown = paragraphs.filter((paragraph) => SHOWN.test(paragraph));
   await expect(`${shown.join('\n\n')}\n`).toMatchFileSnapshot('readme-failure.txt');
 });
@@ -41,6 +45,6 @@ it('the test of the orders finds the order that a power loss erases', () => {
 });
 
 it.each(['booking', 'orders'])('the test of %s passes with the fixed server', (name) => {
-  const { code, stdout } = runExample(name, 'fixed.js');
+  const { code, stdout } = runExample(name, 'fixed.js', { SPLITBRAIN_SEEDS: '4' });
   expect(code, stdout).toBe(0);
 });

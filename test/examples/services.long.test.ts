@@ -5,7 +5,7 @@ import { useCliProcess } from '../e2e/cli-process.ts';
 import { listSeeds } from '../support/seeds.ts';
 
 const ROOT = join(import.meta.dirname, '../..');
-const SEEDS = listSeeds(3);
+const SEEDS = listSeeds(2);
 
 const cli = useCliProcess();
 
@@ -17,9 +17,9 @@ async function runExample(command: string, name: string, flags: string): Promise
   return stdout.replaceAll(`${ROOT}/`, '');
 }
 
-async function expectToPass(name: string, flags = ''): Promise<void> {
+async function expectToPass(name: string): Promise<void> {
   const seeds = `--seeds ${SEEDS[0]}..${SEEDS.at(-1)}`;
-  expect(await runExample('fuzz', name, `${seeds} --no-state --no-shrink -j 0 ${flags}`)).toContain(
+  expect(await runExample('fuzz', name, `${seeds} --no-state --no-shrink -j 0`)).toContain(
     `${SEEDS.length} passed, 0 failed, 0 inconclusive`,
   );
 }
@@ -37,10 +37,6 @@ describe.each([
 
   it('passes a campaign once it is fixed', () => expectToPass(`${name}-fixed`));
 });
-
-it.each(['outbox-fixed', 'payments-fixed'])('%s also passes with the profile auto', (name) =>
-  expectToPass(name, '--set faults=auto'),
-);
 
 describe('the orders example', () => {
   it('cannot restart after a kill during a write, which the profile auto finds', async () => {

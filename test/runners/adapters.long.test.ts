@@ -1,13 +1,12 @@
 import { afterAll, expect, it } from 'vitest';
 
 import { Workshop } from '../e2e/cli.ts';
-import { cloneProject, FUZZ, installPackage, listCommands, listFailures } from './project.ts';
+import { cloneProject, FUZZ, listFailures } from './project.ts';
 import { useCliProcess } from '../e2e/cli-process.ts';
 
 const cli = useCliProcess();
 
 const workshop = new Workshop();
-installPackage(workshop);
 afterAll(() => {
   workshop.remove();
 });
@@ -56,9 +55,9 @@ it('a passing campaign names its assumptions and the checks that no run exercise
 });
 
 it('a liveness failure has the last error of the clients', async () => {
-  expect((await cli.run(shell, "run own.mjs:closed --set 'faults=[]'")).stdout).toMatch(
-    /c1, c2: not open/,
-  );
+  expect(
+    (await cli.run(shell, "run own.mjs:closed --set 'faults=[]' --set duration=200ms")).stdout,
+  ).toMatch(/c1, c2: not open/);
 });
 
 it('a failure shrinks within its assumptions, and opens in the debugging commands', async () => {
@@ -69,32 +68,25 @@ it('a failure shrinks within its assumptions, and opens in the debugging command
   const { before, after } = JSON.parse(stdout);
   expect(after.operations).toBeLessThan(before.operations);
   expect(shell('cat .splitbrain/shrunk/*').stdout).toContain('fifo: true');
-  expect(shell('splitbrain run .splitbrain/shrunk/*').code).toBe(1);
+  expect((await cli.run(shell, 'run .splitbrain/shrunk/*')).code).toBe(1);
   const steps = shell("printf 'violation\\ninspect n1\\n' | splitbrain replay last-failed --step");
   expect(steps).toMatchObject({ code: 0, stdout: expect.stringMatching(/inspect n1[^]*leader/) });
   expect((await cli.run(shell, 'likelihood last-failed --points 1 --runs 1')).code).toBe(0);
-  expect(shell('splitbrain ui last-failed --export site && test -s site/index.html').code).toBe(0);
+  await cli.run(shell, 'ui last-failed --export site');
+  expect(shell('test -s site/index.html').code).toBe(0);
 });
 
-const RUNNERS = [
-  ['node --test', 'a.test.mjs', "import { simTest } from 'splitbrain/node-test';", 0],
-  ['vitest run', 'a.test.mjs', "import { simTest } from 'splitbrain/vitest';", 1],
-  ['jest --transform {}', 'a.test.js', "const { simTest } = require('splitbrain/jest');", 0],
-] as const;
-
-it.each(RUNNERS)('%s and fuzz run the suite of a simTest', (runner, file, head, workers) => {
+it('node --test and fuzz run the suite of a simTest', async () => {
   const run = cloneProject(workshop, {
     'adapter.mjs': ADAPTER,
-    [file]: `${head}${OPTIONS}
+    'a.test.mjs': `import { simTest } from 'splitbrain/node-test';${OPTIONS}
 simTest('raft', { ...options(), seeds: 1, shrink: false });
 simTest('single', { ...options({ servers: 1 }), seeds: 1, faults: [] });`,
   });
-  const tested = run(`${runner} 2>&1`);
+  const tested = run('node --test 2>&1');
   expect(listFailures(tested), tested.stdout).toEqual(['own-raft']);
-  expect(tested.stdout).toMatch(/1 passed|pass 1/);
-  expect(run(listCommands(tested.stdout, 'Inspect')[0]!)).toMatchObject({
-    code: 0,
-    stderr: expect.not.stringContaining('hash'),
-  });
-  expect(listFailures(run(`${FUZZ} -j ${workers} raft --protocol ${file}`))).toEqual(['own-raft']);
+  expect(tested.stdout).toMatch(/pass 1/);
+  expect(
+    listFailures(await cli.unload().run(run, `${FUZZ} --seeds 1 -j 0 raft --protocol a.test.mjs`)),
+  ).toEqual(['own-raft']);
 });

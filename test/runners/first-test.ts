@@ -3,6 +3,7 @@ import { join } from 'node:path';
 import { format } from 'oxfmt';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 
+import { useCliProcess } from '../e2e/cli-process.ts';
 import { cliIn } from '../e2e/cli.ts';
 import { Installed, type Output } from './installed.ts';
 
@@ -54,20 +55,16 @@ const PROJECTS: Readonly<Record<string, [line: string, files: Readonly<Record<st
     ],
   };
 
-/** One project for each runner. Together they have TypeScript, CommonJS and ES modules. */
-export const MAIN_PROJECTS = ['nothing yet', 'jest as it comes', 'node --test', 'bun'];
-/** These differ from one of the main projects in how the runner loads the files. */
-export const OTHER_PROJECTS = Object.keys(PROJECTS).filter((name) => !MAIN_PROJECTS.includes(name));
-
 const FAILURE = 'two orders have the number 1';
 const FIXED_LINE = 'const number = `${this.env.incarnation}-${this.orders}`;';
 
-/**
- * Tests the example that `init` writes. In the projects of `whole`, the tests also follow the steps
- * after the first failure, and in those of `firstRun` they do not.
- */
-export function testFirstTest(whole: readonly string[], firstRun: readonly string[] = []): void {
+/** What a test does after `init`: run the example, open it in the CLI, reproduce it, and fix it. */
+type Step = 'run' | 'open' | 'reproduce' | 'fix';
+
+/** Tests the example that `init` writes, with the given steps in each project. */
+export function testFirstTest(stepsByProject: Readonly<Record<string, readonly Step[]>>): void {
   const traces = new Set<string>();
+  const cli = useCliProcess();
   let installed: Installed;
 
   beforeAll(() => {
@@ -77,7 +74,7 @@ export function testFirstTest(whole: readonly string[], firstRun: readonly strin
     installed.remove();
   });
 
-  describe.each([...whole, ...firstRun])('splitbrain init: %s', (name) => {
+  describe.each(Object.entries(stepsByProject))('splitbrain init: %s', (name, steps) => {
     const [line, files] = PROJECTS[name]!;
     let folder: string;
     let first: Output;
@@ -90,15 +87,19 @@ export function testFirstTest(whole: readonly string[], firstRun: readonly strin
       const { code, stdout } = await cliIn(folder, ['init']);
       expect(stdout).toContain(line);
       expect(code).toBe(0);
-      first = run(line);
     });
 
-    it('the generated test finds the bug with the same trace in every runner', () => {
-      expect(first.text).toContain(FAILURE);
-      traces.add(/trace \w+/.exec(first.text)![0]);
-      expect(traces.size).toBe(1);
-      expect(first.code).toBe(1);
-    });
+    if (steps.includes('run'))
+      it('the generated test finds the bug with the same trace in every runner', () => {
+        first = run(line);
+        expect(first.text).toContain(FAILURE);
+        traces.add(/trace \w+/.exec(first.text)![0]);
+        expect(traces.size).toBe(1);
+        expect(/Reproduce +(.+)/.exec(first.text)![1]).toMatch(
+          new RegExp(`^SPLITBRAIN_SEED=\\d+ ${line.replaceAll(' ', ' (?:.+ )?')}$`),
+        );
+        expect(first.code).toBe(1);
+      });
 
     it('the generated files are formatted', async () => {
       const style = { printWidth: 100, singleQuote: true };
@@ -109,36 +110,33 @@ export function testFirstTest(whole: readonly string[], firstRun: readonly strin
       }
     });
 
-    if (!whole.includes(name)) return;
+    if (steps.includes('reproduce'))
+      it('the printed command reproduces the failure', () => {
+        const { code, text } = run(/Reproduce +(.+)/.exec(first.text)![1]!);
+        expect(text).toContain(FAILURE);
+        expect(code).toBe(1);
+      });
 
-    it('the printed command reproduces the failure', () => {
-      const { code, text } = run(/Reproduce +(.+)/.exec(first.text)![1]!);
-      expect(text).toContain(FAILURE);
-      expect(code).toBe(1);
-    });
+    if (steps.includes('open'))
+      it('the CLI opens the failed run, and fuzz finds it without a file name', async () => {
+        const replay = await cli.unload().run({ folder }, 'replay last-failed');
+        expect(replay.stdout).toContain(FAILURE);
+        expect(replay.stdout).toContain('verified');
+        const fuzz = await cli.run({ folder }, 'fuzz --seeds 1 --workers 0 --no-shrink');
+        expect(fuzz).toMatchObject({ code: 1, stdout: expect.stringContaining(FAILURE) });
+      });
 
-    it('the CLI can open the failed run without the test runner', () => {
-      const { text } = run('npx splitbrain replay last-failed');
-      expect(text).toContain(FAILURE);
-      expect(text).toContain('verified');
-    });
-
-    it('fuzz finds the same bug without a file name', () => {
-      const { code, text } = run('npx splitbrain fuzz --seeds 1 --workers 0 --no-shrink');
-      expect(text).toContain(FAILURE);
-      expect(code).toBe(1);
-    });
-
-    it('the test passes with the fix from its comment', () => {
-      const [simulation] = readdirSync(join(folder, 'simulation'));
-      const file = join(folder, 'simulation', simulation!);
-      const text = readFileSync(file, 'utf8');
-      expect(text).toContain(`// ${FIXED_LINE}`);
-      writeFileSync(
-        file,
-        text.replace(/(?<=^ +)const number = .*$/m, () => FIXED_LINE),
-      );
-      expect(run(line)).toMatchObject({ code: 0 });
-    });
+    if (steps.includes('fix'))
+      it('the test passes with the fix from its comment', () => {
+        const [simulation] = readdirSync(join(folder, 'simulation'));
+        const file = join(folder, 'simulation', simulation!);
+        const text = readFileSync(file, 'utf8');
+        expect(text).toContain(`// ${FIXED_LINE}`);
+        writeFileSync(
+          file,
+          text.replace(/(?<=^ +)const number = .*$/m, () => FIXED_LINE),
+        );
+        expect(run(line)).toMatchObject({ code: 0 });
+      });
   });
 }

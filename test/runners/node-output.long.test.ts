@@ -1,8 +1,10 @@
 import { afterAll, expect, it } from 'vitest';
 
+import { useCliProcess } from '../e2e/cli-process.ts';
 import { Workshop } from '../e2e/cli.ts';
 import { cloneProject, FUZZ } from './project.ts';
 
+const cli = useCliProcess();
 const workshop = new Workshop();
 afterAll(() => {
   workshop.remove();
@@ -31,24 +33,23 @@ const shell = cloneProject(workshop, {
 });
 
 it('keeps the output of modules, rules and nodes in a worker out of --json', () => {
-  const { code, stderr } = shell(
-    `${FUZZ} -j 1 chatty.sim.mjs --json > 1.json && splitbrain merge 1.json`,
-  );
+  const { code, stdout, stderr } = shell(`${FUZZ} -j 1 chatty.sim.mjs --json`);
+  expect(JSON.parse(stdout)).toMatchObject({ passed: 2 });
   expect(stderr).toMatch(/loading[^]*checking/);
   expect(code).toBe(0);
 });
 
-it('shows the lines of a node in the timeline, with its name and the time', () => {
-  const { stdout } = shell('splitbrain show chatty.sim.mjs --timeline');
+it('shows the lines of a node in the timeline, with its name and the time', async () => {
+  const { stdout } = await cli.run(shell, 'show chatty.sim.mjs --timeline');
   expect(stdout.match(/150.*(n\d) .*\1 says/g), stdout).toHaveLength(8);
   expect(stdout).not.toMatch(/loading|checking/);
 });
 
-it('gives the same run with and without the lines', () => {
-  const [loud, quiet] = ['', '1'].map((value) => {
-    const { stdout } = shell(`QUIET=${value} splitbrain run chatty.sim.mjs --json`);
-    return (JSON.parse(stdout) as { runs: [{ hash: string }] }).runs[0].hash;
-  });
+it('gives the same run with and without the lines', async () => {
+  const readHash = async (QUIET: string) =>
+    JSON.parse((await cli.run(shell, 'run chatty.sim.mjs --json', { env: { QUIET } })).stdout)
+      .runs[0].hash;
+  const [loud, quiet] = [await readHash(''), await readHash('1')];
   expect(loud).toHaveLength(16);
   expect(loud).toBe(quiet);
 });

@@ -1,5 +1,3 @@
-import { writeFileSync } from 'node:fs';
-import { join } from 'node:path';
 import { afterAll, expect, it } from 'vitest';
 
 import { Workshop, type CliResult } from '../e2e/cli.ts';
@@ -37,15 +35,12 @@ async function print(line: string): Promise<CliResult> {
   let result: CliResult;
   for (const command of line.split('; ')) {
     // Each clone has the module at another path, and each command must find it.
-    if (line.includes(OWN)) await printer.restart();
-    result = await printer.run(clone, command);
-    writeFileSync(join(clone.folder, 'output.json'), result.stdout);
+    result = await printer.unload().run(clone, command);
   }
   return result!;
 }
 
 it.each([
-  `replay ${SUITE}`,
   'replay showcase --until 50',
   `run ${SUITE}; replay last --until 40`,
   'run showcase --stop-at-violation',
@@ -56,16 +51,13 @@ it.each([
   const { hash, reproduce } = parseRun((await print(`${line} --json`)).stdout);
   expect(reproduce).not.toMatch(/my project|\.splitbrain/);
   expect(reproduce.length).toBeLessThan(MAX_COMMAND_LENGTH);
-  if (line.includes(OWN)) await follower.restart();
-  const again = await follower.run(cloneProject(workshop, FILES), `${reproduce} --json`);
+  const again = await follower.unload().run(cloneProject(workshop, FILES), `${reproduce} --json`);
   expect(again.code, again.stderr).toBeLessThan(3);
   expect(parseRun(again.stdout)).toMatchObject({ hash, reproduce });
 });
 
 it.each([
-  `fuzz ${OWN} --seeds 1 -j 0`,
-  `fuzz ${OWN} --seeds 1 -j 0 --no-shrink --json; merge output.json`,
-  `run ${OWN}; shrink last-failed --runs 5`,
+  `fuzz ${OWN} --seeds 1 -j 0 --shrink-runs 3`,
   'explore default-faults --servers 2 --bug half-is-enough',
 ])('the commands of `%s` work in a fresh clone, in their order', async (line) => {
   const { stdout, stderr } = await print(line);
@@ -75,7 +67,7 @@ it.each([
   for (const command of commands) {
     expect(command).not.toContain('my project');
     expect(command.length).toBeLessThan(MAX_COMMAND_LENGTH);
-    const again = clone(command);
+    const again = await follower.unload().run(clone, command);
     expect(again.code, `${command}\n${again.stderr}`).toBe(command.includes('corpus add') ? 0 : 1);
   }
 });

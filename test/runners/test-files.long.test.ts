@@ -1,7 +1,7 @@
 import { afterAll, expect, it } from 'vitest';
 
+import { useCliProcess } from '../e2e/cli-process.ts';
 import { Workshop } from '../e2e/cli.ts';
-import { Installed } from './installed.ts';
 import {
   CHECK,
   cloneProject,
@@ -12,6 +12,16 @@ import {
   listCommands,
   listFailures,
 } from './project.ts';
+
+const cli = useCliProcess();
+let loadedFolder: string | undefined;
+
+/** A test file declares its tests only when it is first imported. */
+function run(project: { readonly folder: string }, line: string) {
+  if (project.folder !== loadedFolder) cli.unload();
+  loadedFolder = project.folder;
+  return cli.run(project, line);
+}
 
 const workshop = new Workshop();
 installPackage(workshop);
@@ -33,7 +43,7 @@ simTest('expects', options, async (sim) => { await sim.run('1s'); expect(sim.nod
 simTest('equals', options, async (sim) => { await sim.run('1s'); expect([1]).toEqual([expect.any(Number)]); });`;
 const FAILURES = [...HOOK_FAILURES, 'object-2', 'array', 'table-2', 'expects'];
 
-it('fuzz fails the same tests as Vitest, and replay opens the run that Vitest saved', () => {
+it('fuzz fails the same tests as Vitest, and replay opens the run that Vitest saved', async () => {
   const shell = cloneProject(workshop, {
     'state.ts': 'export const state: object = {};',
     'a.test.ts': `${VITEST} import { state } from './state'; ${HOOKS} ${ROWS}
@@ -44,24 +54,18 @@ it('fuzz fails the same tests as Vitest, and replay opens the run that Vitest sa
   });
   const expected = [...FAILURES, 'same-3'].sort();
   expect(listFailures(shell('vitest run'))).toEqual(expected);
-  expect(shell('splitbrain replay last-failed').stdout).toMatch(/✗ same-3[^]*verified/);
-  expect(listFailures(shell(`${FUZZ} -j 1 a.test.ts`))).toEqual(expected);
+  expect((await run(shell, 'replay last-failed')).stdout).toMatch(/✗ same-3[^]*verified/);
+  expect(listFailures(await run(shell, `${FUZZ} -j 1 a.test.ts`))).toEqual(expected);
 });
 
-it('fuzz fails the same tests as Jest', ({ onTestFinished }) => {
-  const installed = new Installed();
-  onTestFinished(() => {
-    installed.remove();
-  });
-  const project = installed.project('jest', {
-    'package.json': '{}',
+it('fuzz fails the same tests as Jest', () => {
+  const shell = cloneProject(workshop, {
+    'package.json': '{ "jest": { "transform": {} } }',
     'state.js': 'module.exports = {};',
     'a.test.js': `const { simTest } = require('splitbrain/jest'); const state = require('./state'); ${HOOKS} ${ROWS}`,
   });
-  for (const line of ['jest', `${FUZZ} -j 0 a.test.js`]) {
-    const { code, text } = installed.run(project, line);
-    expect(listFailures({ code, stdout: text, stderr: '' }), text).toEqual(FAILURES.toSorted());
-  }
+  expect(listFailures(shell('jest'))).toEqual(FAILURES.toSorted());
+  expect(listFailures(shell(`${FUZZ} -j 0 a.test.js`))).toEqual(FAILURES.toSorted());
 });
 
 const PASSES = "check('passes', () => 5);";
@@ -83,15 +87,16 @@ it.each([
   [64, 'bad body', `simTest('t', options, async () => { throw new Error('bad body'); });`],
   [64, 'real timers', afterRun('await sleep(); expect(1).toBe(2);')],
   [64, 'expect.assertions', afterRun('expect.assertions(1);')],
-])('fuzz exits with %i and prints "%s"', (code, text, source) => {
-  const result = cloneProject(workshop, { 'a.test.mjs': VITEST + CHECK + source })(
+])('fuzz exits with %i and prints "%s"', async (code, text, source) => {
+  const result = await run(
+    cloneProject(workshop, { 'a.test.mjs': VITEST + CHECK + source }),
     `${FUZZ} -j 0 a.test.mjs`,
   );
   expect(result.stdout + result.stderr).toContain(text);
   expect(result.code).toBe(code);
 });
 
-it('names every feature that needs the runner, but still opens a run that the runner saved', () => {
+it('names every feature that needs the runner, but still opens a run that the runner saved', async () => {
   const shell = cloneProject(workshop, {
     'vitest.config.mjs': "export default { test: { setupFiles: ['./setup.mjs'] } };",
     'setup.mjs': '',
@@ -100,7 +105,7 @@ it('names every feature that needs the runner, but still opens a run that the ru
       describe.each([1, 2])('%i', (max) => { beforeEach(() => { process.env.MAX = max; }); check('t', () => max); });
       simTest('varies', options, (sim) => sim.run(sim.seed + 's'));`,
   });
-  const { code, stderr } = shell(`${FUZZ} a.test.mjs`);
+  const { code, stderr } = await run(shell, `${FUZZ} a.test.mjs`);
   for (const feature of [
     'setupFiles',
     'vi.mock',
@@ -116,34 +121,26 @@ it('names every feature that needs the runner, but still opens a run that the ru
   expect(shell(inspect!).code).toBe(0);
 });
 
-it.each([
-  ['vitest', 'a.test.mjs', 'vitest run'],
-  ['jest', 'a.test.js', 'jest'],
-  ['node-test', 'a.test.mjs', 'node --test'],
-])('gives a test the variables of %s, and no other scenario', (entry, file, command) => {
-  const load = file.endsWith('.mjs')
-    ? `import env from './env.cjs'; import { simTest } from 'splitbrain/${entry}';`
-    : `const env = require('./env.cjs'); const { simTest } = require('splitbrain/${entry}');`;
+it('gives a test the variables of its runner, and no other scenario', () => {
   const shell = cloneProject(workshop, {
-    'package.json': '{ "jest": { "transform": {} } }',
     'env.cjs': `const read = () => Object.entries(process.env).filter(([key]) => !/^(_|TZ|SHLVL|VITEST_WORKER_ID|SPLITBRAIN.*)$/.test(key)).sort().join();
       module.exports = { read, atLoad: read() };
       const fs = require('fs');
       if (!fs.existsSync('real')) fs.writeFileSync('real', read());
       module.exports.real = fs.readFileSync('real', 'utf8');`,
-    [file]: `${load} ${CHECK} check('same', () => (env.atLoad === env.real && env.read() === env.real ? 3 : 0));`,
+    'a.test.mjs': `import env from './env.cjs'; import { simTest } from 'splitbrain/node-test'; ${CHECK} check('same', () => (env.atLoad === env.real && env.read() === env.real ? 3 : 0));`,
     'b.sim.mjs': `import env from './env.cjs'; import { simulation } from 'splitbrain';
       export default simulation({ name: 'plain', nodes: { n: class { onStart() {} } }, faults: [],
         always: { clean: () => !/NODE_ENV|NODE_TEST/.test(env.atLoad + env.read()) } });`,
   });
-  for (const line of [command, `${FUZZ} -j ${entry === 'vitest' ? 1 : 0} ${file} b.sim.mjs`]) {
+  for (const line of ['node --test', `${FUZZ} -j 0 a.test.mjs b.sim.mjs`]) {
     const { code, stdout, stderr } = shell(line);
     expect(code, stdout + stderr).toBe(0);
   }
 });
 
-it('refuses the variables that only the runner can set', () => {
-  const { code, stderr } = cloneProject(workshop, {
+it('refuses the variables that only the runner can set', async () => {
+  const project = cloneProject(workshop, {
     'package.json': '{ "scripts": { "test": "LIMIT=2 UNUSED=1 vitest --mode ci" } }',
     'vitest.config.mjs':
       "process.env.SIZE = '1'; export default { test: { environment: 'jsdom' } };",
@@ -151,20 +148,21 @@ it('refuses the variables that only the runner can set', () => {
     'limit.mjs':
       'export default import.meta.env?.MODE ?? process.env.LIMIT ?? process.env.VITE_MAX;',
     'a.test.mjs': `import './limit.mjs'; ${VITEST} ${CHECK} ${PASSES}`,
-  })(`${FUZZ} a.test.mjs`);
+  });
+  const { code, stderr } = await run(project, `${FUZZ} a.test.mjs`);
   for (const cause of ['LIMIT', '--mode', 'SIZE', 'jsdom', 'VITE_MAX', 'import.meta.env'])
     expect(stderr).toContain(cause);
   expect(stderr).not.toContain('UNUSED');
   expect(code).toBe(64);
 });
 
-it('passes the assertions of a body after a crash only if it has run them', () => {
+it('passes the assertions of a body after a crash only if it has run them', async () => {
   const shell = cloneProject(workshop, {
     'a.test.mjs': `${VITEST} class Broken { onStart() { throw new Error('crash'); } }
       simTest('t', { nodes: { n: Broken } }, async (sim) => { await sim.run('1s'); expect(1).toBe(2); });`,
   });
-  const run = (flags: string): string =>
-    shell(`splitbrain run a.test.mjs --no-files --json ${flags}`).stdout;
-  expect(run('')).toMatch(/"expectations",[^}]*"inconclusive"/);
-  expect(run('--set runToEnd=true')).toMatch(/"expectations",[^}]*"violated"/);
+  const print = async (flags: string) =>
+    (await run(shell, `run a.test.mjs --no-files --json ${flags}`)).stdout;
+  expect(await print('')).toMatch(/"expectations",[^}]*"inconclusive"/);
+  expect(await print('--set runToEnd=true')).toMatch(/"expectations",[^}]*"violated"/);
 });

@@ -16,11 +16,8 @@ afterAll(() => {
 });
 
 it.each([
-  // TypeScript before version 6 defaults to `node10` for CommonJS.
-  ['typescript-oldest', 'node10'],
   ['typescript-newest', 'node16'],
   ['typescript-newest', 'nodenext'],
-  ['typescript-newest', 'bundler'],
 ] as const)('%s accepts the type declarations with moduleResolution %s', (compiler, resolution) => {
   expectDeclarationsToCompile(installed, compiler, resolution);
 });

@@ -3,7 +3,8 @@ import { it } from 'vitest';
 import { expectDeclarationsToCompile } from './compile.ts';
 import { Installed } from './installed.ts';
 
-it.for(['node16', 'nodenext', 'bundler'] as const)(
+// TypeScript before version 6 defaults to `node10` for CommonJS.
+it.for(['node10', 'node16', 'nodenext', 'bundler'] as const)(
   'typescript-oldest accepts the type declarations with moduleResolution %s',
   (resolution, { onTestFinished }) => {
     const installed = new Installed();

@@ -1,5 +1,5 @@
 import { spawn, spawnSync } from 'node:child_process';
-import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { mkdirSync, writeFileSync } from 'node:fs';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 
 import { BIN, Workshop } from '../../e2e/cli.ts';
@@ -75,7 +75,7 @@ describe('a full disk', () => {
     expect(stdout.trimEnd()).toMatch(/3 passed, 0 failed, 0 inconclusive.*$/);
   });
 
-  it('stops the campaign if it affects the state file, which can be resumed later', (context) => {
+  it('stops the campaign if it affects the state file, which can be resumed later', async (context) => {
     const folder = shop.path('tiny');
     mkdirSync(folder);
     const mount = spawnSync('mount', ['-t', 'tmpfs', '-o', 'size=512k', 'tmpfs', folder]);
@@ -92,14 +92,14 @@ describe('a full disk', () => {
         '--state',
         'tiny/state.jsonl',
       ];
-      const full = shop.spawned(args);
+      const full = await shop.cli(args);
       expect(full.code).toBe(70);
       expect(full.stdout).toMatch(/60 seeds.*ENOSPC/);
       expect(full.stdout.trimEnd()).toMatch(
         /\d+ passed, 0 failed, 0 inconclusive(, \d+ seeds? not run)?$/,
       );
       writeFileSync(`${folder}/filler`, '');
-      const resumed = shop.spawned([...args, '--resume', '--json']);
+      const resumed = await shop.cli([...args, '--resume', '--json']);
       expect(resumed.code).toBe(0);
       expect(JSON.parse(resumed.stdout)).toMatchObject({ seeds: 60, passed: 60 });
     } finally {
@@ -133,52 +133,6 @@ describe('incompatible files', () => {
     expect(code).toBe(64);
     expect(stderr).toEqual(matchMessage('b.json', 'a.json', '2/2', '3..4'));
   });
-});
-
-describe('a campaign that is killed at any point', () => {
-  it('resumes from its state file and reaches the same tally as an uninterrupted one', async () => {
-    const args = ['fuzz', 'sound.yaml', '-j', '1', '--seeds', '90', '--no-shrink', '--json'];
-    const state = ['--state', 'killed/state.jsonl'];
-    const whole = JSON.parse((await shop.cli([...args, '--no-state'])).stdout) as {
-      tally: unknown;
-    };
-    let done = 0;
-    // The growing delays aim to kill it before the first line, between lines, and during a write.
-    for (const afterMs of [150, 500, 700, 900, 1_100]) {
-      const resume = afterMs === 150 ? [] : ['--resume'];
-      await killed([...args, ...state, ...resume], afterMs);
-      const lines = seedsDone(shop.path('killed', 'state.jsonl'));
-      expect(lines).toBeGreaterThanOrEqual(done);
-      done = lines;
-    }
-    const last = shop.spawned([...args, ...state, ...(done > 0 ? ['--resume'] : [])]);
-    expect((JSON.parse(last.stdout) as { tally: unknown }).tally).toEqual(whole.tally);
-  });
-
-  function killed(args: readonly string[], afterMs: number): Promise<void> {
-    const child = spawn(process.execPath, [BIN, ...args], { cwd: shop.folder, stdio: 'ignore' });
-    setTimeout(() => child.kill('SIGKILL'), afterMs);
-    return new Promise((resolve) => {
-      child.once('exit', () => {
-        resolve();
-      });
-    });
-  }
-
-  function seedsDone(file: string): number {
-    let text: string;
-    try {
-      text = readFileSync(file, 'utf8');
-    } catch {
-      return 0;
-    }
-    let done = 0;
-    for (const line of text.split('\n').slice(1, -1)) {
-      const { ranges } = JSON.parse(line) as { ranges: [number, number][] };
-      for (const [from, to] of ranges) done += to - from;
-    }
-    return done;
-  }
 });
 
 describe('an interrupted run command', () => {

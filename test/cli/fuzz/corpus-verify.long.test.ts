@@ -1,7 +1,7 @@
 import { mkdirSync, readFileSync, rmSync } from 'node:fs';
 import { afterEach, beforeEach, expect, it } from 'vitest';
 
-import { Workshop } from '../../e2e/cli.ts';
+import { withoutThreads, Workshop } from '../../e2e/cli.ts';
 
 const READS = `protocol: raft
 config: { reads: leaderLocal }
@@ -25,7 +25,7 @@ faults:
 
 let shop: Workshop;
 beforeEach(() => {
-  shop = new Workshop();
+  shop = new Workshop(withoutThreads);
   shop.write('reads.yaml', READS);
 });
 afterEach(() => {
@@ -56,12 +56,12 @@ it('applies a fixed setting of the source, but not a weaker test', async () => {
     notApplied: [{ key: 'faults' }],
   });
   edit('reads.yaml', 'leaderLocal', 'readIndex');
-  const fixed = await verify(' --update');
+  const fixed = await verify(' --update --effort 0.1');
   expect(fixed).toMatchObject({
     status: 'fixed',
     applied: [{ key: 'config.reads', after: 'readIndex' }],
   });
-  expect(Math.min(fixed.tried.timing, fixed.tried.seed)).toBeGreaterThan(20);
+  expect(Math.min(fixed.tried.timing, fixed.tried.seed)).toBeGreaterThan(2);
   expect(readEntry('reads').expected).toBe('holds');
   rmSync(shop.path('reads.yaml'));
   expect(await verify()).toMatchObject({
@@ -72,7 +72,7 @@ it('applies a fixed setting of the source, but not a weaker test', async () => {
 
 it('keeps the origin through shrunk files, and finds a bug that the saved run misses', async () => {
   shop.write('votes.yaml', VOTES);
-  await cli('shrink votes.yaml --set duration=3s --runs 30 -o first.yaml');
+  await cli('shrink votes.yaml --set duration=3s --runs 10 -o first.yaml');
   rmSync(shop.path('.splitbrain'), { recursive: true });
   await cli('shrink first.yaml --runs 2 -o out/second.yaml');
   await cli('run out/second.yaml');

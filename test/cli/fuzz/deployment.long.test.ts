@@ -44,15 +44,18 @@ afterAll(() => {
 
 describe('the Indexed Job', () => {
   /** Runs the manifest's command as a pod would, with two pods and only a few seeds. */
-  const shards = (change: (script: string) => string): { code: number | null; file: string }[] => {
+  const shards = (
+    change: (script: string) => string,
+    pods = [0, 1],
+  ): { code: number | null; file: string }[] => {
     const { completions, template } = JOB.parse(docs('kubernetes-campaign.yaml')).spec;
     const [{ command, args, env }] = template.spec.containers;
     const set = Object.fromEntries(env.map(({ name, value }) => [name, value]));
     expect(command).toEqual(['sh', '-c']);
     expect(set['SPLITBRAIN_SHARDS']).toBe(String(completions));
-    return [0, 1].map((index) => {
+    return pods.map((index) => {
       const script = change(args[0])
-        .replace('1..80000', '1..4')
+        .replace('1..80000', '1..4 -j 0')
         .replace('npx --no -- splitbrain', '$SPLITBRAIN')
         .replaceAll('/tmp/', `./pod-${index}-`);
       const pod = { ...set, SPLITBRAIN_SHARDS: '2', JOB_COMPLETION_INDEX: String(index) };
@@ -61,23 +64,10 @@ describe('the Indexed Job', () => {
     });
   };
 
-  it('runs the same command in every pod, and the pods together run every seed once', async () => {
-    const files = shards((script) => script).map(({ file }) => file);
-    const merged = await shop.cli(['merge', ...files, '--json']);
-    expect(merged.code).toBe(0);
-    expect(JSON.parse(merged.stdout)).toMatchObject({
-      seeds: 4,
-      passed: 4,
-      // CI repeats one in 20 seeds of a built-in protocol, beginning with the first.
-      verified: 1,
-      missing: [],
-    });
-  });
-
-  it('completes even if a shard finds a violation, which merge then reports', async () => {
+  it('runs every seed once, and completes even if a shard finds a violation, which merge reports', async () => {
     shop.write('broken.yaml', BROKEN);
     const pods = shards((script) =>
-      script.replace('default-faults', 'broken.yaml --shrink-runs 5'),
+      script.replace('default-faults', 'broken.yaml --shrink-runs 2'),
     );
     expect(pods.map(({ code }) => code)).toEqual([0, 0]);
     const merged = await shop.cli(['merge', ...pods.map(({ file }) => file), '--no-color']);
@@ -86,6 +76,7 @@ describe('the Indexed Job', () => {
 
     // Only the logs leave the pods, and a merged result can be merged again.
     const { stdout } = await shop.cli(['merge', ...pods.map(({ file }) => file), '--json']);
+    expect(JSON.parse(stdout)).toMatchObject({ seeds: 4, missing: [] });
     rmSync(shop.path('.splitbrain'), { recursive: true });
     await shop.cli(['merge', shop.write('merged.json', stdout)]);
     const { buckets, shrunk } = JSON.parse(stdout) as {
@@ -97,6 +88,13 @@ describe('the Indexed Job', () => {
       expect(merged.stdout).toContain(file);
       expect((await shop.cli(['replay', file, '--expect', hash])).code).toBe(1);
     }
+  });
+
+  it('repeats one in 20 seeds of a built-in protocol in CI, beginning with the first', async () => {
+    const { stdout } = await shop.cli('fuzz vote-once --seeds 2 -j 0 --json', {
+      env: { CI: 'true' },
+    });
+    expect(JSON.parse(stdout)).toMatchObject({ passed: 2, verified: 1 });
   });
 
   it('replaces an evicted pod before its exit code can fail the shard', () => {
@@ -132,7 +130,7 @@ describe('the Indexed Job', () => {
   });
 
   it('fails with the reason if a shard cannot run', () => {
-    const [pod] = shards((script) => script.replace('default-faults', 'no-such-scenario'));
+    const [pod] = shards((script) => script.replace('default-faults', 'no-such-scenario'), [0]);
     expect(pod!.code).toBe(4);
     expect(readFileSync(shop.path(pod!.file), 'utf8')).toContain('no-such-scenario');
   });

@@ -16,7 +16,7 @@ async function readJson(line: string) {
   return { code, ...JSON.parse(stdout) };
 }
 
-const fuzz = (file: string, more = '--seeds 40') =>
+const fuzz = (file: string, more = '--seeds 40 --bail') =>
   readJson(`fuzz ${file} ${more} --workers 0 --no-shrink`);
 const listProperties = (buckets) => [...new Set(buckets.map(({ property }) => property))];
 
@@ -72,7 +72,7 @@ describe('a simulation without faults', () => {
   });
 
   it('passes under them if it is correct', async () => {
-    expect((await fuzz(writeStore('durable', { isDurable: true }))).code).toBe(0);
+    expect((await fuzz(writeStore('durable', { isDurable: true }), '--seeds 8')).code).toBe(0);
   });
 
   it('gets none with `faults: none`', async () => {
@@ -90,7 +90,7 @@ describe('clients that finish within milliseconds', () => {
   ])('meet random faults (durable: %s)', async (isDurable, code) => {
     const keys = "faults: 'default'";
     const file = writeStore(`quick-${isDurable}`, { pause, isDurable, keys });
-    expect((await fuzz(file, '--seeds 60')).code).toBe(code);
+    expect((await fuzz(file, isDurable ? '--seeds 15' : '--seeds 60 --bail')).code).toBe(code);
   });
 
   it.each([
@@ -234,15 +234,15 @@ it('an inconclusive run does not replace last-failed', async () => {
   expect((await shop.cli(['corpus', 'add', 'last-failed', '--name', 'quorum'])).code).toBe(0);
 });
 
-it('corpus verify calls another kind of anomaly changed, as --known calls it new', () => {
-  const run = (line: string) => shop.spawned(line.split(' '));
+it('corpus verify calls another kind of anomaly changed, as --known calls it new', async () => {
+  const run = (line: string) => shop.fresh(line);
   const keys = "faults: 'none'";
   const file = writeStore('stale', { read: 'previous', keys });
-  expect(run(`corpus add ${file} --name stale --expect violated --dir known`).code).toBe(0);
+  expect((await run(`corpus add ${file} --name stale --expect violated --dir known`)).code).toBe(0);
   writeStore('stale', { read: 'value * 1000', keys });
-  const { code, stdout } = run('corpus verify --dir known --json');
+  const { code, stdout } = await run('corpus verify --dir known --json --effort 0.01');
   expect([code, JSON.parse(stdout).entries[0].status]).toEqual([1, 'changed']);
-  expect(run(`fuzz ${file} --seeds 1 --known known --no-shrink`).code).toBe(1);
+  expect((await run(`fuzz ${file} --seeds 1 --known known --no-shrink -j 0`)).code).toBe(1);
 });
 
 it('does not let clean seeds make up for an excused violation of a declared property', async () => {

@@ -1,6 +1,6 @@
-import { expect, it } from 'vitest';
+import { expect, it, onTestFinished } from 'vitest';
 
-import { createProject } from '../../e2e/failure-loop.ts';
+import { Workshop } from '../../e2e/cli.ts';
 
 /** Kills its worker process, as the operating system does at a limit on CPU time or memory. */
 const SIMULATION = `
@@ -12,7 +12,8 @@ export default simulation({ name: 'idle', nodes: { server: class {} }, duration:
 `;
 
 it('keeps the summary and exits with code 2 if a worker is killed', () => {
-  const shop = createProject();
+  const shop = new Workshop();
+  onTestFinished(() => shop.remove());
   shop.write('idle.mjs', SIMULATION);
   const { code, stdout, stderr } = shop.spawned('fuzz idle.mjs --seeds 100000000 -j 1'.split(' '));
   expect([code, stderr]).toEqual([2, '']);

@@ -62,7 +62,9 @@ it('an accepted failure hides neither another scenario nor the loss of fencing',
 it('a consequence that a fix removes is no longer accepted, although its cause remains', async () => {
   await fuzz('lock.yaml --known corpus --accept');
   shop.write('lock.yaml', LOCK.replace('check: none', 'check: none, fence: quorum-max-writeback'));
-  const [entry] = JSON.parse((await cli('corpus verify --update --json')).stdout).entries;
+  const [entry] = JSON.parse(
+    (await cli('corpus verify --update --effort 0.02 --json')).stdout,
+  ).entries;
   expect(entry.status).toBe('still failing');
   expect(entry.gone.map(({ property }) => property)).toContain('no-lost-update');
   expect((await fuzz('lock.yaml --known corpus')).code).toBe(0);

@@ -1,9 +1,9 @@
 import { cpSync, mkdirSync, readFileSync, rmSync } from 'node:fs';
 import { dirname } from 'node:path';
 
-import { afterAll, describe, expect, it } from 'vitest';
+import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 
-import { Workshop } from '../../e2e/cli.ts';
+import { Workshop, type CliResult } from '../../e2e/cli.ts';
 import { matchMessage } from '../../message.ts';
 
 const FILES: Readonly<Record<string, string>> = {
@@ -69,8 +69,8 @@ function createProject(source?: Workshop): Workshop {
   return workshop;
 }
 
-const fuzz = (project: Workshop, args: string) =>
-  project.spawned(`fuzz ${args} --seeds 8 -j 1`.split(' '));
+const fuzz = (project: Workshop, args: string, workers = 0) =>
+  project.fresh(`fuzz ${args} --seeds 8 -j ${workers}`);
 
 function edit(project: Workshop, ...names: readonly string[]): void {
   for (const name of names) project.write(name, `${FILES[name] ?? ''}\n`);
@@ -78,14 +78,17 @@ function edit(project: Workshop, ...names: readonly string[]): void {
 
 describe('--resume', () => {
   const original = createProject();
-  fuzz(original, 'shop.yaml --state shop.jsonl');
-  fuzz(original, 'own.sim.js');
+  // This thread would also record what earlier tests have read.
+  beforeAll(async () => {
+    await fuzz(original, 'shop.yaml --state shop.jsonl', 1);
+    await fuzz(original, 'own.sim.js', 1);
+  });
 
-  it('continues in a moved project that has unrelated new files', () => {
+  it('continues in a moved project that has unrelated new files', async () => {
     const moved = createProject(original);
     edit(moved, 'README.md', 'lib/unused.js');
     for (const args of ['shop.yaml --state shop.jsonl', 'own.sim.js']) {
-      const { code, stdout } = fuzz(moved, `${args} --resume --json`);
+      const { code, stdout } = await fuzz(moved, `${args} --resume --json`);
       expect(code).toBe(0);
       expect(JSON.parse(stdout)).toMatchObject({ resumedSeeds: 8, passed: 8 });
     }
@@ -95,24 +98,24 @@ describe('--resume', () => {
     ['shop.yaml --state shop.jsonl', ['server.js', 'client.js', 'lib/rare.js', 'data.txt']],
     ['shop.yaml --state shop.jsonl', ['shop.yaml', 'node_modules/greeting/package.json']],
     ['own.sim.js', ['own.sim.js', 'limit.ts', 'rules.cjs', 'most.cjs', 'name.txt']],
-  ])('of %s is rejected after a change to %j', (args, names) => {
+  ])('of %s is rejected after a change to %j', async (args, names) => {
     const changed = createProject(original);
     edit(changed, ...names);
-    const { code, stderr } = fuzz(changed, `${args} --resume`);
+    const { code, stderr } = await fuzz(changed, `${args} --resume`);
     expect(code).toBe(64);
     for (const name of names) expect(stderr).toContain(`${name} changed`);
   });
 
-  it('is rejected after files that the service looks for were added or removed', () => {
+  it('is rejected after files that the service looks for were added or removed', async () => {
     const changed = createProject(original);
     edit(changed, '.env', 'migrations/2.sql');
     rmSync(changed.path('lib/rare.js'));
-    const { stderr } = fuzz(changed, 'shop.yaml --state shop.jsonl --resume');
+    const { stderr } = await fuzz(changed, 'shop.yaml --state shop.jsonl --resume');
     for (const change of ['.env was added', 'migrations changed', 'lib/rare.js was removed'])
       expect(stderr).toContain(change);
   });
 
-  it('accepts a state file without fingerprints, and warns that the code was not compared', () => {
+  it('accepts a state file without fingerprints, and warns that the code was not compared', async () => {
     const old = createProject(original);
     const text = readFileSync(old.path('shop.jsonl'), 'utf8');
     old.write(
@@ -121,20 +124,21 @@ describe('--resume', () => {
         .replace('campaign/2', 'campaign/1')
         .replaceAll(/,"inputBase":"[^"]*"|,"inputs":\{[^}]*\}/g, ''),
     );
-    const { code, stdout } = fuzz(old, 'shop.yaml --state shop.jsonl --resume');
+    const { code, stdout } = await fuzz(old, 'shop.yaml --state shop.jsonl --resume');
     expect(code).toBe(0);
     expect(stdout).toEqual(matchMessage('version', 'code'));
   });
 });
 
-it('merge accepts shards from two checkouts only if they ran the same code', () => {
+it('merge accepts shards from two checkouts only if they ran the same code', async () => {
   const [here, there] = [createProject(), createProject()];
-  here.write('1.json', fuzz(here, 'shop.yaml --shard 1/2 --json').stdout);
-  here.write('2.json', fuzz(there, 'shop.yaml --shard 2/2 --json').stdout);
+  const save = (name: string, { stdout }: CliResult) => here.write(name, stdout);
+  save('1.json', await fuzz(here, 'shop.yaml --shard 1/2 --json'));
+  save('2.json', await fuzz(there, 'shop.yaml --shard 2/2 --json'));
   edit(there, 'server.js');
-  here.write('2-changed.json', fuzz(there, 'shop.yaml --shard 2/2 --json').stdout);
-  expect(here.spawned(['merge', '1.json', '2.json']).code).toBe(0);
-  const { code, stderr } = here.spawned(['merge', '1.json', '2-changed.json']);
+  save('2-changed.json', await fuzz(there, 'shop.yaml --shard 2/2 --json'));
+  expect((await here.fresh(['merge', '1.json', '2.json'])).code).toBe(0);
+  const { code, stderr } = await here.fresh(['merge', '1.json', '2-changed.json']);
   expect(code).toBe(64);
   expect(stderr).toEqual(matchMessage('server.js'));
 });

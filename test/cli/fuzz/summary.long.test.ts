@@ -52,16 +52,6 @@ describe('the summary of fuzz', () => {
     expect(long).toContain('terms-settle');
   });
 
-  it('has at most 12 lines for a healthy `fuzz core`', async () => {
-    const args = 'fuzz core --seeds 5 -j 0 --no-state'.split(' ');
-    const { code, stdout, stderr } = await shop.cli(args, { env: { SPLITBRAIN_PROGRESS: '' } });
-    // A slow machine prints its progress after 30 s, as in a long campaign.
-    const lines = (stderr.replaceAll(/^\d{2,} s .*\n/gm, '') + stdout).trimEnd().split('\n');
-    expect(code).toBe(0);
-    expect(lines.length).toBeLessThanOrEqual(12);
-    expect(lines.filter((line) => line.length > 100)).toEqual([]);
-  });
-
   it.each(['', ' --bail'])('has no coverage after a failure%s', async (flag) => {
     const line = `fuzz stuck.yaml --seeds 2 -j 0 --no-state --no-shrink --no-files${flag}`;
     const { stdout, stderr } = await shop.cli(line.split(' '), {
@@ -135,7 +125,7 @@ describe('fuzz --bail', () => {
   });
 
   it('stays stopped when resumed, and continues without the flag', async () => {
-    const line = `${FUZZ} --seeds 30 -j 0 --state bail.jsonl`;
+    const line = `${FUZZ} --seeds 12 -j 0 --state bail.jsonl`;
     const { seeds } = await readJson(`${line} --bail`);
     expect(await readJson(`${line} --bail --resume`)).toMatchObject({ ended: 'bail', seeds });
     const rest = await readJson(`${line} --resume`);

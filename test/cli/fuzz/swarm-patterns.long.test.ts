@@ -11,14 +11,14 @@ afterAll(() => {
 const FLAGS = ['--no-shrink', '--no-state', '--workers', '0'];
 
 // The guide for changing a rule covers the other pattern.
-it('finds a vote that is decided by a stale log position', () => {
+it('finds a vote that is decided by a stale log position', async () => {
   const file = join(import.meta.dirname, '../../../examples/raft-stale-vote.ts');
-  const { stdout } = workshop.spawned([
+  const { stdout } = await workshop.fresh([
     'fuzz',
     file,
     '--swarm',
     '--seeds',
-    '100',
+    '57..57',
     '--bail',
     ...FLAGS,
   ]);
@@ -26,7 +26,7 @@ it('finds a vote that is decided by a stale log position', () => {
 });
 
 it('passes correct Raft, and suggests --swarm only to a campaign without it', async () => {
-  const swarm = await workshop.cli(['fuzz', 'raft-defaults', '--swarm', '--seeds', '10', ...FLAGS]);
+  const swarm = await workshop.cli(['fuzz', 'raft-defaults', '--swarm', '--seeds', '3', ...FLAGS]);
   const plain = await workshop.cli(['fuzz', 'raft-defaults', '--seeds', '2', ...FLAGS]);
   expect([swarm.code, plain.code]).toEqual([0, 0]);
   expect(swarm.stdout).not.toContain('--swarm');

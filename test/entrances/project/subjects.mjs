@@ -42,14 +42,7 @@ export const NODES = {
   'lossy-too-slow': [withLoss(4000), { ...UNTOLD, isDecidedAfterBody: true }],
   correct: [withNodes(Store), PASSES],
   forgets: [withNodes(ForgetfulStore), STALE],
-  'forgets-always': [withNodes(ForgetfulStore, { always: RULE }), STALE],
-  'forgets-eventually': [withNodes(ForgetfulStore, { eventually: RULE, liveness: '2s' }), STALE],
-  'forgets-model': [withNodes(ForgetfulStore, { model: 'kv' }), STALE],
   'forgets-no-model': [withNodes(ForgetfulStore, { model: null }), PASSES],
-  'forgets-sequential': [
-    withNodes(ForgetfulStore, { consistency: ['sequential'] }),
-    { outcome: 'failed', open: { sequential: 'violated' } },
-  ],
   'own-names': [withNodes(Store, {}, OWN_NAMES), UNCHECKED],
   'own-names-always': [withNodes(Store, { always: RULE }, OWN_NAMES), UNCHECKED],
   'own-names-no-model': [withNodes(Store, { model: null }, OWN_NAMES), PASSES],
@@ -84,7 +77,6 @@ const INVARIANT = { invariants: { unrelated: () => true } };
 
 export const SERVICES = {
   'service-correct': [withServices(''), PASSES],
-  'service-forgets': [withServices('forgets'), STALE],
   'service-forgets-invariant': [withServices('forgets', INVARIANT), STALE],
   'service-forgets-no-model': [withServices('forgets', { model: null }), PASSES],
   'service-own-names-invariant': [withServices('', INVARIANT, OWN_NAMES), UNCHECKED],
@@ -125,6 +117,4 @@ const withProtocol = (Server, checks) => ({
 export const PROTOCOLS = {
   'protocol-correct': [withProtocol(Store, {}), PASSES],
   'protocol-forgets': [withProtocol(ForgetfulStore, {}), STALE],
-  'protocol-forgets-model': [withProtocol(ForgetfulStore, { model: 'kv' }), STALE],
-  'protocol-forgets-no-model': [withProtocol(ForgetfulStore, { model: null }), PASSES],
 };

@@ -13,10 +13,10 @@ export const WITH_GO = {
   timeout: 900_000,
 };
 
-export type Files = Readonly<Record<string, string>>;
+type Files = Readonly<Record<string, string>>;
 
 /** Files of a tester. They do not compile, so the build must leave them out. */
-export const TESTER = 'package raft\nimport "testing"\nvar _ = missing\n';
+const TESTER = 'package raft\nimport "testing"\nvar _ = missing\n';
 const SERVER = 'package raft\ntype rfsrv struct{ missing }\n';
 
 export const createLab2025 = (code = PAXOS): Files => ({
@@ -26,17 +26,19 @@ export const createLab2025 = (code = PAXOS): Files => ({
   'src/raft1/server.go': SERVER,
 });
 
-/** Describes a short run in which all servers lose power. */
-export const createSettings = (powerLossMs: number): string[] =>
-  [
-    `duration=${powerLossMs + 500}ms`,
-    `faults=[{at: ${powerLossMs}ms, kind: power-loss, target: servers, for: 10ms}]`,
+/** One short run, in which all servers lose power after the first snapshot. */
+export const QUICK = [
+  ...'--seeds 1 -j 0 --verify-determinism 0 --no-shrink'.split(' '),
+  ...[
+    'duration=2000ms',
+    'faults=[{at: 1500ms, kind: power-loss, target: servers, for: 10ms}]',
     'clients=2',
     'disk.sync=1ms',
     'network.latency=2ms',
     'workload.think=40ms',
-  ].flatMap((setting) => ['--set', setting]);
-export const ONE_SEED = ['--seeds', '1', '-j', '0', '--verify-determinism', '0'];
+  ].flatMap((setting) => ['--set', setting]),
+];
+
 export function createWorkshop(files: Files) {
   const [workshop, lab] = [new Workshop(), new Workshop()];
   onTestFinished(() => {
@@ -62,5 +64,5 @@ export function createWorkshop(files: Files) {
     expect(listChanges()).toEqual(before);
     return { code: status, output: stdout + stderr };
   };
-  return { workshop, lab, fuzz };
+  return { lab, fuzz };
 }
