@@ -51,6 +51,7 @@ export async function checkInProcess(args: readonly string[]): Promise<Captured>
 export async function unloadUserCode(): Promise<void> {
   (await import('../search/pool/loaded-modules.ts')).forgetUserModules();
   (await import('../scenario/model/registry.ts')).removeUserProtocols();
+  (await import('../util/secrets/mask-secrets.ts')).forgetSecrets();
 }
 
 async function run(args: readonly string[]): Promise<number> {

@@ -20,8 +20,7 @@ test.for<Bug>([
   ['transfer', ATOMIC, 1, 'one transaction'],
   ['sqlite-transfer', ATOMIC, 2, 'one transaction'],
   ['early-response', ATOMIC, 1, 'Respond only after'],
-  // Its advice is about mocks, which does not fit a message that is delivered again.
-  ['redelivery', ATOMIC, 2, 'took effect twice'],
+  ['redelivery', ATOMIC, 2, 'was repeated'],
 ])('%s fails %s, and the failure names the fix', async (bug) => {
   await expectFound(bug);
 });

@@ -29,10 +29,7 @@ const EXCLUDED = [
 ];
 
 /** These long files mostly run the build or a copy of the source, or compare CPU times. */
-const SKIPPED_TESTS = [
-  'test/checker/workloads/growth.*',
-  'test/search/campaign/{cli,heap}.*',
-];
+const SKIPPED_TESTS = ['test/checker/workloads/growth.*', 'test/search/campaign/{cli,heap}.*'];
 
 /** A template only words a message, and an assertion does not run outside the tests. */
 export const IGNORERS = [

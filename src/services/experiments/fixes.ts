@@ -110,7 +110,11 @@ export function suggestForWrite({
   samples: [sample],
 }: Finding): string | null {
   const { effect } = difference!;
-  if (effect === 'repeated')
+  const isRepeated = effect === 'repeated';
+  if (
+    isRepeated &&
+    outcome.calls.some((one) => one.protocol === 'http' && mayWrite(one) && one.site !== null)
+  )
     return 'Send an idempotency key that is the same in each attempt. If the route of the mock has no effect, list it in `safeToRepeat`.';
   if (effect === 'lost')
     return 'Respond only after the write has succeeded, and pass its error on.';
@@ -120,7 +124,7 @@ export function suggestForWrite({
     calls.filter((one) => mayWrite(one) && one.site !== null);
   const count = (calls: readonly Call[]): number =>
     calls.filter(({ pattern }) => pattern === call?.pattern).length;
-  if (outcome.responses[0]!.isSuccess && count(outcome.calls) > count(done!.calls))
+  if (isRepeated || (outcome.responses[0]!.isSuccess && count(outcome.calls) > count(done!.calls)))
     return 'The write was repeated. Store the id of the message or the idempotency key in the same transaction as the write.';
   const writes = listWrites(done!.calls);
   const { commitCount } = sample!;

@@ -78,15 +78,22 @@ class SecretSet {
 // This state is per thread, like the module cache. Workers and their parent exchange rules.
 const rules: MaskingRule[] = [];
 const entries = new Map<string, EnvEntry>();
-const all = new SecretSet();
+let all = new SecretSet();
 /** The other secrets depend on the shell and on how far a run has come, so they get no fingerprint. */
-const ofVariables = new SecretSet();
+let ofVariables = new SecretSet();
 const publicNames = new Set<string>();
-const labels = new Set(LABELS);
+let labels = new Set(LABELS);
 const credentialCounts = new Map<string, number>();
 let takenCount = 0;
 let publicText = '';
 let labelPattern: RegExp | null = null;
+
+/** For a process that runs the commands of one project after those of another. */
+export function forgetSecrets(): void {
+  for (const collection of [entries, publicNames, credentialCounts]) collection.clear();
+  [all, ofVariables, labels] = [new SecretSet(), new SecretSet(), new Set(LABELS)];
+  [rules.length, takenCount, publicText, labelPattern] = [0, 0, '', null];
+}
 
 /** Masks the secrets among these variables from now on. */
 export function addVariables(variables: Iterable<EnvEntry>): void {

@@ -89,6 +89,7 @@ function suggestAfterFault(calls: object[], change: Record<string, unknown> = {}
 
 test.for<[string, ...Parameters<typeof suggestAfterFault>]>([
   ['Send an idempotency key', [POST], { effect: 'repeated' }],
+  ['was repeated', [INSERT], { effect: 'repeated' }],
   ['Respond only after', [INSERT], { effect: 'lost' }],
   ['Store the pending work before', [INSERT], { effect: 'unfinished' }],
   ['was repeated', [INSERT], { sent: [INSERT, INSERT] }],
