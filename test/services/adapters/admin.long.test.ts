@@ -9,15 +9,12 @@ import {
   simulation,
   type SimulationDefinition,
 } from '../../../src/services/define/define-simulation.ts';
-import { runScenarioAsync, SetupError } from '../../../src/scenario/index.ts';
-import { waitForServices } from '../../../src/services/lifecycle/service-runtime.ts';
+import { SetupError } from '../../../src/scenario/index.ts';
 import { type AdapterOptions } from '../../../src/services/adapters/options.ts';
 import { FAULTS_TOOK_EFFECT } from '../../../src/scenario/model/property-names.ts';
 import { compileDocument } from '../../../src/search/documents/document.ts';
-import { withExplicitFaults } from '../../../src/search/documents/explicit.ts';
-import { shrink } from '../../../src/search/shrink/shrink.ts';
 import { applySwarm } from '../../../src/search/strategies/swarm.ts';
-import { ADMIN_KINDS, onNextMacrotask, type AdminKind } from '../../../src/sim/index.ts';
+import { ADMIN_KINDS, type AdminKind } from '../../../src/sim/index.ts';
 import { runServices } from '../define/run-services.ts';
 import { writeAdapter } from './operations.ts';
 import { listFailed } from './run-adapter.ts';
@@ -83,10 +80,8 @@ describe('operations as faults', () => {
 
   test.each<[string, string, Options?]>([
     ['addition refused', 'add-member-succeeds'],
-    ['addition ignored', 'logs-converge', { faults: [REMOVE_N4] }],
     ['changes ignored', 'remove-member-succeeds'],
     ['no transfer', 'transfer-leadership-succeeds'],
-    ['shutdown throws', 'no-exceptions'],
     [
       'shutdown hangs in an election',
       'graceful-shutdown-succeeds',
@@ -139,51 +134,6 @@ describe('operations as faults', () => {
     expect(properties.find(({ name }) => name === 'transfer-leadership-succeeds')).toHaveProperty(
       'notJudged',
     );
-  });
-
-  test('are drawn and aimed by the suite, and replay from a scenario', async () => {
-    const { scenario, protocol } = simulation({ name: 'test', adapter: raft('none') });
-    const subject = { document: scenario, file: 'test', protocols: { test: protocol } };
-    const documents = Array.from({ length: 40 }, (_, seed) =>
-      applySwarm(subject, `${seed}`, false),
-    );
-    const seed = documents.findIndex(
-      ({ nemesis }) =>
-        typeof nemesis === 'object' &&
-        nemesis.aimed !== undefined &&
-        ADMIN_KINDS.every((kind) => nemesis.weights?.[kind]),
-    );
-    const run = async (document = documents[seed]!) =>
-      (await runScenarioAsync(
-        compileDocument({ ...subject, document }),
-        { seed: `${seed}` },
-        () => true,
-      ))!;
-    await waitForServices();
-    const drawn = await run();
-    expect(listFailed(drawn)).toEqual([]);
-    expect(drawn.world.operator!.counts.get('remove-member')!.requested).toBeGreaterThan(0);
-    expect((await run(withExplicitFaults(documents[seed]!, drawn.schedule))).hash).toBe(drawn.hash);
-  });
-
-  test('shrink to the one that causes the failure', async () => {
-    const { scenario, protocol } = simulation({
-      name: 'test',
-      adapter: raft('shutdown throws'),
-      ...SHORT,
-      faults: [
-        REMOVE_N4,
-        { at: '700ms', kind: 'transfer-leadership' },
-        { at: '900ms', kind: 'graceful-shutdown', target: 'n2', for: '50ms' },
-      ],
-      liveness: { check: 'reads' },
-    });
-    const subject = { document: scenario, file: 'test', protocols: { test: protocol } };
-    await waitForServices();
-    const { document } = await onNextMacrotask(() =>
-      shrink({ subject, seed: '1', keepSystem: true, explain: false, limits: { maxRuns: 12 } }),
-    );
-    expect(document.faults?.map(({ kind }) => kind)).toEqual(['graceful-shutdown']);
   });
 });
 

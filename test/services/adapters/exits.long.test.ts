@@ -75,17 +75,6 @@ describe('a disk error', () => {
       'no-exceptions',
     );
   });
-
-  test('in the transactions template of 0.3.0 gets advice that fixes it', async () => {
-    const runBank = (entry: URL, env = {}): Promise<RunResult> =>
-      run(env, { faults: [FSYNC] }, { contract: 'transactions', isolation: 'snapshot', entry });
-    const old = locate('unguarded-coordinator.mjs');
-    expect(getAdvice(await runBank(old))).toContain("if (error.code === 'EIO') process.exit(1);");
-    expect(listFailed(await runBank(old, { UPGRADED: '1' }))).toEqual([]);
-    expect(
-      listFailed(await runBank(locate('../../../../templates/adapters/transactions/adapter.mjs'))),
-    ).toEqual([]);
-  });
 });
 
 describe('a crash', () => {

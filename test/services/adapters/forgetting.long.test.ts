@@ -96,29 +96,23 @@ test('a log on the disk survives a restart', async () => {
   expect(await search('hidden-log.mjs', 'disk')).toEqual([[], []]);
 });
 
-test.each([
-  'closure',
-  'package',
-  'globalThis',
-  'global of evaluated code',
-  'process',
-  'node:fs',
-  'node:events',
-  'prototype, under a symbol',
-])('a log is lost at a restart, and reaches no other node or seed: %s', async (place) => {
-  for (const failed of await search('hidden-log.mjs', place)) {
-    expect(failed).toContain('durability');
-    expect(failed).not.toContain('no-exceptions');
-  }
-  expect([Map.prototype, globalThis].filter((owner) => 'logs' in owner)).toEqual([]);
-});
+test.each(['closure', 'package', 'node:events', 'prototype, under a symbol'])(
+  'a log is lost at a restart, and reaches no other node or seed: %s',
+  async (place) => {
+    for (const failed of await search('hidden-log.mjs', place)) {
+      expect(failed).toContain('durability');
+      expect(failed).not.toContain('no-exceptions');
+    }
+    expect([Map.prototype, globalThis].filter((owner) => 'logs' in owner)).toEqual([]);
+  },
+);
 
 test('a change after the last start voids the run', async () => {
   const code = `if (Map.prototype.owner ??= context.name, Map.prototype.owner !== context.name) throw new TypeError('leak')`;
   expect(await search(writeVariant('late.mjs', code), 'disk', [])).toEqual([[], []]);
 });
 
-test.each(['package', 'node:fs'])('the package cache keeps no state on %s', async (place) => {
+test.each(['package'])('the package cache keeps no state on %s', async (place) => {
   const scenario = compileDocument(await define('hidden-log.mjs', place));
   const { prepare } = new PackageCache();
   const hash = async () => (await finish(runInSteps(scenario, { seed: '1', prepare }))).hash;

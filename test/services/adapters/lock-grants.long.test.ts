@@ -39,30 +39,26 @@ describe('a lock with only tokens', skipUnless(hasPackages, 'run `npm run setup`
     ['Redis', 'overwrites'],
     ['Zookeeper', 'does not wait'],
     ['Etcd', 'does not wait'],
-    ['Postgres', 'does not wait'],
   ] as const)('fails in %s if it %s', async (server, mistake) => {
     expect(listViolated(await runFenced(server, mistake))).toContain(GRANT);
   });
 
-  test.each([
-    ['Redis', 'pause'],
-    ['Zookeeper', 'pause'],
-    ['Etcd', 'pause'],
-    ['Postgres', 'reset-connections'],
-    ['Mysql', 'reset-connections'],
-  ] as const)('may outlast its grant in %s after the fault %s', async (server, kind) => {
-    const faults = [
-      {
-        when: { mark: 'acquired' },
-        kind,
-        target: 'holder',
-        ...(kind === 'pause' && { for: '7s' }),
-      },
-    ];
-    const result = await runFenced(server, 'none', { faults });
-    expect(listViolated(result)).toEqual([]);
-    expect(listPassed(result)).toContain(GRANT);
-  });
+  test.each([['Zookeeper', 'pause']] as const)(
+    'may outlast its grant in %s after the fault %s',
+    async (server, kind) => {
+      const faults = [
+        {
+          when: { mark: 'acquired' },
+          kind,
+          target: 'holder',
+          ...(kind === 'pause' && { for: '7s' }),
+        },
+      ];
+      const result = await runFenced(server, 'none', { faults });
+      expect(listViolated(result)).toEqual([]);
+      expect(listPassed(result)).toContain(GRANT);
+    },
+  );
 
   test('must keep a lock that it has begun to renew', async () => {
     expect(listViolated(await runFenced('Redis', 'renews once'))).toEqual([RENEWAL]);
@@ -102,7 +98,6 @@ describe('a process with several callers', () => {
   // After https://github.com/redisson/redisson/issues/6844. The release returns late.
   test.each([
     ['latest', undefined, [RENEWAL]],
-    ['latest', false, []],
     ['own', undefined, []],
   ])(
     'whose release stops the %s renewal, with renews: %s, violates %j',

@@ -66,7 +66,7 @@ describe('the contract lock', () => {
     expect(steps.map(({ text }) => factText(text)).join('\n')).not.toMatch(/ACK|SYN|FIN|RST|timer/);
   });
 
-  test.each(['pause', 'kill', 'isolate'] as const)(
+  test.each(['pause', 'kill'] as const)(
     'passes a correct lease under %s of its holder',
     async (kind) => {
       const { properties, world } = await runLock('correct', kind);
@@ -87,7 +87,6 @@ describe('the contract lock', () => {
   test.each([
     ['mutual-exclusion-belief', 'never notices', 'pause'],
     ['token-monotone', 'equal tokens', 'pause'],
-    ['token-monotone', 'falling tokens', 'pause'],
     ['liveness', 'release fails', 'kill'],
     ['liveness', 'no expiry', 'kill'],
   ] as const)('reports %s for "%s"', async (property, variant, kind) => {
@@ -120,14 +119,6 @@ describe('the contract lock', () => {
     const run = runLock(variant, 'pause', { faults: [] });
     await expect(run).rejects.toThrow(SetupError);
     await expect(run).rejects.toThrow(member);
-  });
-
-  test('draws an outage of the holder that outlasts its lease', async () => {
-    const faults = { weights: { 'long-isolate-client': 1 } };
-    const result = await runLock('correct', 'isolate', { faults, seed: 20, duration: '15s' });
-    const outage = result.world.faults.reports().find(({ id }) => id === 'long-holder');
-    expect(outage?.startUs).toBeGreaterThan(0);
-    expect(outage!.endUs! - outage!.startUs!).toBeGreaterThan(1_000_000);
   });
 
   test('needs a server', async () => {

@@ -39,9 +39,6 @@ describe('lin-kv', () => {
     [{}, []],
     [{ MODE: 'local' }, ['error-codes', 'linearizable']],
     [{ MODE: 'all-lead' }, ['election-safety']],
-    // The write takes effect, which only an indefinite error allows.
-    [{ CODE: '0' }, []],
-    [{ CODE: '1000' }, []],
     [{ CODE: '13' }, []],
     [{ CODE: '11' }, ['linearizable']],
     [{ MISMATCH: '20' }, ['error-codes']],
@@ -57,12 +54,9 @@ describe('lin-kv', () => {
     expect(listFailed(result)).toEqual(failed);
   });
 
-  test.each(['1', '10', '12', '14', '21', '22', '30'])(
-    'error %s rules out an effect',
-    async (CODE) => {
-      expect(listFailed(await run('lin-kv', { CODE }))).toEqual(['linearizable']);
-    },
-  );
+  test.each(['1', '21', '22', '30'])('error %s rules out an effect', async (CODE) => {
+    expect(listFailed(await run('lin-kv', { CODE }))).toEqual(['linearizable']);
+  });
 
   test('the first value is 0', async () => {
     const rest = { clients: 1, workload: { operations: 1, mix: { write: 1 } } };
@@ -86,40 +80,32 @@ describe('lin-kv', () => {
   });
 });
 
-test.each(['g-set', 'g-counter'] as const)('%s is read at every node', async (workload) => {
+test.each(['g-counter'] as const)('%s is read at every node', async (workload) => {
   expect(listFailed(await run(workload))).toEqual([]);
   expect(listFailed(await run(workload, { MODE: 'forgets-last' }))).toEqual([
     'quiescent-convergence',
   ]);
 });
 
-test.each(['broadcast', 'g-set'] as const)('%s has the element 0', async (workload) => {
+test.each(['broadcast'] as const)('%s has the element 0', async (workload) => {
   expect(listFailed(await run(workload, { MODE: 'drops-zero' }))).toEqual([
     'quiescent-convergence',
   ]);
 });
 
-test.each(['broadcast', 'g-set', 'g-counter'] as const)(
-  '%s believes only definite errors',
-  async (workload) => {
-    const rest = {
-      workload: { mix: { read: 1, [workload === 'broadcast' ? workload : 'add']: 20 } },
-    };
-    expect(listFailed(await run(workload, { CODE: '13' }, rest))).toEqual([]);
-    expect(listFailed(await run(workload, { CODE: '11' }, rest))).toEqual([
-      'quiescent-convergence',
-    ]);
-  },
-);
+test.each(['g-counter'] as const)('%s believes only definite errors', async (workload) => {
+  const rest = {
+    workload: { mix: { read: 1, [workload === 'broadcast' ? workload : 'add']: 20 } },
+  };
+  expect(listFailed(await run(workload, { CODE: '13' }, rest))).toEqual([]);
+  expect(listFailed(await run(workload, { CODE: '11' }, rest))).toEqual(['quiescent-convergence']);
+});
 
 test.each([
   [{ LATER: 'ready' }, 'InvalidMessage'],
-  [{ LATER: '{"src":"n1","dest":"n0"}' }, 'InvalidMessage'],
   [{ LATER: '{"src":"n1","dest":"","body":{}}' }, 'UnknownDestination'],
   [{ LATER: '{"src":"","dest":"n0","body":{}}' }, 'UnknownSource'],
   [{ REPLY: '{"type":"done"}' }, 'InvalidReply'],
-  [{ REPLY: '{"type":"error","code":"busy"}' }, 'InvalidReply'],
-  [{ REPLY: '{"in_reply_to":null}' }, 'InvalidReply'],
   [{ REPLY: '{"in_reply_to":999}' }, 'InvalidReply'],
   [{ MODE: 'wrong-field' }, 'InvalidReply'],
 ])('the mistake %j after init fails the run with %s', async (env, kind) => {

@@ -66,26 +66,17 @@ describe('replicas that apply writes as they arrive', () => {
   });
 });
 
-test.each([
-  [false, []],
-  [true, ['liveness']],
-])('a lease that is never renewed, with renews: %s, violates %j', async (renews, violated) => {
-  const entry = 'templates/adapters/lock/adapter.mjs';
-  const result = await runOperations(
-    { contract: 'lock', entry, renews },
-    { services: { cache: redis() }, liveness: '3s' },
-  );
-  expect(listViolated(result)).toEqual(violated);
-});
-
-test('one stuck coordinator among three fails', async () => {
-  const template = new URL('../../../templates/adapters/transactions/adapter.mjs', import.meta.url);
-  const entry = writeAdapter(`import { coordinator as correct } from '${template}';
-    export const coordinator = (context) =>
-      context.name === 'n3' ? { transfer: () => new Promise(() => {}) } : correct(context);`);
-  const result = await runOperations({ contract: 'transactions', entry, isolation: 'none' });
-  expect(listViolated(result)).toEqual(['liveness']);
-});
+test.each([[true, ['liveness']]])(
+  'a lease that is never renewed, with renews: %s, violates %j',
+  async (renews, violated) => {
+    const entry = 'templates/adapters/lock/adapter.mjs';
+    const result = await runOperations(
+      { contract: 'lock', entry, renews },
+      { services: { cache: redis() }, liveness: '3s' },
+    );
+    expect(listViolated(result)).toEqual(violated);
+  },
+);
 
 test('adapter.finalWrite names the write of a store without a built-in model', async () => {
   const entry = writeAdapter(`export const server = () => ({

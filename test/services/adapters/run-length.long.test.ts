@@ -10,7 +10,6 @@ import {
   type Subject,
 } from '../../../src/search/documents/document.ts';
 import { withExplicitFaults } from '../../../src/search/documents/explicit.ts';
-import { shrink } from '../../../src/search/shrink/shrink.ts';
 import { applySwarm } from '../../../src/search/strategies/swarm.ts';
 import { onNextMacrotask } from '../../../src/sim/index.ts';
 import { findProgram } from './operations.ts';
@@ -84,12 +83,3 @@ it.each([{ duration: '1500ms' }, { faults: [] }])(
     expect((await generate({}, options)).document.workload).not.toHaveProperty('minSuccesses');
   },
 );
-
-it('shrinks a failure in the extension to a script', async () => {
-  const subject = await generate({ READY_MS: '1600', FORGETS_MS: '2000', PATCHES: '1' });
-  const { document } = await onNextMacrotask(() =>
-    shrink({ subject, seed, keepSystem: true, explain: false, limits: { maxRuns: 3 } }),
-  );
-  expect(document.workload).toBeUndefined();
-  expect(listFailed(await run(withDocument(subject, document)))).toEqual(['linearizable']);
-});

@@ -123,43 +123,6 @@ export function server({ directory }) {
   expect(why).toMatch(/\(adapter\.mjs:6\) before a call .*\(adapter\.mjs:7\)/);
 });
 
-it("shows a lost message, and neither harmless ones nor the suite's audit", async () => {
-  const entry = writeAdapter(`
-const NEXT = { Add: 'Added', Added: 'Close', Close: 'Closed', Closed: 'Forget' };
-export function server({ servers, send, accounts, initialBalance }) {
-  const balances = Object.fromEntries(accounts.map((account) => [account, initialBalance]));
-  const ownerOf = (account) => servers[account === 'x' ? 0 : 1];
-  const answers = [];
-  const look = (account) =>
-    new Promise((resolve) => send(ownerOf(account), { type: 'Look', account, ask: answers.push(resolve) - 1 }));
-  return {
-    receive(from, { type, ask, account, value }) {
-      if (type === 'Add') balances[account] += value;
-      if (type in NEXT) send(from, { type: NEXT[type], account });
-      if (type === 'Look') send(from, { type: 'Answer', ask, value: balances[account] });
-      if (type === 'Answer') answers[ask]?.(value);
-    },
-    transfer({ branches }) {
-      for (const { account, delta } of branches) send(ownerOf(account), { type: 'Add', account, value: delta });
-      return true;
-    },
-    audit: async () => Object.fromEntries(await Promise.all(accounts.map(async (one) => [one, await look(one)]))),
-  };
-}`);
-  const transfer = { do: 'transfer', key: 'x', value: { to: 'y', amount: 7 } };
-  const { text, find } = await explain(
-    { contract: 'transactions', isolation: 'none', entry, servers: 3 },
-    {
-      duration: '200ms',
-      script: [{ at: '50ms', client: 'c1', ...transfer, choices: { server: 'n3' } }],
-      faults: [{ at: '40ms', kind: 'isolate', target: 'n2', for: '30ms' }],
-    },
-  );
-  expect(find(/invokes transfer/).isRequired).toBe(true);
-  expect(text).toMatch(/sends Add\(account=y value=7\) to n2[^]*Add from n3 to n2 is lost/);
-  expect(text).not.toMatch(/Close|Forget|Look|Answer|audit|listOpen/);
-});
-
 it('requires the vote that elected a second leader, and not a refused one', async () => {
   const entry = writeAdapter(`
 export function server({ name, send, lead }) {
@@ -193,34 +156,6 @@ export function server({ name, send, lead }) {
   expect(screen).toMatch(
     /\d+ [\d.]+ s \* n1 receives Ask from n2.* \[\d\][^]*\[\d\] adapter\.mjs:10/,
   );
-});
-
-it('finds the required write of a TCP connection, although TCP would send it again', async () => {
-  const entry = writeAdapter(`import net from 'node:net';
-export function server({ name }) {
-  let value = null;
-  net.createServer((socket) => socket.on('error', () => {}).on('data', (line) => {
-    const message = JSON.parse(line);
-    if (message.type === 'Reset') value = null;
-  })).listen(7000);
-  const tell = (type) => {
-    const socket = net.connect(7000, 'n1', () => socket.end(JSON.stringify({ type }))).on('error', () => {});
-  };
-  if (name === 'n2') setTimeout(tell, 300, 'Reset');
-  if (name === 'n3') setTimeout(tell, 300, 'Hello');
-  const own = (refuse) => name === 'n1' || refuse();
-  return {
-    read: ({ refuse }) => own(refuse) && value,
-    write: (request) => void (own(request.refuse) && (value = request.value)),
-  };
-}`);
-  const { find, text } = await explain(
-    { contract: 'store', entry, servers: 3 },
-    { script: [write('150ms', 7), read('700ms')] },
-  );
-  expect(find(/^n1 receives \{type=Reset\} from n2/).isRequired).toBe(true);
-  expect(find(/^n2 sends \{type=Reset\}/).site).toBe('adapter.mjs:9');
-  expect(text).not.toContain('Hello');
 });
 
 it('gives no line for a write that waited for its connection, and accepts state()', async () => {

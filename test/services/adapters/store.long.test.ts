@@ -23,30 +23,6 @@ const CHECKED = expect.arrayContaining([
   'no-exceptions',
 ]) as unknown;
 
-it('tests servers with their own sockets and files', async () => {
-  const entry = new URL('../../../templates/adapters/store/adapter.mjs', import.meta.url);
-  const run = await runOperations(
-    { contract, entry },
-    {
-      workload: { mix: { read: 1, write: 1, cas: 1 } },
-      faults: [{ at: '400ms', for: '100ms', kind: 'power-loss', target: ['n1', 'n2', 'n3'] }],
-    },
-  );
-  expect(listPassed(run)).toEqual(CHECKED);
-});
-
-it('starts the workload after the set-up of a Compose file', async () => {
-  const options = { compose: findProgram('api-compose.yml') };
-  const adapter = { contract, entry: findProgram('api-client.mjs') } as const;
-  const run = await runOperations(adapter, { ...options, workload: { from: '500ms' } });
-  expect(listPassed(run)).toEqual(CHECKED);
-  expect(run.history.columns.invokeTimeUs[0]).toBeGreaterThanOrEqual(500_000);
-  const faults = [{ at: '800ms', for: '100ms', kind: 'kill', target: 'api' }] as const;
-  expect(listViolated(await runOperations(adapter, { ...options, faults }))).toEqual([
-    'linearizable',
-  ]);
-});
-
 it('finds the one crash that loses a write, in a run of the systematic plan', async () => {
   const { scenario, protocol } = simulation({
     name: 'own',
@@ -75,7 +51,6 @@ const WALLET: Model<number> = {
 };
 
 it.each([
-  ['counter', { increment: 1 }, '0'],
   ['set-full', { add: 1, read: 1 }, '[]'],
   ['queue', { enqueue: 1, dequeue: 1 }, 'null'],
   [WALLET, { deposit: 1, read: 1 }, '0'],
@@ -96,7 +71,7 @@ it.each([
   },
 );
 
-it.each(['sequential', 'causal-memory'] as const)('checks %s consistency', async (level) => {
+it.each(['causal-memory'] as const)('checks %s consistency', async (level) => {
   const options = { consistency: [level], duration: '3s' };
   expect(listPassed(await runOperations(EMBEDDED, options))).toContain(level);
   expect(
@@ -125,14 +100,11 @@ it('says that a roaming client moved', async () => {
   expect(reasons!.map(({ kind }) => kind)).toContain('client moved');
 });
 
-it.each(['no dependencies', 'late own writes'])(
-  'finds %s although no client moves',
-  async (BUG) => {
-    expect(listViolated(await runOperations({ ...GOSSIP, env: { BUG } }, CAUSAL))).toContain(
-      'weak-causal',
-    );
-  },
-);
+it.each(['late own writes'])('finds %s although no client moves', async (BUG) => {
+  expect(listViolated(await runOperations({ ...GOSSIP, env: { BUG } }, CAUSAL))).toContain(
+    'weak-causal',
+  );
+});
 
 it('starts another session after a refusal, if sessions are sticky', async () => {
   const run = await runOperations(

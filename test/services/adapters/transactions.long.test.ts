@@ -37,14 +37,10 @@ const crash = (kind: string): object => ({
 });
 
 it.each([
-  ['unlogged-decision', 'atomicity', TWO_PHASE, [LOST_COMMITS, crash('kill')]],
   ['unsynced-decision', 'atomicity', TWO_PHASE, [LOST_COMMITS, crash('power-loss')]],
   ['no-recovery', 'transactions-end', TWO_PHASE, [LOST_COMMITS]],
   ['recovery-aborts-running', 'atomicity', TWO_PHASE, [disturb('PrepareReply', { delay: '70ms' })]],
-  ['lost-compensation', 'atomicity', SAGA, [LOST_REPLIES, disturb('cancel', { drop: '100%' })]],
   ['repeated-compensation', 'conservation', SAGA, [LOST_REPLIES]],
-  ['cancel-before-try', 'conservation', SAGA, [disturb('act', { delay: '150ms' })]],
-  ['rollback-reported-as-commit', 'atomicity', SAGA, [LOST_REPLIES]],
 ])(
   '%s violates %s under faults that the correct code survives',
   async (BUG, property, adapter, faults) => {

@@ -1,9 +1,7 @@
-// Correct adapters for each contract, in a wrapper that makes them useless as WAY says.
+// Correct adapters for the contracts, in a wrapper that makes them useless as WAY says.
 import fs from 'node:fs';
 import { setTimeout as sleep } from 'node:timers/promises';
 
-import { Raft } from '../../../examples/own-raft/raft.mjs';
-import { server as raftServer } from '../../../examples/own-raft/adapter.mjs';
 import { acquire } from '../../../templates/adapters/lock/lease.mjs';
 import { coordinator as twoPhase } from '../../../templates/adapters/transactions/adapter.mjs';
 
@@ -42,7 +40,7 @@ function createGate({ directory, servers, timeoutMs }, ask) {
 }
 
 /** Puts the gate before the function `write` of a server. */
-function wrapServer(start, write, refuse, isRead = () => false) {
+function wrapServer(start, write, refuse) {
   return (context) => {
     const { send, timeoutMs } = context;
     const asked = [];
@@ -64,25 +62,10 @@ function wrapServer(start, write, refuse, isRead = () => false) {
         else if (!(WAY === 'never replicates' && context.name === 'n2' && hasData))
           inner.receive(from, message);
       },
-      [write]: async (request) =>
-        isRead(request) || (await gate()) ? inner[write](request) : refuse(request),
+      [write]: async (request) => ((await gate()) ? inner[write](request) : refuse(request)),
     };
   };
 }
-
-if (WAY === 'has one possible leader') {
-  const { campaign } = Raft.prototype;
-  Raft.prototype.campaign = function () {
-    if (this.id === 'n1') campaign.call(this);
-  };
-}
-
-export const log = wrapServer(
-  raftServer,
-  'propose',
-  () => false,
-  (command) => command.includes('"read"'),
-);
 
 export const transactions = wrapServer(twoPhase, 'transfer', () => false);
 

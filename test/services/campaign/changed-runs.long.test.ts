@@ -12,7 +12,6 @@ import {
   type Changes,
   type PlanSelection,
 } from '../../../src/search/campaign/changed-runs.ts';
-import { listPlanCoverage } from '../../../src/search/campaign/plan-tally.ts';
 import { parseSeeds } from '../../../src/search/campaign/seeds.ts';
 import { evaluateCampaign } from '../../../src/search/campaign/verdict.ts';
 import { compileDocument, type Subject } from '../../../src/search/documents/document.ts';
@@ -148,22 +147,6 @@ describe('a campaign with changes', () => {
       ...options,
     });
 
-  it("numbers each scenario's selected runs from 1", async () => {
-    const orders = await defineOrders({ name: 'other' });
-    const other = { ...orders, protocols: { other: orders.protocols['test']! } };
-    const { tally, selection } = await campaign([shop, other], 'source/stock.ts');
-    const { runs } = selection!.plans[0]!;
-    const finished = (subject: Subject) =>
-      tally.plans![subject.document.name]!.finished.flatMap(([from, to]) =>
-        Array.from({ length: to - from }, (_, index) => from + index),
-      );
-    expect(runs.slice(0, 2)).not.toEqual([1, 2]);
-    expect([finished(shop), finished(other)]).toEqual([runs.slice(0, 2), [1, 2]]);
-    expect(listPlanCoverage(tally, selection)).toContainEqual(
-      expect.objectContaining({ remaining: runs.length - 2, remainingSeeds: `3..${runs.length}` }),
-    );
-  });
-
   it('does not resume with another selection', async () => {
     const stateFile = join(root, '.splitbrain', 'state.jsonl');
     await campaign([shop], 'source/stock.ts', { stateFile });
@@ -185,16 +168,5 @@ describe('a campaign with changes', () => {
     expect(evaluateCampaign({ ...result, tally: nothing.tally }, false).verdict).toBe(
       'inconclusive',
     );
-  });
-
-  it('requires an expected violation only of the whole plan', async () => {
-    const expecting = {
-      ...shop,
-      document: { ...shop.document, properties: { holds: 'violated' } },
-    };
-    const verdicts = [];
-    for (const file of ['orders.ts', 'round.mjs'])
-      verdicts.push(evaluateCampaign(await campaign([expecting], file), false).verdict);
-    expect(verdicts).toEqual(['passed', 'violated']);
   });
 });

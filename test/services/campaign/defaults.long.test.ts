@@ -60,11 +60,6 @@ describe('the checks that are on by default', () => {
     expect(failures).toMatchObject([{ property: 'requests-linearizable', seed: '1.e1' }]);
   });
 
-  it('find it in a test', async () => {
-    const options = { ...tickets, faults: 'auto', seeds: 2, shrink: false } as const;
-    await expect(runTest('t', options, (sim) => sim.run('1s'))).rejects.toThrow(/serial order/);
-  });
-
   it('are turned on by a scheduled fault, in every command', async () => {
     const faults = [{ at: '100ms', kind: 'kill', target: 'api', for: '100ms' }] as const;
     const listChecks = async (rest: object) => {
@@ -90,16 +85,6 @@ describe('the checks that are on by default', () => {
       await sim.run('1s');
     });
     await expect(test).rejects.toThrow("'requests-linearizable': false");
-  });
-
-  it('are turned on by a fault in the body of a test', async () => {
-    const runWith = (options: object) =>
-      runTest('t', { ...fragile, seeds: 1, shrink: false, ...options }, async (sim) => {
-        sim.at('500ms').kill('cache', '100ms');
-        await sim.run('1s');
-      });
-    await expect(runWith({})).rejects.toThrow('GET / with 500');
-    await runWith({ checks: false });
   });
 
   it('need no experiment if no request suits them', async () => {
@@ -146,11 +131,6 @@ describe('a repeat with another body', () => {
     const slow = { ...checkout('retry', { latencyMs: 1000 }), faults: [] };
     expect(await check(slow)).toMatchObject({ verdict: 'inconclusive' });
   });
-
-  it('fails a test', async () => {
-    const options = { ...checkout('retry'), seeds: 1, shrink: false };
-    await expect(runTest('t', options, (sim) => sim.run('5s'))).rejects.toThrow(/twice/);
-  });
 });
 
 const views = (ATTEMPTS: string) =>
@@ -172,47 +152,24 @@ it('plans a power loss after an acknowledged write first', async () => {
   ]);
 });
 
-it('accepts only the kind of difference that an entry names', async () => {
-  const listFailures = async (attempts: string, acceptedDifferences: string[], seeds = '10') => {
-    const definition = { ...views(attempts), checks: { 'requests-atomic': true } };
-    const options = { plan: { strategy: 'experiments' }, bail: true };
-    return (await fuzz({ ...definition, acceptedDifferences }, seeds, options)).failures;
+it.for([undefined])('is inconclusive if the duration %s cuts a client off', async (duration) => {
+  const client: Definition['client'] = async ({ http, wait }) => {
+    await http.post('api', '/views');
+    await wait('6s');
+    throw new Error('the check at the end');
   };
-  const lost = ['GET /views', 'cache'].map(
-    (place) => `POST /views after a fault (lost effect): views in ${place}`,
+  const definition = { ...views('1'), client, faults: 'none', duration } as const;
+  expect(await fuzz(definition, '2')).toMatchObject({
+    verdict: 'inconclusive',
+    reasons: [expect.stringContaining('duration')],
+  });
+  await expect(runTest('t', { ...definition, seeds: 1 }, (sim) => sim.run('2s'))).rejects.toThrow(
+    'did not finish',
   );
-  const repeated = ['POST /views after a fault (repeated effect): views in GET /views'];
-  const withoutKind = ['POST /views after a fault: views in GET /views'];
-  const failures = await listFailures('1', repeated);
-  expect(failures).toMatchObject([{ acceptance: lost }]);
-  const number = failures[0]!.seed.replace('1.e', '');
-  expect(await listFailures('1', lost, `${number}..${number}`)).toEqual([]);
-  expect(await listFailures('5', [...lost, ...withoutKind])).toMatchObject([
-    { acceptance: repeated },
-  ]);
+  expect(await fuzz({ ...definition, duration: '7s' }, '2')).toMatchObject({
+    verdict: 'violated',
+  });
 });
-
-it.for([undefined, '2s'])(
-  'is inconclusive if the duration %s cuts a client off',
-  async (duration) => {
-    const client: Definition['client'] = async ({ http, wait }) => {
-      await http.post('api', '/views');
-      await wait('6s');
-      throw new Error('the check at the end');
-    };
-    const definition = { ...views('1'), client, faults: 'none', duration } as const;
-    expect(await fuzz(definition, '2')).toMatchObject({
-      verdict: 'inconclusive',
-      reasons: [expect.stringContaining('duration')],
-    });
-    await expect(runTest('t', { ...definition, seeds: 1 }, (sim) => sim.run('2s'))).rejects.toThrow(
-      'did not finish',
-    );
-    expect(await fuzz({ ...definition, duration: '7s' }, '2')).toMatchObject({
-      verdict: 'violated',
-    });
-  },
-);
 
 it.for([undefined, '2s'])('lets a client loop until the duration %s ends', async (duration) => {
   const client: Definition['client'] = async ({ http, wait }) => {

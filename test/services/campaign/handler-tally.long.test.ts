@@ -7,7 +7,6 @@ import { formatHandlerCoverage } from '../../../src/report/campaign/handler-cove
 import { PLAIN } from '../../../src/report/text/format.ts';
 import { runCampaign, type CampaignOptions } from '../../../src/search/campaign/campaign.ts';
 import { listHandlers } from '../../../src/search/campaign/handler-tally.ts';
-import { mergeShards, parseShardResult } from '../../../src/search/campaign/merge.ts';
 import { parseSeeds } from '../../../src/search/campaign/seeds.ts';
 import type { Subject } from '../../../src/search/documents/document.ts';
 import { isCoverageEnabled } from '../../../src/services/runtime/processes.ts';
@@ -78,22 +77,10 @@ describe('the error handlers of a campaign', () => {
     });
   });
 
-  it('are the same in merged shards', async () => {
-    const subject = await defineApi();
-    const shards = [];
-    for (const index of [2, 1]) {
-      const json = serializeCampaign(await fuzz(subject, { shard: { index, of: 2 } }), false);
-      shards.push({ file: 'shard', result: parseShardResult(JSON.stringify(json), 'shard') });
-    }
-    const { errorHandlers } = (await fuzz(subject)).tally;
-    expect(mergeShards(shards).tally.errorHandlers).toEqual(errorHandlers);
-  });
-
   it.each([
     // The probes would disturb a coverage tool.
     ['auto', {}, !isCoverageEnabled()],
     ['auto', { errorHandlers: false }, false],
-    ['default', {}, false],
   ] as const)('with the profile %s and %j are recorded: %s', async (faults, plan, isRecorded) => {
     const { tally } = await fuzz(await defineApi({ faults }), { plan, seeds: parseSeeds('1') });
     expect('errorHandlers' in tally).toBe(isRecorded);

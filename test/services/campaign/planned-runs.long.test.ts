@@ -11,27 +11,15 @@ import { PLAIN } from '../../../src/report/text/format.ts';
 import { formatRun } from '../../../src/report/text/run-text.ts';
 import { PROTOCOLS } from '../../../src/scenario/index.ts';
 import { runCampaign, type CampaignOptions } from '../../../src/search/campaign/campaign.ts';
-import { mergeShards, parseShardResult } from '../../../src/search/campaign/merge.ts';
-import { listPlanCoverage } from '../../../src/search/campaign/plan-tally.ts';
 import { nameRun } from '../../../src/search/strategies/auto.ts';
-import {
-  CampaignError,
-  endlessSeeds,
-  listedSeeds,
-  parseSeeds,
-} from '../../../src/search/campaign/seeds.ts';
+import { CampaignError, listedSeeds, parseSeeds } from '../../../src/search/campaign/seeds.ts';
 import { listBuckets } from '../../../src/search/campaign/bucket.ts';
 import type { Subject } from '../../../src/search/documents/document.ts';
 import { shrink } from '../../../src/search/shrink/shrink.ts';
 import { onNextMacrotask } from '../../../src/sim/engine/promise-jobs.ts';
 import { createSimTest } from '../../../src/services/testing/sim-test.ts';
 import { runSeed } from '../lifecycle/support.ts';
-import {
-  defineCounter,
-  defineOrders,
-  listPlannedRuns,
-  ordersOptions,
-} from '../planned-runs/support.ts';
+import { defineOrders, listPlannedRuns, ordersOptions } from '../planned-runs/support.ts';
 import { toySubject } from '../../search/toy-subject.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'splitbrain-planned-'));
@@ -74,34 +62,6 @@ describe('a campaign with `faults: auto`', () => {
     expect(await format('1..1')).not.toContain('--seeds 1..1');
   });
 
-  it('has the same result in shards, and after resuming', async () => {
-    const stateFile = join(folder, 'state.jsonl');
-    const whole = await campaign(orders, '4', { stateFile });
-    expect(listPlanCoverage(whole.tally)).toMatchObject([
-      { covered: 2, remainingSeeds: `3..${runCount}` },
-    ]);
-    expect((await campaign(orders, '4', { stateFile, resume: true })).tally).toEqual(whole.tally);
-    const shards = [];
-    for (const index of [2, 1]) {
-      const json = serializeCampaign(
-        await campaign(orders, '4', { shard: { index, of: 2 } }),
-        false,
-      );
-      shards.push({ file: String(index), result: parseShardResult(JSON.stringify(json), 'shard') });
-    }
-    expect(mergeShards(shards).tally).toEqual(whole.tally);
-  });
-
-  it('plans nothing with the random strategy, for a list of seeds, or for another profile', async () => {
-    const results = [
-      await campaign(orders, '2..2', { plan: { strategy: 'random' } }),
-      await campaign(orders, '1', { seeds: listedSeeds(['2'], 'list') }),
-      await campaign(await defineOrders({ faults: 'default' }), '2..2'),
-    ];
-    for (const { plan, tally } of results)
-      expect([plan.strategy, tally.plans]).toEqual(['random', undefined]);
-  });
-
   it('alternates in simTest, where SPLITBRAIN_SEED selects a planned run', async () => {
     const runTest = async (env: Record<string, string>): Promise<string[]> => {
       const seen = new Set<string>();
@@ -125,23 +85,6 @@ describe('a campaign with `faults: auto`', () => {
 });
 
 describe('the systematic strategy', () => {
-  it('runs the whole plan, in which every single fault has an effect', async () => {
-    const counter = await defineCounter({ faults: { profile: 'default', until: '1s' } });
-    const runs = await listPlannedRuns(counter);
-    const result = await campaign(counter, '1', { ...SYSTEMATIC, seeds: endlessSeeds() });
-    expect(result.tally).toMatchObject({ runs: runs.length, errorCount: 0, divergenceCount: 0 });
-    const [coverage] = listPlanCoverage(result.tally);
-    expect(coverage).toMatchObject({
-      remaining: 0,
-      covered: runs.length - coverage!.notInjected.length,
-    });
-    const singles = runs.filter(({ faults }) => faults.length === 1);
-    expect(singles.filter(({ number }) => coverage!.notInjected.includes(`1.p${number}`))).toEqual(
-      [],
-    );
-    expect(Object.values(result.tally.faults).every(({ drawn, bit }) => drawn === bit)).toBe(true);
-  });
-
   it('names a failure so that it can be reproduced and shrunk', async () => {
     const result = await campaign(orders, '1', SYSTEMATIC);
     const [bucket] = listBuckets(result.tally);

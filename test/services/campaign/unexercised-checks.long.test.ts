@@ -106,19 +106,21 @@ const rpcClient: Client = async ({ http, wait }) => {
   }
 };
 
-it.for<[string, Client]>([
-  ['requests', client],
-  ['JSON-RPC methods', rpcClient],
-])('runs the experiments of the %s that a change selects', async ([, sender]) => {
-  const { entry } = lobby.services.api;
-  const root = fileURLToPath(new URL('lobby', import.meta.url));
-  const changes = { revision: 'HEAD', commit: '0', root, files: [{ path: 'server.js' }] };
-  const options = { plan: { strategy: 'systematic' }, changes } as const;
-  const withBug = (BUG: string): Definition => ({
-    ...lobby,
-    client: sender,
-    services: { api: { entry, env: { BUG } } },
-  });
-  expect((await search(withBug('0'), '2', options)).verdict).toBe('passed');
-  expect((await search(withBug('1'), '2', options)).text).toContain('test: requests-linearizable');
-});
+it.for<[string, Client]>([['JSON-RPC methods', rpcClient]])(
+  'runs the experiments of the %s that a change selects',
+  async ([, sender]) => {
+    const { entry } = lobby.services.api;
+    const root = fileURLToPath(new URL('lobby', import.meta.url));
+    const changes = { revision: 'HEAD', commit: '0', root, files: [{ path: 'server.js' }] };
+    const options = { plan: { strategy: 'systematic' }, changes } as const;
+    const withBug = (BUG: string): Definition => ({
+      ...lobby,
+      client: sender,
+      services: { api: { entry, env: { BUG } } },
+    });
+    expect((await search(withBug('0'), '2', options)).verdict).toBe('passed');
+    expect((await search(withBug('1'), '2', options)).text).toContain(
+      'test: requests-linearizable',
+    );
+  },
+);

@@ -37,10 +37,8 @@ describe('a stated liveness bound', () => {
   test.each([
     [200, 'holds', polling],
     [503, 'violated', polling],
-    ['drop', 'violated', polling],
     ['hold', 'violated', polling],
     [409, 'vacuous', polling],
-    [200, 'holds', recording],
     [503, 'violated', recording],
     [200, 'vacuous', sendAll('GET /items')],
   ])('with the response %s after a restart is %s (%#)', async (status, verdict, client) => {

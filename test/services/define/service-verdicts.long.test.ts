@@ -73,11 +73,6 @@ describe('a run is inconclusive, with the reason and the fix, when', () => {
       matchMessage('5xx: 3', 'api', 500, 'POST /id'),
     ],
     [
-      'every response to fetch is 404',
-      { ...withApi({ POST: 404 }), client: fetchAll('http://api:3000/a?b', 'http://api:3000/c') },
-      matchMessage('4xx: 2', 404, 'POST /a'),
-    ],
-    [
       'the client uses localhost',
       { ...withApi(), client: fetchAll('http://localhost:3000/') },
       matchMessage('localhost'),

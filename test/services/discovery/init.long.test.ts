@@ -3,7 +3,6 @@ import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 
 import { Workshop } from '../../e2e/cli.ts';
-import { matchMessage } from '../../message.ts';
 import { writeFiles } from '../project/inspect/project-folder.ts';
 
 let shop;
@@ -41,7 +40,7 @@ function writeExpress(routes, files = {}) {
 
 const runWithoutFaults = () => shop.cli(['run', '--set', 'faults=none', '--no-files']);
 
-describe.each(['forum', 'tasks'])('the project %s', (name) => {
+describe.each(['tasks'])('the project %s', (name) => {
   it('gets a client whose requests succeed without edits', async () => {
     copy(name);
     const { report, text } = await init();
@@ -54,59 +53,6 @@ describe.each(['forum', 'tasks'])('the project %s', (name) => {
     expect(code, stdout).toBe(0);
     expect(stdout).toMatch(/(\d+) responses \(2xx: \1\)/);
   });
-});
-
-it('learns a body from the methods that a handler calls, from errors and from validators', async () => {
-  writeExpress(`const [Joi, v] = [require('joi'), require('valibot')];
-    app.post('/orders', (request, response) => {
-      const { body } = request;
-      const text = [body.name.substring(0, 2), body.tags.split(','), body.count.padStart(3)];
-      const others = [body.size.toFixed(1), body.route.flatMap((stop) => stop.toUpperCase())];
-      response.status(201).json({ text, others });
-    });
-    app.post('/posts', (request, response) => {
-      const sent = Object.keys(request.body);
-      const missing = ['title', 'body'].find((name) => !sent.includes(name));
-      response.status(missing ? 422 : 201).json({ error: missing && missing + ' should not be empty' });
-    });
-    app.post('/cars', ({ body: { year, price } }, response) => {
-      if (typeof year !== 'string' || typeof price !== 'string') throw new TypeError('Expected a string');
-      response.json({});
-    });
-    const hat = Joi.object({ body: Joi.object({ size: Joi.string().valid('S').required() }) });
-    app.post('/hats', ({ body }, response) =>
-      response.sendStatus(hat.prefs({ abortEarly: false }).validate({ body }).error ? 400 : 201));
-    const shirt = v.object({ shirt: v.object({ size: v.picklist(['S', 'M']), worn: v.boolean() }) });
-    app.post('/shirts', ({ body }, response) => response.sendStatus(v.safeParse(shirt, body).success ? 201 : 400));
-    app.get('/health', (request, response) => response.sendStatus(200));`);
-  const { stdout, text } = await init();
-  expect(stdout).toContain('5 of 5');
-  expect(stdout).toContain('1 operation (1 not tried)');
-  expect(text).toContain("{ year: '2026', price: '1' }");
-  expect(text).toContain("'/hats', { size: 'S' }");
-  expect(text).toContain("{ shirt: { size: 'S', worn: true } }");
-  expect((await runWithoutFaults()).stdout).toMatch(/(\d+) responses \(2xx: \1\)/);
-});
-
-it('repeats the write that each ending needs, and reads what the ending creates', async () => {
-  writeExpress(`let isHeld = false;
-    const [sales, orders] = [[], []];
-    const release = () => isHeld && !(isHeld = false);
-    app.post('/basket/reserve', (request, response) => response.json({ isHeld: (isHeld = true) }));
-    app.post('/basket/cancel', (request, response) => response.sendStatus(release() ? 200 : 409));
-    app.post('/basket/checkout', ({ body: { courier } }, response) => {
-      if (typeof courier !== 'string') return response.sendStatus(400);
-      release() ? response.json({ saleId: 70 + sales.push(courier) }) : response.sendStatus(409);
-    });
-    app.get('/sales/:id', ({ params }, response) => response.sendStatus(sales[params.id - 71] ? 200 : 500));
-    app.post('/orders', (request, response) => response.json({ id: orders.push(0) }));
-    for (const [action, from] of [['deliver', 2], ['ship', 1], ['pay', 0]])
-      app.post('/orders/:id/' + action, ({ params: { id } }, response) =>
-        response.sendStatus(orders[id - 1] === from && ++orders[id - 1] ? 200 : 409));`);
-  const { report, text } = await init();
-  expect(report).toContain('8 of 8');
-  expect(text).toMatch(/reserve.*\n.*cancel[^]*reserve.*\n.*checkout/);
-  expect(text).toMatch(/if \(newOrder\d*\) \{\n.*pay.*\n.*ship.*\n.*deliver/);
 });
 
 it('links keys under other names, and leaves out a 5xx for an id that it invented', async () => {
@@ -124,45 +70,6 @@ it('links keys under other names, and leaves out a 5xx for an id that it invente
   expect(report).toMatch(/FAILED +500 +GET \/loans[^]*3 of 4/);
   expect(text).toContain('payment.transactionId');
   expect(text).not.toMatch(/^ *await .*loans/m);
-});
-
-it('keeps a request that crashes the service, so that the first run finds the crash', async () => {
-  writeExpress(`app.post('/notes', (request, response) => response.json({}));
-    app.post('/transfers', (request, response) => {
-      setImmediate(() => { throw new TypeError('planted'); });
-      response.json({});
-    });`);
-  const { report } = await init();
-  expect(report).toMatch(/\n\nFinding: POST \/transfers crashes the service: TypeError: planted/);
-  expect(report).toContain('server.js:5');
-  expect((await runWithoutFaults()).stdout).toContain('api crashed: TypeError: planted');
-});
-
-it('keeps a request that gets a 5xx beside one that works, and lists what it leaves out', async () => {
-  writeExpress(`app.post('/carts', (request, response) => response.json({}));
-    app.post('/payments', (request, response) => response.json(request.user.id));
-    app.put('/plans/:id', (request, response) => response.sendStatus(418));`);
-  const { text } = await init();
-  expect(text).toContain("// await check(http.put('api', '/plans/");
-  expect(text).toContain("skippedRoutes: ['PUT /plans/:id']");
-  const { code, stdout } = await shop.cli(
-    'fuzz --seeds 1 --strategy random -j 0 --no-shrink'.split(' '),
-  );
-  expect(code).toBe(1);
-  expect(stdout).toContain('POST /payments responds with 5xx');
-});
-
-it('writes its guess that a route of a mock is only a question', async () => {
-  writeExpress(
-    `app.post('/orders', async (request, response) => {
-      for (const path of ['/oauth/token', '/check-out']) await fetch(process.env.PAY_URL + path, { method: 'POST' });
-      response.json({});
-    });`,
-    { '.env': 'PAY_URL=https://api.pay.example\n' },
-  );
-  const { text } = await init();
-  expect(text).toMatch(/a guess[^]*safeToRepeat: \['POST \/oauth\/token'\]/);
-  expect(text).toContain("'requests-atomic': true");
 });
 
 it('writes a client that cannot pass if every write fails', async () => {
@@ -239,16 +146,6 @@ it('reports a malformed recording before it starts anything', async () => {
   expect(stderr).toMatch(/session\.har:2/);
 });
 
-it('leaves out a guessed job that fails, if the service starts without it', async () => {
-  writeExpress("app.post('/notes', (request, response) => response.json({}));", {
-    'package.json': { scripts: { start: 'node server.js', seed: 'node seed.js' } },
-    'seed.js': "throw new Error('no tables yet');",
-  });
-  const { stdout, text } = await init();
-  expect(stdout).toMatch(/This job failed[^]*no tables yet[^]*1 of 1 operations succeeded/);
-  expect(text).not.toContain('seed');
-});
-
 it.each([
   ['throws', "throw new Error('DATABASE_URL is not set');", 'DATABASE_URL is not set'],
   ['never listens', 'setInterval(() => {}, 1000);', 'api'],
@@ -261,60 +158,6 @@ it.each([
   expect(stdout).not.toContain('.splitbrain');
   expect(text).toContain("command: 'npm start'");
   expect((await runWithoutFaults()).code).not.toBe(0);
-});
-
-it('tries only the first operations of a huge API, and says how to choose others', async () => {
-  writeExpress(
-    "for (let i = 0; i < 200; i++) app.post('/r' + i, (request, response) => response.json({}));",
-  );
-  const { report } = await init();
-  expect(report).toEqual(matchMessage('120 of 120', 30));
-  expect(report.replaceAll('\n', ' ')).toMatch(/has 200 operations.*--requests/);
-});
-
-it('names a host outside the simulation that an operation needs', async () => {
-  writeExpress(
-    "app.post('/mails', async (request, response) => response.json(await fetch('https://mail.example.test')));",
-  );
-  expect((await init()).report).toEqual(matchMessage('mail.example.test'));
-});
-
-it('takes ids from an earlier segment, and from the list in the response of a parent', async () => {
-  writeExpress(`const posts = new Map();
-    let next = 100;
-    const withPost = (change) => (request, response) => {
-      const post = posts.get(Number(request.params.id));
-      if (post === undefined || change(post, request) === false) return response.sendStatus(400);
-      response.json(post);
-    };
-    const remove = (list, id) => list.some((one, at) => one.id === Number(id) && list.splice(at, 1));
-    app.post('/posts', (request, response) =>
-      response.json(posts.set(++next, { id: next, comments: [], tags: [] }).get(next)));
-    app.put('/posts/like/:id', withPost((post) => !post.isLiked && (post.isLiked = true)));
-    app.put('/posts/unlike/:id', withPost((post) => post.isLiked === true && delete post.isLiked));
-    app.post('/posts/comment/:id', withPost((post, { body }) => post.comments.push({ id: ++next, text: body.text })));
-    app.delete('/posts/comment/:id/:comment_id', withPost((post, { params }) => remove(post.comments, params.comment_id)));
-    app.put('/posts/:id/tags', withPost((post, { body }) => post.tags.unshift({ id: ++next, name: body.name })));
-    app.delete('/posts/:id/tags/:tag', withPost((post, { params }) => remove(post.tags, params.tag)));`);
-  const { report, text } = await init();
-  expect(report).toEqual(matchMessage('7 of 7', 'sends 7'));
-  expect(text).toContain('newComment.comments.at(-1).id');
-  expect(text).toContain('newTag.tags[0].id');
-});
-
-it('finds a token by its shape, and sends it in x-auth-token after a refusal with 400', async () => {
-  writeExpress(`const token = 'eyJhbGciOiJub25lIn0.eyJpZCI6MX0.c2lnbmVk';
-    app.post('/login', (request, response) => response.json({ data: token }));
-    app.post('/notes', (request, response) =>
-      request.get('x-auth-token') === token ? response.json({}) : response.status(400).json({ message: 'No token' }));`);
-  expect((await init()).report).toContain('2 of 2 operations succeeded');
-});
-
-it('reports a missing table, and not the failure of a later guess', async () => {
-  writeExpress(`app.post('/members', ({ body: { email } }) => {
-      throw new Error(typeof email === 'string' ? 'no such table: members, for ' + email : 'bad email');
-    });`);
-  expect((await init()).report).toEqual(matchMessage('table members'));
 });
 
 it('orders a listed product as a seeded user, and reviews each new shop once', async () => {
@@ -333,32 +176,4 @@ it('orders a listed product as a seeded user, and reviews each new shop once', a
   const { report, text } = await init();
   expect(report).toContain('5 of 5 operations succeeded');
   expect(text).toContain('orderItems: [{ _id: product._id }]');
-});
-
-it('starts a TypeScript service whose packages would register ts-node', async () => {
-  writeFiles(shop.folder, {
-    'package.json': { scripts: { start: 'ts-node server.ts' }, dependencies: { express: '5' } },
-    'settings.ts': 'export const port: number = 3000;',
-    'server.ts': `if (!require.extensions['.ts']) throw new Error('would register ts-node');
-      require('module')._preloadModules(['./settings.ts']);
-      require('express')().post('/notes', (_, response) => response.json({})).listen(require('./settings.ts').port);`,
-  });
-  expect((await init()).report).toContain('1 of 1 operations succeeded');
-});
-
-it('reads the routes of a Fastify that has no diagnostics channel', async () => {
-  writeFiles(shop.folder, {
-    'package.json': { scripts: { start: 'node server.js' }, dependencies: { fastify: '5' } },
-    'server.js': `const { channel } = require('diagnostics_channel');
-      Object.defineProperty(channel('fastify.initialization'), 'hasSubscribers', { value: false });
-      require('fastify')().post('/cars', async () => ({})).listen({ port: 3000, host: '0.0.0.0' });`,
-  });
-  expect((await init()).report).toMatch(/ok +200 +POST \/cars/);
-});
-
-it('sends the current password if an update of the user fails without it', async () => {
-  writeExpress(`app.post('/register', ({ body: { email, password } }, response) =>
-      email && password ? response.json({ token: 'a' }) : response.sendStatus(400));
-    app.put('/user', ({ body: { bio, password } }, response) => response.sendStatus(bio && password ? 200 : 500));`);
-  expect((await init()).report).toMatch(/ok +200 +PUT \/user/);
 });

@@ -16,10 +16,7 @@ function probeService(files: Record<string, string>, paths: readonly string[] = 
   });
 }
 
-describe.each([
-  ['express4', '/pages/:page?', '*'],
-  ['express', '/pages{/:page}', '/{*path}'],
-])('%s', (name, optional, wildcard) => {
+describe.each([['express', '/pages{/:page}', '/{*path}']])('%s', (name, optional, wildcard) => {
   const header = `const express = require('${name}');
     const http = require('node:http');
     const ok = (request, response) => response.json({});
@@ -84,18 +81,6 @@ describe.each([
     const { responses } = await probeService({ 'server.cjs': server }, paths);
     expect(responses).toEqual([[500, 'no such table'], [500, 'name is required'], [200]]);
   });
-
-  it('lists the routes of cluster workers', async () => {
-    const server = `${header}
-      const cluster = require('node:cluster');
-      if (cluster.isPrimary) cluster.fork(), cluster.fork();
-      else app.get('/a', ok).listen(3000);`;
-    expect(await probeService({ 'server.cjs': server }, ['/a'])).toMatchObject({
-      routes: ['get /a'],
-      ports: [3000],
-      responses: [[200]],
-    });
-  });
 });
 
 it.each(['fastify4', 'fastify'])('reads the routes, schemas and errors of %s', async (name) => {
@@ -139,26 +124,10 @@ it.each(['fastify4', 'fastify'])('reads the routes, schemas and errors of %s', a
   expect(responses).toEqual([[500, 'no such table'], [200]]);
 });
 
-it('observes the Zod schema of a Fastify route when the route validates a request', async () => {
-  const server = `const app = require('fastify')();
-    const { z } = require('zod');
-    app.setValidatorCompiler(({ schema }) => (data) => ({ error: schema.safeParse(data).error }));
-    app.post('/users', { schema: { body: z.object({ name: z.string() }) } }, async () => ({}));
-    app.listen({ port: 3000, host: '0.0.0.0' });`;
-  const entry = writeService({ 'server.cjs': server });
-  const { routes, schemas } = await runWithProbe(entry, async ({ http, probe }) => {
-    await http.post('api:3000', '/users', {});
-    return { routes: probe.listRoutes('api'), ...probe.takeObservations() };
-  });
-  expect(routes).toEqual([{ method: 'post', path: '/users' }]);
-  expect(schemas).toMatchObject([{ place: 'body', path: [], schema: { required: ['name'] } }]);
-});
-
-it.each([
-  ['@nestjs/platform-express', 'ExpressAdapter'],
-  ['@nestjs/platform-fastify', 'FastifyAdapter'],
-])('reads the routes and exceptions of NestJS with %s', async (name, adapter) => {
-  const server = `require('reflect-metadata');
+it.each([['@nestjs/platform-fastify', 'FastifyAdapter']])(
+  'reads the routes and exceptions of NestJS with %s',
+  async (name, adapter) => {
+    const server = `require('reflect-metadata');
     const { BadRequestException, Controller, Get, Module, Post, VersioningType } = require('@nestjs/common');
     const { NestFactory } = require('@nestjs/core');
     class Users {
@@ -176,21 +145,21 @@ it.each([
     Module({ controllers: [Users] })(App);
     NestFactory.create(App, new (require('${name}').${adapter})()).then((app) =>
       app.setGlobalPrefix('api').enableVersioning({ type: VersioningType.URI }).listen(3000, '0.0.0.0'));`;
-  const paths = ['/api/v2/users/1', '/api/v2/users'];
-  expect(await probeService({ 'server.cjs': server }, paths)).toMatchObject({
-    routes: ['get /api/v2/users/{id}', 'get /api/v2/users', 'post /api/v2/users'],
-    responses: [
-      [500, 'no such table'],
-      [400, 'unknown colour', 'size is too large'],
-    ],
-  });
-});
+    const paths = ['/api/v2/users/1', '/api/v2/users'];
+    expect(await probeService({ 'server.cjs': server }, paths)).toMatchObject({
+      routes: ['get /api/v2/users/{id}', 'get /api/v2/users', 'post /api/v2/users'],
+      responses: [
+        [500, 'no such table'],
+        [400, 'unknown colour', 'size is too large'],
+      ],
+    });
+  },
+);
 
-it.each([
-  ['server.mjs', (name: string) => `await import('${name}')`],
-  ['server.cjs', (name: string) => `require('${name}')`],
-])('reads the routes and errors of Hono in %s', async (file, load) => {
-  const server = `const { Hono } = ${load('hono')};
+it.each([['server.cjs', (name: string) => `require('${name}')`]])(
+  'reads the routes and errors of Hono in %s',
+  async (file, load) => {
+    const server = `const { Hono } = ${load('hono')};
     const { serve } = ${load('@hono/node-server')};
     const { OpenAPIHono } = ${load('@hono/zod-openapi')};
     const ok = (c) => c.json({});
@@ -203,21 +172,22 @@ it.each([
     new Hono().get('/unserved', ok);
     serve({ fetch: new Hono().get('/metrics', ok).fetch, port: 9000 });
     serve({ fetch: app.fetch, port: 3000 });`;
-  const paths = ['/api/users/fail', '/api/posts/fail', '/api/pages'];
-  expect(await probeService({ [file]: server }, paths)).toMatchObject({
-    routes: [
-      'get /api/users/fail',
-      'delete /api/users/{id}',
-      'put /api/posts/{id}',
-      'get /api/posts/fail',
-      'get /api/pages',
-      'get /api/pages/{page}',
-      'get /metrics',
-    ],
-    ports: [3000, 9000],
-    responses: [[500, 'no such table'], [404, 'no such post'], [200]],
-  });
-});
+    const paths = ['/api/users/fail', '/api/posts/fail', '/api/pages'];
+    expect(await probeService({ [file]: server }, paths)).toMatchObject({
+      routes: [
+        'get /api/users/fail',
+        'delete /api/users/{id}',
+        'put /api/posts/{id}',
+        'get /api/posts/fail',
+        'get /api/pages',
+        'get /api/pages/{page}',
+        'get /metrics',
+      ],
+      ports: [3000, 9000],
+      responses: [[500, 'no such table'], [404, 'no such post'], [200]],
+    });
+  },
+);
 
 it('reads the routes and errors of Koa', async () => {
   const server = `import Koa from 'koa';

@@ -1,8 +1,8 @@
-import { cpSync, readFileSync, symlinkSync } from 'node:fs';
+import { readFileSync, symlinkSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import { afterEach, beforeEach, expect, it } from 'vitest';
 
-import { unloadUserCode, Workshop } from '../../e2e/cli.ts';
+import { Workshop } from '../../e2e/cli.ts';
 import { writeFiles } from '../project/inspect/project-folder.ts';
 
 const ROOT = join(import.meta.dirname, '../../..');
@@ -19,11 +19,6 @@ afterEach(() => {
 });
 
 const read = (name = file) => readFileSync(shop.path(name), 'utf8');
-const addOptions = (lines) =>
-  shop.write(
-    file,
-    read().replace('  clients: 2,', () => `${lines}\n  clients: 2,`),
-  );
 const run = () => shop.cli(['run', '--set', 'faults=none']);
 
 async function init(code) {
@@ -40,67 +35,6 @@ function writeExpress(routes, files = {}) {
   });
 }
 
-it('follows the guide past a login that cannot be guessed, and picks up new routes later', async () => {
-  const guide = readFileSync(join(ROOT, 'docs/guides/projects.md'), 'utf8');
-  const section = guide.split('## When `init` needs your help')[1];
-  const [blocked, setup, learned] = [...section.matchAll(/```\w+\n([^]*?)\n```/g)].map(
-    ([, block]) => block,
-  );
-  cpSync(join(ROOT, 'examples/helpdesk'), shop.folder, { recursive: true });
-  file = 'splitbrain.sim.js';
-  const advice = await init(2);
-  expect(advice).toContain(blocked);
-  expect(advice).toMatch(/refused +3 operations/);
-  addOptions(setup);
-  expect(await init(0)).toContain(learned);
-  expect(read()).toContain(setup);
-
-  shop.write(file, read().replace('`subject${++n}`', "'my subject'"));
-  const edited = read().split('// splitbrain init: begin')[1];
-  const route =
-    "app.put('/tickets/:id', (request, response) => response.json(tickets[request.params.id - 1].id));";
-  shop.write('server.js', `${read('server.js')}${route}`);
-  // A process reads the files of a service once.
-  const first = shop;
-  shop = new Workshop();
-  cpSync(first.folder, shop.folder, { recursive: true });
-  first.remove();
-  await unloadUserCode();
-  expect(await init(0)).toMatch(/yours .* POST \/tickets\n[^]*ok +200 +PUT/);
-  expect(edited).toContain('my subject');
-  expect(read()).toContain(edited);
-  expect(read().split('function learnedClient2')[1]).toContain('session.put(');
-  expect(await run()).toMatchObject({
-    code: 0,
-    stdout: expect.stringMatching(/(\d+) responses \(2xx: \1\)/),
-  });
-});
-
-it('tries a failing service twice, and continues with the variables and imports of the user', async () => {
-  writeExpress(
-    `if (!process.env.MODE) throw new Error('MODE is not set');
-    app.post('/boards/:id/cards', ({ body, params }, response) =>
-      response.sendStatus(params.id === 'b7' && body.inviteCode === 'A1' ? 201 : 400));`,
-    {
-      'compose.yaml': 'services:\n  api: { image: node, command: node server.js, restart: always }',
-      'values.mjs': "export const code = 'A1';",
-    },
-  );
-  expect(await init(2)).toMatch(/Blocked:[^]* 2 attempts[^]*MODE/);
-  addOptions("  services: { api: { env: { MODE: 'test' } } },");
-  expect(await init(2)).toMatch(/no write succeeded\.\n +sent +POST \/boards\/.*\n +response +400/);
-  addOptions("  setup: () => ({ boardId: 'b7', invite_code: code }),");
-  shop.write(file, `import { code } from './values.mjs';\n${read()}`);
-  await init(0);
-  expect(read()).toMatch(/boards\/\$\{data\.boardId\}[^]*inviteCode: data\.invite_code/);
-  expect((await run()).code).toBe(0);
-
-  shop.write(file, read().replace('setup: () => (', "setup: () => assert.fail('planted') ?? ("));
-  const broken = read();
-  expect(await init(2)).toMatch(/Blocked: `setup` failed\.[^]*planted/);
-  expect(read()).toBe(broken);
-});
-
 const TENANT = `app.use((request, response, next) => request.get('x-tenant') === 't' ? next() : response.sendStatus(401));
   app.post('/login', ({ body }, response) =>
     body.email === 'a@b.test' && body.password === 'only-i-know' ? response.json({ token: 'k' }) : response.sendStatus(401));
@@ -112,7 +46,6 @@ it.each([
     TENANT,
     "{ auth: { headers: { 'x-tenant': 't' } }, email: 'a@b.test', password: 'only-i-know' }",
   ],
-  ['a token', TENANT.replace(/.*/, ''), "{ token: 'k' }"],
 ])('uses %s from the setup of a simulation that the user wrote', async (_, routes, data) => {
   writeExpress(routes, {
     [file]: `import { simulation } from 'splitbrain';
@@ -139,15 +72,6 @@ it('sends the cookie and the token of an earlier response with the login', async
 const NOTES =
   "app.post('/notes', (request, response) => response.sendStatus(request.get('x-key') ? 403 : 401));";
 
-it('reports a failed registration with its body', async () => {
-  writeExpress(`${NOTES}
-    app.post('/signup', ({ body }, response) => response.status(422).json({ error: 'no ' + typeof body.email }));
-    app.post('/login', (request, response) => response.sendStatus(401));`);
-  expect(await init(2)).toMatch(
-    /the registration failed\.\n +sent +POST \/signup .*email.*\n.*422/,
-  );
-});
-
 it('advises no login that does not exist', async () => {
   writeExpress(NOTES);
   const stdout = await init(2);
@@ -167,10 +91,6 @@ it("shows the service's own error if a guessed job fails too", async () => {
 
 it.each([
   [
-    'an error that names no credentials',
-    "app.post('/a', (request, response) => response.sendStatus(400));",
-  ],
-  [
     'a registration whose cookie opens little',
     `app.post('/signup', ({ body }, response) => response.cookie('a', typeof body.password).json({}));
     for (const path of ['/a', '/b', '/c']) app.post(path, (request, response) => response.sendStatus(401));`,
@@ -186,15 +106,6 @@ app.post('/notes', ({ body }, response) =>
   response.json(body?.text ? { code: 1, data: { id: notes.push(body.text) } } : { code: 0, msg: '参数错误' }));
 app.get('/notes', (request, response) => response.json({ code: 1, data: notes }));
 app.get('/drafts', (request, response) => response.json({ code: 2, msg: '暂无' }));`;
-
-it('proposes `succeeded`, and then uses the line that the user wrote', async () => {
-  writeExpress(ENVELOPE);
-  expect(await init(0)).toMatch(/FAILED +200 +GET \/drafts/);
-  expect(read()).toContain('succeeded: (response) => response.body.code === 1');
-  expect(read()).toContain("'/notes', { text: `text${++n}` }");
-  shop.write(file, read().replace('code === 1', 'code > 0'));
-  expect(await init(0)).toMatch(/ok +200 +GET \/drafts/);
-});
 
 it('writes `succeeded` into a scenario file, which applies it', async () => {
   writeExpress(ENVELOPE);

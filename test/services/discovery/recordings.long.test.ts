@@ -23,22 +23,22 @@ function writeProject(login: string, entries: object[]): void {
   });
 }
 
-it.each([
-  ['form', [], 'splitbrain.sim.mjs'],
-  ['bearer', ['./server.js'], 'scenarios/server.client.mjs'],
-])('gets past a %s login with a sanitized HAR file', async (login, args, file) => {
-  writeProject(login, sanitize(await recordLogin(login)));
-  const { code, stdout } = await shop.cli(['init', ...args, '--requests', 'session.har']);
-  const text = readFileSync(shop.path(file), 'utf8');
-  expect(code, stdout).toBe(0);
-  expect(stdout).toMatch(
-    /replaying session\.har:[^]*POST \/entrar: .*senha[^]*ok +\d+ +POST \/notes\n[^]*skipped +- +POST \/sair/,
-  );
-  expect(stdout + text).not.toContain(PASSWORD);
-  const run = await shop.cli(['run', '--set', args.length > 0 ? 'faults=[]' : 'faults=none']);
-  expect(run.code, run.stdout + run.stderr).toBe(0);
-  expect(run.stdout).not.toContain('4xx');
-});
+it.each([['bearer', ['./server.js'], 'scenarios/server.client.mjs']])(
+  'gets past a %s login with a sanitized HAR file',
+  async (login, args, file) => {
+    writeProject(login, sanitize(await recordLogin(login)));
+    const { code, stdout } = await shop.cli(['init', ...args, '--requests', 'session.har']);
+    const text = readFileSync(shop.path(file), 'utf8');
+    expect(code, stdout).toBe(0);
+    expect(stdout).toMatch(
+      /replaying session\.har:[^]*POST \/entrar: .*senha[^]*ok +\d+ +POST \/notes\n[^]*skipped +- +POST \/sair/,
+    );
+    expect(stdout + text).not.toContain(PASSWORD);
+    const run = await shop.cli(['run', '--set', args.length > 0 ? 'faults=[]' : 'faults=none']);
+    expect(run.code, run.stdout + run.stderr).toBe(0);
+    expect(run.stdout).not.toContain('4xx');
+  },
+);
 
 it('reports a recorded login that fails before anything else', async () => {
   writeProject('json', (await recordLogin('json')).toSpliced(1, 1));

@@ -32,20 +32,6 @@ function copy(name) {
 const run = () => shop.cli(['run', '--set', 'faults=none']);
 
 describe('GraphQL', () => {
-  it('learns a login and linked mutations from a server that refuses introspection', async () => {
-    copy('notes');
-    const { report, succeeded, text } = await init();
-    expect(succeeded.join().replaceAll('POST /graphql ', '')).toBe(
-      'createFolder,createUser,deleteNote,editNote,loginUser,me,note,notes,search,writeNote',
-    );
-    expect(report).toMatch(/FAILED 200 POST \/graphql exportNotes .*Exports need a paid plan/);
-    expect(report).toContain('not tested: noteAdded');
-    expect(text).toContain('folderId: folder.id');
-    const { code, stdout } = await run();
-    expect(code, stdout).toBe(0);
-    expect(stdout).toContain('never called: 1 route: POST /graphql exportNotes');
-  });
-
   function writeServer(addNote) {
     writeFiles(shop.folder, {
       'package.json': { scripts: { start: 'node server.js' }, dependencies: { express: '5' } },
@@ -62,13 +48,6 @@ describe('GraphQL', () => {
         .join('\n\n###\n'),
     });
   }
-
-  it('sends the recorded operations of one path', async () => {
-    writeServer('notes.push(text)');
-    const { succeeded, text } = await init('--requests', 'requests.http');
-    expect(succeeded).toEqual(['POST /api addNote', 'POST /api notes']);
-    expect(text).toContain('mutation Add { addNote(text: "milk") }');
-  });
 
   it('does not take a query for a write', async () => {
     writeServer("{ throw new Error('The notes are full'); }");

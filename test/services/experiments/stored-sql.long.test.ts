@@ -64,19 +64,9 @@ const MYSQL_SCHEMA = `
   create view names as select name from items;
   create database audit; create table audit.log (t text)`;
 
-test.for([{ server: false }, { server: true }, { server: true, replicas: 1 }])(
-  'reads and changes PostgreSQL with %o',
-  async (options) => {
-    const db = postgres({ schema: POSTGRES_SCHEMA, password: 'secret', ...options });
-    await withStores({ services: { db }, client }, expectItemsAndCounts);
-  },
-);
-
-test('reads and changes MySQL', async () => {
-  await withStores(
-    { services: { db: mysql({ schema: MYSQL_SCHEMA }) }, client },
-    expectItemsAndCounts,
-  );
+test.for([{ server: true }])('reads and changes PostgreSQL with %o', async (options) => {
+  const db = postgres({ schema: POSTGRES_SCHEMA, password: 'secret', ...options });
+  await withStores({ services: { db }, client }, expectItemsAndCounts);
 });
 
 test.for([

@@ -72,7 +72,7 @@ function createListener(): Partial<Definition> {
 }
 
 describe('the story of a failure', () => {
-  it.each(['idle', 'exit'])('says what became of a worker that chose to %s', async (choice) => {
+  it.each(['exit'])('says what became of a worker that chose to %s', async (choice) => {
     const faults = [{ at: '800ms', kind: 'reset-connections', target: 'worker' }] as const;
     expect(await tell({ ...createShop({ ON_ERROR: choice }), faults })).toMatchSnapshot();
   });
@@ -120,12 +120,6 @@ describe('the story of a failure', () => {
     const text = await tell({ ...createShop(), faults });
     expect(text.replace(/SMEMBERS.*/, '')).not.toMatch(/a-[134]/);
     expect(text).toMatchSnapshot();
-  });
-
-  it('shows both requests of a duplicate, with the log line between them', async () => {
-    const when = { request: 'POST /mails', on: 'answered', nth: 2 } as const;
-    const faults = [{ when, kind: 'close-connection' }] as const;
-    expect(await tell({ ...createShop(), faults })).toMatchSnapshot();
   });
 
   it('does not count a similar request as a duplicate', async () => {

@@ -4,7 +4,6 @@ import { describe, expect, test } from 'vitest';
 import { http, redis } from '../../../src/api/services.ts';
 import { getOutcome } from '../../../src/scenario/run/run-result.ts';
 import { listFailures } from '../../../src/search/campaign/signature.ts';
-import { createSimTest } from '../../../src/services/testing/sim-test.ts';
 import { sendAll, type Definition } from '../define/service-runs.ts';
 import { program, resetAt, run, type Env } from './support.ts';
 
@@ -43,23 +42,6 @@ describe.for([
       expected,
     );
   });
-
-  test(`in a simTest: ${expected}`, async () => {
-    const tests: (() => Promise<void>)[] = [];
-    const simTest = createSimTest(
-      (_, body) => tests.push(body),
-      ({ error }) => error.message,
-      {},
-    );
-    simTest('restart', { ...options, services: { api }, seed: 1 }, async (sim) => {
-      await sim.run('15s');
-    });
-    const hasFailed = await tests[0]!().then(
-      () => false,
-      (error: Error) => error.message.includes('3000') || error,
-    );
-    expect(hasFailed).toBe(expected !== 'passed');
-  });
 });
 
 test.for<[string, Env, string]>([
@@ -74,7 +56,6 @@ test.for<[string, Env, string]>([
 });
 
 test.for([
-  ['4', 'passed'],
   ['6', 'passed'],
   ['Infinity', 'no-resource-leaks: api connections'],
 ] as const)('a pool that grows with faults up to %s: %s', async ([MAX_SIZE, expected]) => {

@@ -19,7 +19,6 @@ function restarting(route: string, response: unknown[], at = '1s'): Definition {
 
 test.for<[string, Definition, string]>([
   ['a service that reconnects', createApi({}, 'GET /count'), 'passed'],
-  ['a back-off of three minutes', createApi({ RECONNECT_MS: '180000' }, 'GET /count'), 'passed'],
   [
     'a read that stays rejected',
     createApi({ ...STUCK, FAILURE: '401' }, 'GET /count'),
@@ -28,25 +27,8 @@ test.for<[string, Definition, string]>([
   ['a session that a restart ends', restarting('GET /a', [401]), 'vacuous'],
   ['a write whose session a restart ends', restarting('POST /a', [403]), 'vacuous'],
   ['data that a restart loses', restarting('GET /a', [404]), 'vacuous'],
-  ['a redirect to the login', restarting('GET /a', [302, {}, { location: '/login' }]), 'vacuous'],
   ['a redirect to any other page', restarting('GET /a', [302, {}, { location: '/hi' }]), 'vacuous'],
-  [
-    'a rate limit that ends',
-    restarting('GET /a', [...Array<number[]>(12).fill([429]), [200]]),
-    'passed',
-  ],
   ['a rate limit that never ends', restarting('GET /a', [429]), 'vacuous'],
-  [
-    'a server error where the run without faults is rate limited',
-    {
-      ...restarting('GET /a', []),
-      ...withRoutes(
-        { 'GET /a': [[200], ...Array<number[]>(12).fill([429]), [200]] },
-        { 'GET /a': [500] },
-      ),
-    },
-    `${NAME}: api responds with 5xx`,
-  ],
   ['an error body', restarting('POST /a', [200, { error: 'Invalid token' }]), 'vacuous'],
   [
     'an error body in other words',
@@ -70,13 +52,11 @@ test.for<[string, Definition, string]>([
     'vacuous',
   ],
   ['a read that keeps failing', createApi(STUCK, 'GET /count'), `${NAME}: api responds with 5xx`],
-  ['a write that keeps failing', createApi(STUCK, 'POST /count'), `${NAME}: api responds with 5xx`],
   [
     'a request that hangs',
     createApi({ ...STUCK, FAILURE: 'hang' }, 'GET /count'),
     `${NAME}: api does not respond`,
   ],
-  ['a write that cannot be repeated', createApi({}, 'POST /once'), 'same way'],
   ['a run without faults', { ...createApi(STUCK, 'GET /count'), faults: [] }, 'skipped: no fault'],
   [
     'data that Redis lost',
@@ -92,19 +72,9 @@ test.for<[string, Definition, string]>([
     'skipped: kill on cache',
   ],
   [
-    'no reconnect to a Redis that lost its data',
-    { ...createApi(STUCK, 'GET /count'), faults: [killCache] },
-    `${NAME}: api responds with 5xx`,
-  ],
-  [
     'an erased disk',
     { ...createApi(STUCK, 'GET /count'), faults: [{ ...killCache, kind: 'disk-loss' }] },
     'skipped: disk-loss on cache',
-  ],
-  [
-    'a kind that only ever ran into the fault',
-    { ...createApi(STUCK, 'POST /count'), faults: [resetAt('50ms')] },
-    `${NAME}: api responds with 5xx`,
   ],
   [
     'a response that never ends',

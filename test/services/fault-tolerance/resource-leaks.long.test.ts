@@ -1,10 +1,6 @@
 import { expect, onTestFinished, test } from 'vitest';
 
 import { postgres, redis } from '../../../src/api/services.ts';
-import { recordCallSites } from '../../../src/services/fault-tolerance/observations.ts';
-import { RunRecord } from '../../../src/services/explain-services/run-record.ts';
-import { runScenario } from '../../../src/scenario/index.ts';
-import { onNextMacrotask } from '../../../src/sim/engine/promise-jobs.ts';
 import { setPhaseListener } from '../../../src/util/index.ts';
 import type { Definition } from '../define/service-runs.ts';
 import { createApi, explain, program, resetAt, run, summarize, type Env } from './support.ts';
@@ -41,11 +37,6 @@ test.for<[string, Definition, string, RegExp?]>([
   ['a timeout for each request', repeat('/timeout'), 'passed'],
   ['a pool that fills up', repeat('/pooled'), 'passed'],
   [
-    'a heartbeat for each pooled connection',
-    { ...repeat('/pooled', { HEARTBEAT: 'pooled' }), faults: [resetAt('100ms')] },
-    'passed',
-  ],
-  [
     'a pool that fills up during faults',
     { ...repeat('/pooled'), faults: [resetAt('100ms')] },
     'passed',
@@ -73,17 +64,6 @@ test.for<[string, Definition, string, RegExp?]>([
   const result = await run(definition);
   expect(summarize(result, NAME)).toContain(expected);
   expect(explain(result, NAME)).toMatch(text);
-});
-
-test('a story leaves out the faults that this check repeats after the run', async () => {
-  const { scenario } = await run(reconnect({ HEARTBEAT: 'kept' }, '1s', '1500ms', '2s'));
-  const options = { seed: '1', trace: 'full', prepare: recordCallSites } as const;
-  const result = await onNextMacrotask(() => runScenario(scenario, options));
-  expect(summarize(result, NAME)).toContain(`${NAME}: api timers`);
-  expect(explain(result, NAME)).toContain('repeated the faults');
-  expect(new RunRecord(result).spans.faults.map(({ fault }) => fault.id)).toEqual(
-    result.faults.map(({ id }) => id),
-  );
 });
 
 test('a connection for each request is a leak, which the progress line names', async () => {

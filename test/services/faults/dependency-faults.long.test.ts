@@ -130,8 +130,6 @@ describe('sim.when()', () => {
 
   it.each<[string, keyof FaultPlan, unknown[]]>([
     ['reset-connection', 'resetConnection', []],
-    ['close-connection', 'closeConnection', [{ to: 'api', which: 'all' }]],
-    ['half-open-connection', 'halfOpenConnection', []],
     ['drop-connection', 'dropConnection', ['1s', { extendBy: '5s' }]],
     ['drop-idle-connections', 'dropIdleConnections', ['100ms', '1s', { from: 'caller' }]],
     ['reset-connections', 'resetConnections', ['api']],

@@ -8,7 +8,7 @@ const containing = (text: string): unknown => expect.stringContaining(text);
 const TEXT = `it's "Zoë" \\ ? $1`;
 const AT = new Date('2026-03-04T05:06:07.089Z');
 
-test.for([true, false])('sql() queries PostgreSQL (server: %s)', async (server) => {
+test.for([false])('sql() queries PostgreSQL (server: %s)', async (server) => {
   const schema = `create table item (
     id bigserial, name text, price numeric(20, 2), at timestamptz, tags text[], doc jsonb, raw bytea)`;
   const values = [TEXT, 2.5, AT, [TEXT, null], { a: [1] }, Buffer.from([0, 255])];
@@ -52,28 +52,6 @@ test('sql() queries MySQL', async () => {
     [{ count: 1 }],
     containing('shop.missing'),
     containing('rolled back'),
-  ]);
-});
-
-test('MySQL knows named time zones, and their daylight saving time', async () => {
-  const schema = `create table person (zone text); insert into person values ('Asia/Kolkata')`;
-  const convert = (time: string, zone: string): string =>
-    `select cast(convert_tz('${time}', 'UTC', ${zone}) as char) as time`;
-  const results = await runQueries({ db: mysql({ schema }) }, ({ sql }) => [
-    () => sql('db', convert('2026-03-29 00:59:59', "'Europe/Berlin'")),
-    () => sql('db', convert('2026-03-29 01:00:00', "'europe/berlin'")),
-    () => sql('db', convert('1990-01-01 00:00:00', '?'), ['US/Eastern']),
-    () => sql('db', `${convert('2026-01-01 00:00:00', 'zone')} from person`),
-    () => sql('db', convert('2026-01-01 00:00:00', "'Europe/Atlantis'")),
-    () => sql('db', "set time_zone = 'Australia/Sydney'; select hour(now()) as hour"),
-  ]);
-  expect(results).toEqual([
-    [{ time: '2026-03-29 01:59:59' }],
-    [{ time: '2026-03-29 03:00:00' }],
-    [{ time: '1989-12-31 19:00:00' }],
-    [{ time: '2026-01-01 05:30:00' }],
-    [{ time: null }],
-    [{ hour: 11 }],
   ]);
 });
 

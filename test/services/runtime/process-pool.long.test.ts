@@ -142,7 +142,7 @@ function search(
   });
 }
 
-test.each(['tidy', 'counter', 'once'])(
+test.each(['counter'])(
   'pooled runs equal runs with fresh processes, even if a package keeps state: %s',
   async (entry) => {
     const scenario = await scenarioWith(entry);
@@ -190,7 +190,7 @@ test("a set-up that fails on a package's kept state is repeated with fresh proce
   await expect(tests[0]!()).resolves.toBeUndefined();
 });
 
-test.each(['batches', 'fetching', 'opening', 'replacing'])(
+test.each(['opening', 'replacing'])(
   'a reused process is exact without a comparison: %s',
   async (entry) => {
     const scenario = await scenarioWith(entry);

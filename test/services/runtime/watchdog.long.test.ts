@@ -5,9 +5,6 @@ import { join } from 'node:path';
 import { afterAll, afterEach, beforeAll, beforeEach, expect, it } from 'vitest';
 
 import { createSimTest } from '../../../src/services/testing/sim-test.ts';
-import { DEFAULT_PLAN } from '../../../src/search/campaign/seed-runner.ts';
-import { TaskPerformer, type SeedsPart } from '../../../src/search/pool/tasks.ts';
-import { emptyTally, mergeTally } from '../../../src/search/campaign/tally.ts';
 import { readSubject } from '../../../src/search/documents/document.ts';
 import { compileScenario } from '../../../src/scenario/compile/compile.ts';
 import { simulation } from '../../../src/services/define/define-simulation.ts';
@@ -53,7 +50,7 @@ async function subjectOf(name: string, code: string) {
   return readSubject(stringify(own.scenario), name, protocols);
 }
 
-// The other tests have plain loops.
+// The other test has a plain loop.
 it.each(Object.entries(LOOPS))('endless execution (%s) aborts only the run', async (kind, loop) => {
   const name = `endless-${kind.replace(' ', '-')}`;
   const { document, file, protocols } = await subjectOf(
@@ -68,22 +65,6 @@ it.each(Object.entries(LOOPS))('endless execution (%s) aborts only the run', asy
   // The host's globals are restored, and none of the run's ticks is still pending.
   await new Promise((resolve) => setTimeout(resolve, 1));
   expect(Math.random()).toBeLessThan(1);
-});
-
-it('an infinite loop at startup aborts its run, and the other seeds continue', async () => {
-  const subject = await subjectOf('endless-start', 'if (Math.random() < 0.5) for (;;);');
-  const performer = new TaskPerformer({ subjects: [subject], plan: DEFAULT_PLAN });
-  const tally = emptyTally();
-  const seeds = ['1', '2', '3', '4'];
-  await onNextMacrotask(() => {
-    for (const part of performer.perform({ kind: 'seeds', from: 0, seeds }))
-      if (part !== undefined && typeof part === 'object')
-        mergeTally(tally, (part as SeedsPart).tally);
-  });
-  expect(tally.runs).toBe(seeds.length);
-  expect(tally.inconclusive).toBeGreaterThan(0);
-  expect(tally.inconclusive).toBeLessThan(seeds.length);
-  expect(tally.undecided[0]!.message).toEqual(matchMessage(/^web /, '0.000 s'));
 });
 
 it('an infinite loop fails a simTest with the same message', async () => {

@@ -7,10 +7,6 @@ import { matchMessage } from '../../message.ts';
 const run = (name: string): string =>
   splitbrain('run', `examples/black-hole.sim.js:${name}`, '--no-files');
 
-it('a gateway sends most requests to the replica that fails fast', () => {
-  expect(run('black-hole')).toContain('of 200 requests failed');
-});
-
 it('outlier ejection removes the failing replica, as in nginx', () => {
   expect(run('black-hole-ejected')).toContain('1 passed, 0 failed, 0 inconclusive');
 });

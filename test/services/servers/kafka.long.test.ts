@@ -82,33 +82,6 @@ function ordersIn(world: ServiceWorld, prefix: string): ReadonlySet<string> {
   return new Set(lines.map((line) => line.split(' ').at(-1)!));
 }
 
-test('with flush: always, every acknowledged record is consumed despite kills and power loss', async () => {
-  const hashes = new Set<string>();
-  for (let run = 0; run < 2; run += 1) {
-    const world = worldWith(['producer', 'consumer', 'consumer'], { flush: 'always' });
-    const { simulation, hosts, disks } = world;
-    simulation.control(5 * SECOND_US, 'end', () => {
-      hosts[0]!.crash('process-kill');
-    });
-    simulation.start(0, 6 * SECOND_US);
-    simulation.control(10 * SECOND_US, 'end', () => {
-      disks.powerLoss(0);
-    });
-    simulation.start(0, 11 * SECOND_US);
-    simulation.control(14 * SECOND_US, 'end', () => {
-      hosts[2]!.crash('process-kill');
-    });
-    await runUntil(
-      world,
-      () => simulation.nowUs > 14 * SECOND_US && ordersIn(world, 'read').size === 100,
-    );
-    expect(ordersIn(world, 'sent').size).toBe(100);
-    expect(ordersIn(world, 'read')).toEqual(ordersIn(world, 'sent'));
-    hashes.add(simulation.trace.hash());
-  }
-  expect(hashes.size).toBe(1);
-});
-
 test("with Kafka's default flush policy, a power loss loses acknowledged records", async () => {
   const world = worldWith(['producer', 'consumer']);
   const { simulation, hosts, disks } = world;

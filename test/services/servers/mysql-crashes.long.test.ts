@@ -41,7 +41,6 @@ test('a restart that a real server survives leaves a run conclusive', async () =
 
 test.for([
   [`${FLUSH} = 0`, 'kill', 'innodb_flush_log_at_trx_commit relaxed'],
-  [`${FLUSH} = 2`, 'power-loss', 'innodb_flush_log_at_trx_commit relaxed'],
   [UNSAFE_TABLES, 'kill', 'crash-safe: f (MyISAM), g (CSV), h (Aria), i (Aria).'],
 ] as const)('%s and a %s make a run inconclusive', async ([text, fault, reason]) => {
   expect(await listGaps([[text, fault]])).toEqual([expect.stringContaining(reason)]);

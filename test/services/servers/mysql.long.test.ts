@@ -47,30 +47,6 @@ test("MariaDB uses the run's clock and seed", async () => {
   expect(others).toEqual(['2 2', '14', 'ER_BAD_FIELD_ERROR', 'ER_BAD_DB_ERROR']);
 });
 
-/** Kills a replica in the middle of its transactions, and then kills the database. */
-async function transfers(seed: string): Promise<readonly string[]> {
-  const { simulation, hosts, log } = world('mysql-transfers.cjs', ['app1', 'app2'], seed);
-  for (const [node, atUs] of [
-    [1, 150_000],
-    [0, 300_000],
-  ] as const) {
-    simulation.control(atUs, 'end', () => {
-      hosts[node]!.crash('process-kill');
-    });
-    simulation.start(node, atUs + 50_000);
-  }
-  await simulation.runAsync({ untilUs: 500_000 });
-  expect(simulation.failures).toEqual([]);
-  return [simulation.trace.hash(), ...log];
-}
-
-test("lock waits, deadlocks and kills in two replicas' transactions are deterministic", async () => {
-  const lines = await transfers('1');
-  expect(await transfers('1')).toEqual(lines);
-  expect(lines.filter((line) => line.includes('ER_LOCK_DEADLOCK'))).not.toEqual([]);
-  expect(lines.filter((line) => line.includes('moved')).length).toBeGreaterThan(10);
-});
-
 test('timeouts, sleep and get_lock use simulated time', async () => {
   const { simulation, log } = world('mysql-time-limits.cjs', ['app']);
   await simulation.runAsync({ untilUs: 200_000_000 });

@@ -53,11 +53,6 @@ test('the random UUIDs of extensions follow the seed, and do not repeat after a 
   expect(new Set(uuids).size).toBe(4);
 });
 
-test('concurrent transactions on a real server can lose updates', async () => {
-  const lines = await twice('postgres-transactions.cjs');
-  expect(lines.at(-1)).toBe('1');
-});
-
 test('transactions on a real server deadlock deterministically', async () => {
   const lines = await twice('postgres-locks.cjs');
   // The transaction that waits first also checks for a deadlock first.

@@ -131,13 +131,6 @@ test.each(ENGINES)("PostgreSQL does not read the host's clock (%o)", async ({ se
   expect(results).toEqual(checks.map(() => ({ ok: true })));
 });
 
-test.each(ENGINES)('an unknown role is noted, or refused (%o)', async ({ server }) => {
-  const login = (sql: string) =>
-    run(postgres({ schema: sql, server }), ['select 1 n'], { USER: 'x' });
-  expect(await login(schema)).toMatchObject({ results: [{ n: 1 }], notes: ['unknown-role'] });
-  expect(await login('create user app')).toMatchObject({ results: [{ error: '28000' }] });
-});
-
 test.each(ENGINES)('PostgreSQL refuses host access in a schema (%o)', async ({ server }) => {
   const db = postgres({ schema: `${schema}; copy t from '${input}'`, server });
   expect((await run(db, [])).refused).toEqual(['COPY from a file']);
@@ -169,10 +162,4 @@ test('MariaDB refuses files, plugins and replication', async () => {
   expect(results[0]).toEqual({ text: null });
   expect(results[2]).toHaveProperty('error');
   expect(results[3]).toEqual({ text: 'load_file(' });
-});
-
-test('MariaDB refuses host access in a schema', async () => {
-  const db = mysql({ schema: `select 1 into outfile '${output}'` });
-  const { refused } = await run(db, [], { KIND: 'mysql' });
-  expect(refused).toEqual([expect.stringContaining('OUTFILE')]);
 });

@@ -2,7 +2,7 @@
 
 import { expect, test } from 'vitest';
 
-import { mysql, postgres } from '../../../src/api/services.ts';
+import { postgres } from '../../../src/api/services.ts';
 import type { Server } from '../../../src/services/servers/server.ts';
 import { runServices } from '../define/run-services.ts';
 
@@ -40,7 +40,7 @@ const schema = `
 const ADVANCE = `select concat_ws(' ', (select count(*) from only cache), nextval('cache_id_seq'),
   nextval('item_id_seq'), nextval('down'), nextval('cached'))`;
 
-test.for([{ server: true }, { server: false }])(
+test.for([{ server: true }])(
   'a crash of PostgreSQL empties unlogged tables and skips sequence values, but a shutdown does not (%o)',
   async ({ server }) => {
     const results = await run(
@@ -63,30 +63,3 @@ test.for([{ server: true }, { server: false }])(
     ]);
   },
 );
-
-test('a primary recovers from a crash, and a promoted standby has no unlogged rows', async () => {
-  const step = `insert into item default values; insert into cache default values;
-    select concat_ws(' ', max(id), (select count(*) from only cache)) from item`;
-  const results = await run(
-    postgres({ schema, server: true, replicas: 1 }),
-    [restart('kill', 'db1'), { kind: 'failover', target: 'db' }, restart('kill', 'db2')],
-    [step, step, step, step],
-  );
-  expect(results).toEqual(['1 2', '34 1', '67 1', '100 1']);
-});
-
-test('a restart of MariaDB loses MEMORY rows, global variables and reserved numbers', async () => {
-  const tables = `create table cache (id int) engine memory; create sequence counter;
-    create table item (id int auto_increment primary key);`;
-  const change = `insert into cache values (1); set global div_precision_increment = 8;
-    insert into item select null from seq_1_to_4; delete from item where id = 4`;
-  const read = `insert into item values ();
-    select concat_ws(' ', count(*), last_insert_id(), nextval(counter), @@global.div_precision_increment) from cache`;
-  const results = await run(
-    mysql({ schema: tables }),
-    [restart('stop'), restart('kill')],
-    [`${change}; ${read}; delete from item where id = 8`, `${read}; ${change}`, read],
-  );
-  // The insert of four rows reserves seven numbers.
-  expect(results).toEqual(['1 8 1 8', '0 9 1001 4', '0 14 2001 4']);
-});

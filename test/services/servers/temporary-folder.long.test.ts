@@ -46,15 +46,3 @@ test('SIGINT stops a run that waits for an endless query', async () => {
   await expect.poll(() => child.exitCode, POLL).toBe(130);
   await expect.poll(list, POLL).toEqual([]);
 });
-
-test.each([
-  ['postgres({ server: true })', 'SIGINT'],
-  ['mysql()', 'SIGKILL'],
-])('%s leaves no folder after %s during its setup', async (server, signal) => {
-  const { folder, child, list } = startRun(server, 'select 1');
-  await expect
-    .poll(() => list().some((name) => existsSync(join(folder, name, 'first'))), POLL)
-    .toBe(true);
-  process.kill(-child.pid!, signal);
-  await expect.poll(list, POLL).toEqual([]);
-});

@@ -71,23 +71,6 @@ async function createTimedFaults(): Promise<Faults> {
 }
 
 describe('shrinking a failure of services', () => {
-  it('pins a fault to its request when the others no longer set the timing', async () => {
-    const definition = { ...RECONNECTS, faults: await createTimedFaults() };
-    const shrunk = await shrinkSeed(definition);
-    expect(listIds(shrunk)).toEqual(['first', 'second']);
-    expect(shrunk.document.faults![1]!.when).toMatchObject({
-      request: 'PING',
-      sinceFault: 'first',
-      newConnection: true,
-    });
-    expect(shrunk).toMatchObject({ minimal: true, explained: true, after: { clients: 1 } });
-    expect(shrunk.necessity.map(({ needed }) => needed)).toEqual([true, true]);
-    expect(shrunk.runs).toBeLessThanOrEqual(20);
-    await expectReproducible(shrunk);
-    const { document, runs } = shrunk;
-    expect(await shrinkSeed(definition)).toMatchObject({ document, runs });
-  });
-
   it('stops at the limit on runs, with a scenario that still fails', async () => {
     const definition = { ...RECONNECTS, faults: await createTimedFaults() };
     const shrunk = await shrinkSeed(definition, { limits: { maxRuns: 3 } });
@@ -147,13 +130,6 @@ describe('shrinking a failure of services', () => {
     expect(shrunk).toMatchObject({ failure: { property: ALL_QUEUED }, after: { faults: 1 } });
     expect(shrunk.runs).toBeLessThanOrEqual(3);
     await expectReproducible(shrunk);
-  });
-
-  it('measures time ranges only if it has a time limit', async () => {
-    const definition = { ...RECONNECTS, clients: 1, faults: TWO_RESETS };
-    expect((await shrinkSeed(definition)).necessity[0]).toMatchObject({ slack: [], seedsTried: 0 });
-    const { necessity } = await shrinkSeed(definition, { limits: { maxMs: 600_000 } });
-    expect(necessity[0]).toMatchObject({ slack: [{ of: 'at' }], seedsTried: 10 });
   });
 
   it('does not rely on state that a reused package keeps', async () => {

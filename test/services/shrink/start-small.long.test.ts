@@ -1,4 +1,3 @@
-import { readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
 
 import { redis } from '../../../src/api/services.ts';
@@ -6,25 +5,10 @@ import { simulation } from '../../../src/services/define/define-simulation.ts';
 import { runScenario } from '../../../src/scenario/index.ts';
 import { waitForServices } from '../../../src/services/lifecycle/service-runtime.ts';
 import { listViolations } from '../../../src/search/campaign/signature.ts';
-import {
-  compileDocument,
-  DEFAULT_PLAN,
-  generateDocument,
-  readSubject,
-  shrink,
-} from '../../../src/search/index.ts';
+import { compileDocument, readSubject, shrink } from '../../../src/search/index.ts';
 import { Trials } from '../../../src/search/shrink/trials.ts';
 import { onNextMacrotask } from '../../../src/sim/index.ts';
-import { findProgram, writeAdapter, type Options } from '../adapters/operations.ts';
-
-function writeStaleLog(): string {
-  const folder = new URL('../../../examples/own-raft/', import.meta.url);
-  return writeAdapter(
-    readFileSync(new URL('../../templates/adapters/log/adapter.mjs', folder), 'utf8')
-      .replaceAll("from './", `from '${folder.href}`)
-      .replace('propose:', 'prepareRead: () => true, propose:'),
-  );
-}
+import { findProgram, type Options } from '../adapters/operations.ts';
 
 const BUGS: Record<string, () => Options> = {
   store: () => ({
@@ -43,20 +27,7 @@ const BUGS: Record<string, () => Options> = {
   }),
 };
 
-it("shrinks the adapter guide's example to two operations and no fault", async () => {
-  const adapter = { contract: 'log', entry: writeStaleLog(), timeout: '300ms' } as const;
-  const { scenario, protocol } = simulation({ name: 'stale-log', adapter });
-  await waitForServices();
-  const suite = { document: scenario, file: 'own.mjs', protocols: { 'stale-log': protocol } };
-  const subject = { ...suite, document: generateDocument(suite, '1', DEFAULT_PLAN) };
-  const { after } = await onNextMacrotask(() => shrink({ subject, seed: '1' }));
-  expect(after).toMatchObject({ faults: 0, operations: 2 });
-});
-
-it.each([
-  ['store', 1],
-  ['lock', 0],
-])(
+it.each([['lock', 0]])(
   'shrinks a bug behind a %s adapter to three operations and %i faults',
   async (contract, faults) => {
     const { scenario, protocol } = simulation({

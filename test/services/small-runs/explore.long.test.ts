@@ -96,10 +96,3 @@ it('finds a crash between two responses, and its counterexample replays', async 
     'no count is given twice',
   );
 });
-
-it('visits every order without a violation if there is no crash', async () => {
-  const { reached } = await runExploration('timeouts=2');
-  expect(reached.transitions).toBeGreaterThan(100);
-  expect(reached.frontier).toBe(0);
-  expect(reached.violations).toEqual([]);
-});

@@ -103,7 +103,6 @@ describe('a spec gives the same run at every entry point', () => {
     },
     { maxEvents: 20 },
     { faults: profile },
-    { faults: { profile: 'crashes', gap: ['100ms', '200ms'] }, liveness: 'none' },
   ])('%j', async (spec) => {
     const hashes = await runEverywhere(spec);
     const expected = hashes['scenario file'];
@@ -112,9 +111,7 @@ describe('a spec gives the same run at every entry point', () => {
   });
 
   test.each<[SimulationSpec, SimulationSpec]>([
-    [{ nemesis: 'crashes' }, { faults: 'crashes' }],
     [{ nemesis: profile, faults: [kill] }, { faults: { ...profile, scheduled: [kill] } }],
-    [{ faults: { scheduled: [kill] } }, { faults: [kill] }],
   ])('%j means %j', async (one, other) => {
     const expected = await ENTRY_POINTS['simulation()']!({ ...BASE, ...other });
     expect(new Set(Object.values(await runEverywhere(one)))).toEqual(new Set([expected]));

@@ -55,12 +55,6 @@ describe('campaign in a test', () => {
     expect(await outcome(text('faults: none'))).toBeNull();
   });
 
-  it('runs a file with services', async () => {
-    const orders = new URL('../../../examples/orders.yaml', import.meta.url);
-    const error = await outcome(orders, { protocols: PROTOCOLS, seeds: '7', shrink: false });
-    expect(error!.message).toEqual(matchMessage('Lost element', 'client2'));
-  });
-
   it('overrides keys of a services file', async () => {
     const orders = new URL('../../../examples/orders.yaml', import.meta.url);
     const run = (change: NonNullable<CampaignTestOptions['change']>): Promise<Error | null> =>

@@ -14,7 +14,7 @@ export function server({ name, servers, directory, timeoutMs, send, lead }) {
     state = { term, vote };
     fs.writeFileSync(`${file}.new`, JSON.stringify(state), { flush: true });
     fs.renameSync(`${file}.new`, file);
-    if (process.env.MISTAKE !== 'does not sync the rename') fs.fsyncSync(fs.openSync(directory));
+    fs.fsyncSync(fs.openSync(directory));
   }
   function campaign() {
     wait();

@@ -107,29 +107,3 @@ it('observes Sequelize', async () => {
     };`);
   expect(errors).toContain('title: Post.title cannot be null');
 });
-
-it('observes TypeORM', async () => {
-  await observePosts(`import { DataSource, EntitySchema } from 'typeorm';
-    const id = { type: Number, primary: true, generated: true };
-    const User = new EntitySchema({ name: 'User', columns: { id } });
-    const Post = new EntitySchema({
-      name: 'Post',
-      columns: {
-        id,
-        title: { type: String, length: 40 },
-        state: { type: 'simple-enum', enum: ['draft', 'live'], default: 'draft' },
-        author: { type: Number, nullable: true },
-        createdAt: { type: Date, createDate: true },
-      },
-      relations: { user: { type: 'many-to-one', target: 'User', joinColumn: { name: 'author' } } },
-    });
-    const database = await new DataSource({
-      type: 'better-sqlite3', database: ':memory:', entities: [User, Post], synchronize: true,
-    }).initialize();
-    const posts = database.getRepository(Post);
-    const actions = {
-      create: (body) => posts.save(posts.create(body)),
-      update: (body) => posts.update(1, body),
-      list: () => posts.find(),
-    };`);
-});

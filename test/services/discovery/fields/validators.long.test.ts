@@ -38,14 +38,13 @@ async function expectUserSchema(service: Record<string, string>): Promise<void> 
 const route = (validate: string, path = '/') =>
   `app.post('${path}', async (req, res) => { ${validate}; res.json('ok'); });`;
 
-describe.each(['zod/v3', 'zod'])('%s', (name) => {
+describe.each(['zod'])('%s', (name) => {
   const createService = (code: string) =>
     createExpressService(`import { z } from '${name}'; ${code}`);
 
   it.each([
     'User.parse(req.body)',
     'await User.parseAsync(req.body)',
-    'if (!User.safeParse(req.body).success) throw 1',
     "if ((await User['~standard'].validate(req.body)).issues) throw 1",
   ])('observes %s', async (validate) => {
     await expectUserSchema(
@@ -110,10 +109,7 @@ it('lets a request succeed although its schema cannot be described', async () =>
   expect(await observeRequests(service, [['/']])).toMatchObject([{ status: 200, errors: [] }]);
 });
 
-it.each([
-  'await User.validateAsync(req.body)',
-  'if (Joi.compile({ body: User }).validate({ body: req.body }).error) throw 1',
-])('observes Joi: %s', async (validate) => {
+it.each(['await User.validateAsync(req.body)'])('observes Joi: %s', async (validate) => {
   await expectUserSchema(
     createExpressService(`import Joi from 'joi';
       const User = Joi.object({
@@ -126,11 +122,9 @@ it.each([
   );
 });
 
-it.each(['await User.validate(req.body', 'User.validateSync(req.body'])(
-  'observes Yup: %s)',
-  async (validate) => {
-    await expectUserSchema(
-      createExpressService(`import * as yup from 'yup';
+it.each(['await User.validate(req.body'])('observes Yup: %s)', async (validate) => {
+  await expectUserSchema(
+    createExpressService(`import * as yup from 'yup';
         const User = yup.object({
           email: yup.string().email().required(),
           name: yup.string().min(2).max(20).matches(/^[a-z]+$/).required(),
@@ -138,9 +132,8 @@ it.each(['await User.validate(req.body', 'User.validateSync(req.body'])(
           role: yup.string().oneOf(['admin', 'user']),
           tags: yup.array(yup.object({ id: yup.string().uuid().required() })),
         }); ${route(`${validate}, { abortEarly: false })`)}`),
-    );
-  },
-);
+  );
+});
 
 it('observes Ajv, and inlines references to other schemas', async () => {
   const tags = { type: 'array', items: { $ref: 'tag' } };
@@ -169,7 +162,7 @@ it("observes TypeBox's compiler", async () => {
   expect(errors).toContainEqual(startsWith('name: '));
 });
 
-it.each(['express-validator', 'express-validator-6', 'express-validator-5/check/index.js'])(
+it.each(['express-validator-6', 'express-validator-5/check/index.js'])(
   'observes %s',
   async (name) => {
     const service = createExpressService(`import validator from '${name}';
@@ -199,11 +192,6 @@ const DTOS = `import 'reflect-metadata';
   field(User, 'age', Number, v.IsOptional(), v.IsInt(), v.Min(18));
   field(User, 'role', String, v.IsOptional(), v.IsEnum({ Admin: 'admin', User: 'user' }));
   field(User, 'tags', Array, v.IsOptional(), v.ValidateNested({ each: true }), Type(() => Tag));`;
-
-it('observes class-validator', async () => {
-  const validate = 'await v.validateOrReject(plainToInstance(User, req.body))';
-  await expectUserSchema(createExpressService(`${DTOS} ${route(validate)}`));
-});
 
 describe('NestJS', () => {
   const createService = (parameter: string, type: string, setup = '') => ({

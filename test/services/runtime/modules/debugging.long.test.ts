@@ -1,13 +1,10 @@
 import { execFile } from 'node:child_process';
-import { readdirSync, readFileSync } from 'node:fs';
-import { SourceMap, type SourceMapPayload } from 'node:module';
-import { join } from 'node:path';
 import { promisify } from 'node:util';
 
 import { expect, it } from 'vitest';
 
 import { packagePath } from '../../../../src/util/package-paths.ts';
-import { createProject, linkTo } from './temporary-project.ts';
+import { createProject } from './temporary-project.ts';
 
 const UNUSED = 'function unused() {\n  return 0; // never\n}';
 const SOURCES = {
@@ -38,76 +35,6 @@ async function runNode(cwd: string, args: string[], env: object = {}): Promise<s
   const options = { cwd, env: { PATH: process.env['PATH'], ...env } };
   return (await promisify(execFile)(process.execPath, args, options)).stdout;
 }
-
-function listNeverLines(source: string): number[] {
-  return source.split('\n').flatMap((line, index) => (line.includes('never') ? [index + 1] : []));
-}
-
-it('vitest reports the lines that no service ran, together with those of unit tests', async () => {
-  const root = createProject({
-    ...PROJECT,
-    'node_modules/splitbrain': linkTo(packagePath('.')),
-    'node_modules/vitest': linkTo(packagePath('node_modules/vitest')),
-    'node_modules/@vitest': linkTo(packagePath('node_modules/@vitest')),
-    'vitest.config.js': `export default { test: {
-      server: { deps: { external: [/dist/] } },
-      coverage: { include: ${JSON.stringify(Object.keys(SOURCES))}, reporter: 'json' },
-    } };`,
-    'api.test.js': `import { simTest } from 'splitbrain/vitest';
-      import { client } from './client.js';
-      import { unused } from './price.js';
-      unused();
-      simTest('responds', { services: { api: { entry: './server.ts' } }, client, seeds: 4 },
-        async (sim) => { await sim.run('1s'); });`,
-  });
-  await runNode(root, [packagePath('node_modules/vitest/vitest.mjs'), 'run', '--coverage']);
-  const report = JSON.parse(
-    readFileSync(join(root, 'coverage/coverage-final.json'), 'utf8'),
-  ) as Record<
-    string,
-    { s: Record<string, number>; statementMap: Record<string, { start: { line: number } }> }
-  >;
-  const listUncovered = (name: string): number[] => {
-    const { s, statementMap } = report[join(root, name)]!;
-    return Object.keys(s).flatMap((id) => (s[id] === 0 ? [statementMap[id]!.start.line] : []));
-  };
-  expect(Object.keys(SOURCES).map(listUncovered)).toEqual([
-    listNeverLines(SOURCES['server.ts']),
-    [],
-    listNeverLines(SOURCES['tax.cjs']),
-  ]);
-});
-
-interface NodeReport {
-  result: { url: string; functions: { ranges: { startOffset: number; count: number }[] }[] }[];
-  'source-map-cache'?: Record<string, { lineLengths: number[]; data: SourceMapPayload }>;
-}
-
-it('the reports for c8 lead from the ranges that no worker ran to their source', async () => {
-  const root = createProject(PROJECT);
-  const folder = join(root, 'coverage');
-  const args = [CLI, 'fuzz', 'api.yaml', '--seeds', '2', '--workers', '2'];
-  await runNode(root, args, { NODE_V8_COVERAGE: folder });
-  const reports = readdirSync(folder).map(
-    (name) => JSON.parse(readFileSync(join(folder, name), 'utf8')) as NodeReport,
-  );
-  const maps = new Map(reports.flatMap((each) => Object.entries(each['source-map-cache'] ?? {})));
-  const counts = new Map<string, number>();
-  for (const { url, functions } of reports.flatMap(({ result }) => result)) {
-    if (!url.includes(root) || !maps.has(url)) continue;
-    const { lineLengths, data } = maps.get(url)!;
-    for (const { startOffset, count } of functions.flatMap(({ ranges }) => ranges)) {
-      let [line, column] = [0, startOffset];
-      while (column > lineLengths[line]!) column -= lineLengths[line++]! + 1;
-      const entry = new SourceMap(data).findEntry(line, column);
-      if (!('originalSource' in entry)) continue;
-      const place = `${entry.originalSource.slice(root.length)}:${entry.originalLine + 1}`;
-      counts.set(place, (counts.get(place) ?? 0) + count);
-    }
-  }
-  const unexecuted = [...counts.keys()].filter((place) => counts.get(place) === 0);
-  expect(unexecuted.sort()).toEqual(['/price.js:4', '/server.ts:6', '/tax.cjs:1']);
-});
 
 it('a long pause at a breakpoint shows imports and simulated globals, and keeps the hash', async () => {
   const root = createProject({

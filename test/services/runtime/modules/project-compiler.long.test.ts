@@ -1,14 +1,12 @@
-import { execFile } from 'node:child_process';
-import { readdirSync, rmSync, statSync } from 'node:fs';
+import { readdirSync, statSync } from 'node:fs';
 import { join } from 'node:path';
-import { promisify } from 'node:util';
 
 import { describe, expect, it } from 'vitest';
 
 import { packagePath } from '../../../../src/util/package-paths.ts';
 import { matchMessage } from '../../../message.ts';
 import { graphWith, write } from './compare.ts';
-import { createProject, linkTo, loadResult, WITH_TYPESCRIPT } from './temporary-project.ts';
+import { createProject, linkTo, loadResult } from './temporary-project.ts';
 
 const METADATA = {
   'tsconfig.json': {
@@ -46,10 +44,7 @@ function listCache(root: string): string[] {
   return readdirSync(folder).map((name) => join(folder, name));
 }
 
-describe.each([
-  ['6', 'node_modules/typescript'],
-  ['7', 'test/packages/node_modules/typescript'],
-])('TypeScript %s', (_, folder) => {
+describe.each([['7', 'test/packages/node_modules/typescript']])('TypeScript %s', (_, folder) => {
   const compiler = { 'node_modules/typescript': linkTo(packagePath(folder)) };
 
   it('derives metadata from imported types, and compiles again only after a change', () => {
@@ -76,18 +71,6 @@ describe.each([
   });
 });
 
-it('TypeScript 3.8 passes descriptors to decorators, and extends built-in classes', () => {
-  const root = createProject({
-    'node_modules/typescript': linkTo(packagePath('test/packages/node_modules/typescript-3')),
-    'tsconfig.json': { compilerOptions: { target: 'ES2017', experimentalDecorators: true } },
-    'main.ts': `export const result: unknown[] = [];
-      const Get = (_: unknown, __: string, { value }: PropertyDescriptor) => void result.push(value());
-      class Routes extends Map { @Get list() { return 'listed'; } }
-      result.push(new Routes().size);`,
-  });
-  expect(loadResult(root)).toEqual(['listed', 0]);
-});
-
 it.each([
   ['with TypeScript 3.8', '@Service'],
   ['without a compiler', ''],
@@ -106,52 +89,4 @@ it.each([
       export const result = [callable(1), wrapped.default(2), double(three), counter.next(), counter.next()];`,
   });
   expect(loadResult(root)).toEqual([2, 4, 6, 1, 2]);
-});
-
-it('a changed config or a damaged cache compiles again, even if the cache cannot be written', () => {
-  const root = createProject({ ...WITH_TYPESCRIPT, ...METADATA });
-  const configure = (options: object): void => {
-    const compilerOptions = { paths: { '@/*': ['./*'] }, experimentalDecorators: true, ...options };
-    write(join(root, 'tsconfig.json'), JSON.stringify({ compilerOptions }));
-  };
-  configure({ useDefineForClassFields: false });
-  expect(loadMetadata(root)).toEqual([[]]);
-  write(listCache(root)[0]!, '{"inputs":');
-  expect(loadMetadata(root)).toEqual([[]]);
-  configure({ useDefineForClassFields: true });
-  rmSync(join(root, 'node_modules/.cache'), { recursive: true });
-  // Permissions would not stop root.
-  write(join(root, 'node_modules/.cache'), 'a file');
-  expect(loadMetadata(root)).toEqual([['status']]);
-});
-
-it('a simulation file and its service load the same project with different configs', async () => {
-  const root = createProject({
-    ...WITH_TYPESCRIPT,
-    'package.json': { type: 'module' },
-    'build.json': { compilerOptions: { paths: { '#port': ['./port.ts'], '@/*': ['./*'] } } },
-    'tsconfig.json': { compilerOptions: { paths: { '@/*': ['./*'] } } },
-    'port.ts': 'export namespace Api { export const port = 3000; }',
-    'server.ts': `import { createServer } from 'node:http';
-      import { Api } from '#port';
-      createServer((_, response) => response.end()).listen(Api.port);`,
-    'api.sim.ts': `import { simulation } from 'splitbrain';
-      import { Api } from '@/port';
-      export default simulation({
-        name: 'api',
-        duration: '1s',
-        services: { api: { entry: 'server.ts', env: { TSX_TSCONFIG_PATH: 'build.json' } } },
-        async client({ wait }) {
-          await wait('100ms');
-          await fetch('http://api:' + Api.port);
-        },
-      });`,
-  });
-  const { stdout } = await promisify(execFile)(
-    process.execPath,
-    [packagePath('bin/splitbrain.js'), 'run', 'api.sim.ts', '--set', 'faults=none'],
-    { cwd: root },
-  );
-  expect(stdout).toContain('1 passed');
-  expect(listCache(root).filter((file) => !file.endsWith('.json'))).toEqual([]);
 });

@@ -4,7 +4,6 @@ import { dirname, join } from 'node:path';
 
 import { onTestFinished } from 'vitest';
 
-import { packagePath } from '../../../../src/util/package-paths.ts';
 import { graphWith, write } from './compare.ts';
 
 /** The content of a file: text, an object to write as JSON, or a symbolic link. */
@@ -20,10 +19,6 @@ class Link {
 
 /** The target is absolute, or relative to the link. */
 export const linkTo = (target: string): Link => new Link(target);
-
-export const WITH_TYPESCRIPT = {
-  'node_modules/typescript': linkTo(packagePath('node_modules/typescript')),
-};
 
 /** Writes a project that is removed when the test ends, and returns its directory. */
 export function createProject(files: ProjectFiles): string {

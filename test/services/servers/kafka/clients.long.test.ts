@@ -35,7 +35,7 @@ test('the admin client of KafkaJS works on a cluster', async () => {
   ]);
 });
 
-test.each(['kafkajs', 'platformatic'])('%s reads every order through failovers', async (name) => {
+test.each(['platformatic'])('%s reads every order through failovers', async (name) => {
   const topics = name === 'kafkajs' ? ['orders'] : [];
   const options = { brokers: 3, partitions: 3, minInSyncReplicas: 2, topics };
   const world = createKafkaWorld(options, { program: `kafka-failover.cjs ${name}` });

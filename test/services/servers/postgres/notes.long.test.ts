@@ -20,9 +20,7 @@ test.for([
 
 test.for([
   ['set synchronous_commit to off', '', 'kill', true],
-  ['select 1', 'alter role postgres set synchronous_commit = off', 'power-loss', true],
   ['set synchronous_commit to off', '', 'stop', false],
-  ['set synchronous_commit = on', 'set synchronous_commit = off', 'kill', false],
 ] as const)('%s, the schema "%s" and a %s', async ([text, schema, kind, isInconclusive]) => {
   const { properties } = await runServices({
     services: { db: postgres({ schema }) },

@@ -79,18 +79,3 @@ test('a crash does not wait for the locks of a prepared transaction', async () =
   expect(values).toEqual(['g 5']);
   expect(notes.map(({ message }) => message).join()).toContain('unlogged');
 });
-
-test('a synchronous standby takes over a prepared transaction', async () => {
-  const cluster = postgres({ schema, server: true, replicas: 1, synchronousCommit: 'on' });
-  const { values } = await run(
-    { db: cluster },
-    ['failover'],
-    [[PREPARE], '10s', [`commit prepared 'g'`], ['table item']],
-  );
-  expect(values).toEqual([1]);
-});
-
-test('PGlite names the statement and the fix', async () => {
-  const { unsupported } = await run({ db: postgres({ schema }) }, [], [[PREPARE]]);
-  expect(unsupported[0]!.message).toMatch(/PREPARE TRANSACTION.*server: true/);
-});

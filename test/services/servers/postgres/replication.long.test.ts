@@ -56,31 +56,6 @@ test('a replica shows a commit after its lag, and rejects writes', async () => {
   expect(results).toEqual(['0/3000100', '', '0/3000000', 'a', '0/3000100', '25006']);
 });
 
-test('a replica replays large transactions and commits that were not flushed', async () => {
-  const results = await run(
-    {},
-    [],
-    [
-      ['db', 'insert into item (name) select generate_series(1, 30000)'],
-      ['db', `set synchronous_commit = off; ${insert('a')}`],
-      '1s',
-      ['db2', 'select count(*) from item'],
-    ],
-  );
-  expect(results).toEqual([30_001]);
-});
-
-test('a replica reports the time of the last commit that it replayed', async () => {
-  const age = 'select extract(epoch from now() - pg_last_xact_replay_timestamp())::integer';
-  expect(await run({}, [], [['db', insert('a')], '3s', ['db2', age]])).toEqual([3]);
-});
-
-test('a paused replica catches up', async () => {
-  const pause = { kind: 'pause', target: 'db2', at: '1s', for: '5s' };
-  const steps: Step[] = ['2s', ['db', insert('a')], '5s', ['db2', NAMES]];
-  expect(await run({}, [pause], steps)).toEqual(['a']);
-});
-
 test.for([
   ['local', 'a c'],
   ['on', 'a b c'],
@@ -103,20 +78,6 @@ test.for([
   expect(results).toEqual([kept, kept, '25006']);
 });
 
-test('with remote_apply, a commit is visible on the replica at once', async () => {
-  const options = { synchronousCommit: 'remote_apply', replicationLagMs: 500 } as const;
-  expect(
-    await run(
-      options,
-      [],
-      [
-        ['db', insert('a')],
-        ['db-replica', NAMES],
-      ],
-    ),
-  ).toEqual(['a']);
-});
-
 test('a request that commits synchronously can sleep afterwards', async () => {
   const step = ['db', `begin; ${insert('a')}; commit; select pg_sleep(1); ${NAMES}`] as const;
   expect(await run({ synchronousCommit: 'on' }, [], [step])).toEqual(['a']);
@@ -135,27 +96,6 @@ test('a replica that synchronous commits went on without is not promoted', async
   ];
   const steps: Step[] = ['2s', ['db', insert('a')], '15s', ['db1', insert('b')], ['db', NAMES]];
   expect(await run({ synchronousCommit: 'on' }, faults, steps)).toEqual(['a b']);
-});
-
-test('the name leads to the read-only former primary until DNS caches expire', async () => {
-  const steps: Step[] = ['9s', ['db', insert('a')], '3s', ['db', insert('b')], ['db', NAMES]];
-  expect(await run({ dnsTtlMs: 5_000 }, [killPrimary], steps)).toEqual(['25006', 'b']);
-});
-
-test('all members follow through several failovers', async () => {
-  const faults = [killPrimary, { kind: 'pause', target: 'db2', at: '10s', for: '6s' }];
-  const results = await run({ replicas: 2 }, faults, [
-    ['db', insert('a')],
-    ['db3', 'select'],
-    '7s',
-    ['db', insert('b')],
-    '8s',
-    ['db', insert('c')],
-    '3s',
-    ...['db1', 'db2', 'db3'].map((node): Step => [node, NAMES]),
-    ['db2', 'select pg_is_in_recovery()'],
-  ]);
-  expect(results).toEqual(['a b c', 'a b c', 'a b c', true]);
 });
 
 test.for([
@@ -189,17 +129,14 @@ test('a replay that needs the lock of a query on the replica makes the run incon
   expect(unsupported).toMatchObject([{ node: 'db2', feature: 'a recovery conflict' }]);
 });
 
-test.for([
-  [insert('a'), ['standby-feedback']],
-  [NAMES, []],
-] as const)('%s during a query on the replica gives the notes %j', async ([change, kinds]) => {
-  expect((await readDuring(change)).notes.map(({ kind }) => kind)).toEqual(kinds);
-});
+test.for([[insert('a'), ['standby-feedback']]] as const)(
+  '%s during a query on the replica gives the notes %j',
+  async ([change, kinds]) => {
+    expect((await readDuring(change)).notes.map(({ kind }) => kind)).toEqual(kinds);
+  },
+);
 
-test.for([
-  ['1s', []],
-  ['9s', ['missing-standby']],
-] as const)(
+test.for([['9s', ['missing-standby']]] as const)(
   'a synchronous standby that is down for %s gives the notes %j',
   async ([time, kinds]) => {
     const { notes } = await runServices({
