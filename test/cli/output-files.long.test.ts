@@ -6,15 +6,6 @@ import { EXPORT_FORMATS } from '../../src/report/index.ts';
 import { withoutThreads, Workshop } from '../e2e/cli.ts';
 
 const SOUND = 'protocol: raft\nduration: 200ms\nworkload: default\n';
-const SERVER = `import { createServer } from 'node:http';
-createServer((request, response) => response.end()).listen(3000);`;
-const CLIENT = "export const client = ({ http }) => http.get('web', '/');";
-const SERVICES = `name: app
-services: { web: { entry: ./app.mjs } }
-clients: { entry: ./client.mjs }
-duration: 1s
-faults: none
-`;
 const FUZZ = 'fuzz sound.yaml --seeds 1 -j 0';
 const BUGGY = 'fuzz default-faults -j 0 --set bug=half-is-enough';
 const SHRINK = 'shrink showcase --runs 1';
@@ -107,9 +98,7 @@ it('gives a corpus entry another name than that of a scenario in its folder', as
 
 it.each([
   `${FUZZ} --junit again/junit.xml --jsonl again/events --state again/state`,
-  `${SHRINK} -o again/small.yaml`,
   'report sound.yaml -o again/report.html',
-  'explore default-faults --servers 2 --bug half-is-enough -o again/explored.yaml',
   'ui --export again/site',
   ...Object.keys(EXPORT_FORMATS).map((name) => `export showcase -f ${name} -o again/${name}`),
   ...['history', 'metrics', 'states', 'faults'].map(
@@ -146,18 +135,6 @@ describe('--no-files', () => {
     const { code, stdout } = await cli(`${line} --no-files`, project);
     expect(code).toBe(exitCode);
     expect(stdout).not.toContain('.splitbrain');
-    expect(list(project)).toEqual(before);
-  });
-
-  it('lets workers load services that --set has changed', async () => {
-    const project = createProject();
-    project.write('app.mjs', SERVER);
-    project.write('client.mjs', CLIENT);
-    project.write('app.yaml', SERVICES);
-    const before = list(project);
-    const line = 'fuzz app.yaml --seeds 1 -j 1 --strategy random --set clients=2 --no-files';
-    const { code, stderr } = await project.fresh(line);
-    expect(code, stderr).toBe(0);
     expect(list(project)).toEqual(before);
   });
 

@@ -32,6 +32,12 @@ interface CommandLine {
 /** The command-line reference showed this value only as the former name of another. */
 const FORMER_VALUE = '--cas-fail=compare-if-said';
 
+/** The fields of these commands depend neither on their effort nor on their workers. */
+const CHEAPER_OPTIONS: Readonly<Record<string, readonly string[]>> = {
+  'corpus verify': ['--effort', '0.01'],
+  mutants: ['-j', '0'],
+};
+
 const programs = readPrograms();
 
 requireBuild();
@@ -109,7 +115,8 @@ describe('the documented command line', () => {
   });
 
   it.each(json)('prints every JSON field of $args', async ({ args, fields }) => {
-    const { exitCode, output } = await runJson(args);
+    const limits = CHEAPER_OPTIONS[args[0]!] ?? CHEAPER_OPTIONS[args.slice(0, 2).join(' ')] ?? [];
+    const { exitCode, output } = await runJson([...args, ...limits]);
     if (args[0] === 'doctor')
       expect([exitCode, DOCTOR_JSON.parse(output).findings.filter(({ ok }) => !ok)]).toEqual([
         0,

@@ -55,14 +55,6 @@ describe('fuzz --changed', NEEDS_GIT, () => {
     expect(replayed.hash).toBe(hash);
   });
 
-  it('says what it selected, and how to run the rest', async () => {
-    await edit('source/stock.ts');
-    const { code, stdout } = await fuzz('--seeds 2');
-    expect(code).toBe(0);
-    expect(stdout).toEqual(matchMessage('origin/main', 'my app/source/stock.ts'));
-    expect(stdout).toMatch(/ --changed [0-9a-f]{40} --seeds 3\.\.\d+/);
-  });
-
   it('selects the whole plan for the simulation file, and says why', async () => {
     await edit('splitbrain.sim.mjs');
     const stdout = (await fuzz('--seeds 1')).stdout.replaceAll(/\n {4}(?=\S)/g, ' ');

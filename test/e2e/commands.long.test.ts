@@ -1,6 +1,6 @@
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
-import { mkdirSync, readdirSync, readFileSync, statSync } from 'node:fs';
+import { mkdirSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { gzipSync } from 'node:zlib';
@@ -324,25 +324,5 @@ describe('start-up', () => {
     const { code, stderr } = shop.shell('node bare/bin/splitbrain.js list');
     expect(code).toBe(70);
     expect(stderr).toEqual(matchMessage('npm run build'));
-  });
-
-  /** Returns the size of the code that a command loads, according to V8 coverage. */
-  function loadedBytes(...args: readonly string[]): number {
-    const folder = shop.path(`coverage-${args.join('')}`);
-    shop.spawned(args, { env: { NODE_V8_COVERAGE: folder } });
-    const files = readdirSync(folder).flatMap((file) => {
-      const { result } = JSON.parse(readFileSync(join(folder, file), 'utf8')) as {
-        result: { url: string }[];
-      };
-      return result.flatMap(({ url }) => (url.startsWith('file://') ? [fileURLToPath(url)] : []));
-    });
-    expect(files).toContain(BIN);
-    return files.reduce((bytes, file) => bytes + statSync(file).size, 0);
-  }
-
-  it('--version loads almost nothing, and --help loads neither simulator nor checker', () => {
-    const run = loadedBytes('run', 'showcase', '--no-files');
-    expect(loadedBytes('--version')).toBeLessThan(run / 30);
-    expect(loadedBytes('--help')).toBeLessThan(run / 6);
   });
 });

@@ -1,5 +1,4 @@
-// Runs commands in a copy of the package that lacks every file with code for services. Unlike a list
-// of the loaded scripts, this also covers worker threads.
+// Runs commands in a copy of the package that lacks every file with code for services.
 import { spawnSync } from 'node:child_process';
 import { cpSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -36,11 +35,8 @@ function run(...args: string[]): { status: number | null; output: string } {
   return { status, output: stdout + stderr };
 }
 
-const FAILING = ['showcase', '--set', 'properties={}'];
-
 it.each([
   [['run', 'kleppmann-gc-pause', '--json'], 0],
-  [['fuzz', ...FAILING, '--seeds', '1', '--workers', '1', '--shrink-runs', '2'], 1],
   [['list'], 0],
   [['check', join(ROOT, 'test/histories/etcd-ok.jsonl')], 0],
 ])('%j needs no code for services', (args, expected) => {

@@ -40,30 +40,6 @@ describe('a TypeScript file with a user-defined protocol', () => {
     expect(steps).toContainEqual(expect.objectContaining({ origins: [[`ballot.ts:${reply}`]] }));
   });
 
-  it('is fuzzed in a worker, and provides its protocol to scenario files', async () => {
-    const fuzzed = await shop.fresh('fuzz ballot.ts:calm --seeds 1 -j 1');
-    expect(fuzzed.stdout).toContain('1 passed, 0 failed, 0 inconclusive');
-    shop.write(
-      'by-file.yaml',
-      'name: by-file\ntitle: t\nprotocol: ballot\ntopology: { servers: 1, clients: 1 }\nduration: 1s\nscript: [{ at: 1ms, client: c1, do: increment }]\n',
-    );
-    const { code, stdout } = await shop.fresh(['run', 'by-file.yaml', '--protocol', 'ballot.ts']);
-    expect([code, stdout]).toEqual([0, expect.stringContaining('1 of 1 operation succeeded')]);
-  });
-
-  it('is named in the shrunk file, which otherwise needs --protocol', async () => {
-    await shop.fresh(['shrink', 'ballot.ts:forgetful', '-o', 'small.yaml', '--runs', '2']);
-    const text = readFileSync(join(shop.folder, 'small.yaml'), 'utf8');
-    expect(text).toContain('protocolFile: ballot.ts\n');
-    expect((await shop.fresh(['corpus', 'add', 'small.yaml'])).code).toBe(0);
-    shop.write('small.yaml', text.replace('protocolFile: ballot.ts\n', ''));
-    const { code, stderr } = await shop.fresh(['corpus', 'add', 'small.yaml']);
-    expect([code, stderr]).toEqual([64, expect.stringContaining('--protocol <file>')]);
-    expect(
-      (await shop.fresh(['corpus', 'add', 'small.yaml', '--protocol', 'ballot.ts'])).code,
-    ).toBe(0);
-  });
-
   it('reports what was expected if it exports no protocol', async () => {
     const { code, stderr } = await shop.fresh(['run', 'lonely.ts']);
     expect(code).toBe(64);

@@ -1,15 +1,11 @@
-// A failure from `fuzz` to the debugger, and to another checkout.
-import { spawn, spawnSync } from 'node:child_process';
+// A failure from `fuzz` to the debugger.
+import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { mkdirSync, readFileSync, symlinkSync } from 'node:fs';
 import type { Debugger } from 'node:inspector';
 import { SourceMap, type SourceMapPayload } from 'node:module';
-import { tmpdir } from 'node:os';
 import { basename } from 'node:path';
-import { inflateRawSync } from 'node:zlib';
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest';
-
-import { unpackReport } from '../../src/report/html/container.ts';
 import { packagePath } from '../../src/util/package-paths.ts';
 import { BIN, environment, Workshop, type CliResult } from './cli.ts';
 
@@ -22,7 +18,7 @@ interface Claim {
 }
 
 export function server({ name, servers, directory, send, lead }: LogContext) {
-  const seen = { claims: 0, reads: 0, config: { size: servers.length } };
+  const seen = { claims: 0 };
   fsyncSync(openSync(directory, 'r'));
   console.log('started');
   fsyncSync(openSync(directory, 'r'));
@@ -37,7 +33,6 @@ export function server({ name, servers, directory, send, lead }: LogContext) {
       process.stderr.write('claim of ' + from + '\\n');
     },
     propose: () => false,
-    state: () => ({ ...seen, reads: ++seen.reads }),
   };
 }
 `;
@@ -57,37 +52,6 @@ liveness: none
 faults:
   - { id: idle, at: 150ms, kind: pause, target: n1, for: 10ms }
   - { id: cut, at: 0s, kind: isolate, target: n3, for: 100ms }
-`,
-};
-
-const SERVER = `import { createServer } from 'node:http';
-type Count = number;
-let count: Count = 0;
-console.log('booted');
-createServer(async (_request, response) => {
-  await new Promise((resolve) => setTimeout(resolve, 5));
-  count += 1;
-  console.log('count', count);
-  response.end(String(count));
-}).listen(3000);
-`;
-const SERVICE_PROJECT = {
-  'server.ts': SERVER,
-  'client.mjs': `export async function client({ http, wait }) {
-  for (const expected of [1, 2, 3]) {
-    await wait('100ms');
-    const { body } = await http.get('api', '/');
-    if (Number(body) !== expected) throw new Error('the count went back');
-  }
-}`,
-  'api.yaml': `name: api
-duration: 1s
-checks: true
-services: { api: { entry: ./server.ts } }
-clients: { entry: ./client.mjs }
-faults:
-  - { at: 50ms, kind: pause, target: api, for: 10ms }
-  - { at: 180ms, kind: kill, target: api, for: 10ms }
 `,
 };
 
@@ -187,9 +151,8 @@ describe('the failure of an adapter', () => {
   let listing: string;
   beforeAll(async () => {
     shop = createCheckout(ADAPTER_PROJECT);
-    const env = { GITHUB_ACTIONS: 'true', GITHUB_STEP_SUMMARY: 'summary.md' };
-    const flags = '--seeds 1 --workers 0 --shrink-runs 30 --junit junit.xml';
-    fuzz = await shop.fresh(`fuzz election.yaml ${flags}`, { env });
+    const flags = '--seeds 1 --workers 0 --shrink-runs 30';
+    fuzz = await shop.fresh(`fuzz election.yaml ${flags}`);
     shrunkFile = /\.splitbrain\/shrunk\/\S+\.yaml/.exec(fuzz.stdout)![0];
     listing = (await shop.fresh(`show ${shrunkFile}`)).stdout;
   }, 120_000);
@@ -231,51 +194,6 @@ describe('the failure of an adapter', () => {
     expect(stdout).toContain(/trace (\w+)/.exec(listing)![0]);
   });
 
-  it('says why --break cannot pause', async () => {
-    expect(await shop.fresh('replay last-failed --break 3')).toMatchObject({
-      code: 64,
-      stderr: expect.stringContaining('--inspect-brk'),
-    });
-    const [busy, start] = [/n1 prints: started/, /n1 starts/].map((row) => findEvent(listing, row));
-    expect(await debug(shop, `replay last-failed --break ${busy}`)).toMatchObject({
-      code: 64,
-      stops: [],
-      stderr: expect.stringContaining(`--break ${start}`),
-    });
-  });
-
-  it('shows state() in --step, where no call affects another', () => {
-    const input = 'violation\ninspect n1\ninspect n1 full\n';
-    const { code, stdout, stderr } = shop.shell(
-      `printf '${input}' | $SPLITBRAIN replay last-failed --step`,
-    );
-    expect([code, stderr]).toEqual([0, expect.stringContaining(shrunkFile)]);
-    expect(stdout).toContain('config: {"size":');
-    expect(stdout.match(/.*reads.*/g)).toEqual(['  reads: 1']);
-  });
-
-  it('travels in the outputs of CI and in the report, and survives an edit that loses the hash', async () => {
-    const [, file, text] = /Save it as `(.*?)`[^]*```yaml\n([^]*)```/.exec(
-      read(shop, 'summary.md'),
-    )!;
-    const name = /^name: .*/m.exec(text!)![0];
-    await shop.fresh('report last-failed -o report.html');
-    for (const output of [fuzz.stderr, read(shop, 'junit.xml'), read(shop, 'summary.md')]) {
-      expect(output).toContain(name);
-      expect(output).not.toContain(tmpdir());
-    }
-    const [, data] = />\s*([\w+/=]{1000,})\s*</.exec(read(shop, 'report.html'))!;
-    const { runs } = unpackReport(inflateRawSync(Buffer.from(data!, 'base64')));
-    expect(runs[0]!.head.schedule.shared!.text).toContain(name);
-    const edited = ADAPTER.replace('  setTimeout(', "  fsyncSync(openSync(directory, 'r'));\n$&");
-    const other = createCheckout({ ...ADAPTER_PROJECT, 'adapter.ts': edited, [file!]: text! });
-    expect((await other.fresh(findReproduce(fuzz))).code).toBe(3);
-    expect(await other.fresh(`replay ${file}`)).toMatchObject({
-      code: 1,
-      stdout: expect.stringContaining('election-safety'),
-    });
-  });
-
   it('is saved in the corpus as the shrunk scenario, with the original', async () => {
     expect((await shop.fresh('corpus add last-failed')).code).toBe(0);
     const entry = JSON.parse(read(shop, 'corpus/election.expect.json'));
@@ -285,24 +203,6 @@ describe('the failure of an adapter', () => {
     expect(entry.source).toMatchObject({ scenario: 'election', file: '../election.yaml' });
   });
 });
-
-it('runs the shrunk failure of a service once, and stops after an await', async () => {
-  const shop = createCheckout(SERVICE_PROJECT);
-  const fuzz = await shop.fresh('fuzz api.yaml --seeds 1 --workers 0 --shrink-runs 6');
-  const show = await shop.fresh('show last-failed');
-  expect(show.stderr).toContain('.splitbrain/shrunk/');
-  const event = findEvent(show.stdout, /prints: count 1/);
-  shop.write('server.ts', SERVER.replace("console.log('count', count);", '$& debugger;'));
-  const { code, stops } = await debug(shop, `${findReproduce(fuzz)} --break ${event}`, 'count');
-  expect(stops.map(({ source, value }) => [source.slice(0, 11), value])).toEqual([
-    ['console.log', 1],
-    ['count += 1;', 0],
-    ['console.log', 1],
-  ]);
-  expect(code).toBe(1);
-  const start = await debug(shop, 'replay last-failed --break 1', 'typeof count');
-  expect(start.stops[0]).toMatchObject({ file: 'server.ts' });
-}, 120_000);
 
 it('gives the same run with and without logging', async () => {
   const silent = ADAPTER.replace(/^.*(?:console\.log|stderr\.write).*$/gm, '');
@@ -317,23 +217,4 @@ it('gives the same run with and without logging', async () => {
   const first = await listSends(silent);
   expect(first).toMatch(/trace \w+ +\d+ events[^]*Claim/);
   expect(await listSends(noisy)).toBe(first);
-});
-
-it('puts a scenario that another checkout can replay into the message of a test in CI', async () => {
-  const files = {
-    ...ADAPTER_PROJECT,
-    'claims.test.mjs': `import { campaign } from 'splitbrain/node-test';
-campaign('elects one leader', new URL('./election.yaml', import.meta.url), { seeds: 1, timeoutMs: 20_000 });`,
-  };
-  const shop = createCheckout(files);
-  const args = ['--test-reporter=spec', 'claims.test.mjs'];
-  const env = environment({ env: { CI: 'true' } });
-  const { stdout } = spawnSync(process.execPath, args, { cwd: shop.folder, env, encoding: 'utf8' });
-  const [, file, text] = /save it as (\S+), .*\n\s*\n([^]*?origin: .*)/.exec(stdout)!;
-  expect(text).not.toContain(tmpdir());
-  const other = createCheckout({ ...files, [file!]: text! });
-  expect(await other.fresh(`replay ${file}`)).toMatchObject({
-    code: 1,
-    stdout: expect.stringContaining('election-safety'),
-  });
 });

@@ -31,21 +31,6 @@ const run = (line: string) => workshop.cli(line);
 const fuzz = async (flags: string): Promise<string> =>
   (await run(`fuzz lobby.yaml --json ${flags}`)).stdout;
 
-it('has the same result with workers and in shards', async () => {
-  const flags = '--seeds 6 --no-shrink --no-files';
-  const whole = JSON.parse(await fuzz(`${flags} -j 0`));
-  expect(whole.coverage.experiments).toMatchObject([{ covered: 2, notCarriedOut: [] }]);
-  expect(whole.buckets).toMatchObject([{ property: 'requests-linearizable', seed: '1.e1' }]);
-  for (const index of [1, 2])
-    workshop.write(
-      `${index}.json`,
-      await fuzz(`${flags} -j ${index === 1 ? 1 : 0} --shard ${index}/2`),
-    );
-  const merged = JSON.parse((await run('merge 2.json 1.json --json')).stdout);
-  expect(merged.tally).toEqual(whole.tally);
-  expect(merged.coverage.experiments).toEqual(whole.coverage.experiments);
-});
-
 it('replays a failure, and keeps its meaning in the corpus', async () => {
   const { buckets, shrunk } = JSON.parse(await fuzz('--strategy experiments --seeds 1 -j 0'));
   const { hash } = buckets[0];

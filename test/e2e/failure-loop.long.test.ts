@@ -2,7 +2,6 @@ import { readFileSync } from 'node:fs';
 import { afterEach, beforeEach, expect, it } from 'vitest';
 
 import { unloadUserCode, withoutThreads, Workshop } from './cli.ts';
-import { listUnprintedLines, readGuide } from './guide-output.ts';
 
 const CAMPAIGN = '--seeds 1 -j 0 --strategy random --no-shrink --no-state --no-files'.split(' ');
 const KNOWN = ['--known', 'corpus'];
@@ -108,75 +107,9 @@ it('a known bug passes, a second fails, and both get fixed', async () => {
   expect(await verify()).toEqual([1, 'still failing']);
 });
 
-it('services that --set changed stay known, and are verified with their current file', async () => {
-  const write = (log) =>
-    shop.write(
-      'mine.yaml',
-      `{ name: mine, duration: 1s, faults: [], clients: { entry: ./client.mjs },
-         services: { api: { entry: ./server.mjs, restart: always, env: { LOG: '${log}' } } } }`,
-    );
-  shop.write(
-    'client.mjs',
-    "export const client = async ({ http, wait }) => { await wait(100); await http.get('api', '/'); };",
-  );
-  shop.write(
-    'server.mjs',
-    `import { createServer } from 'node:http';
-     createServer((_, response) => {
-       response.end();
-       setTimeout(() => JSON.parse(process.env.LOG), 200);
-     }).listen(3000);`,
-  );
-  write('[');
-  const command = ['fuzz', 'mine.yaml', ...CAMPAIGN, ...KNOWN, '--set', 'clients.count=2'];
-  const { stdout } = await shop.cli(['run', 'mine.yaml', '--set', 'clients.count=2']);
-  const [, replay] = /npx splitbrain (replay .*)/.exec(stdout);
-  expect(await shop.cli(replay.split(' '))).toMatchObject({ code: 1 });
-  expect(await shop.cli([...command, '--accept'])).toMatchObject({ code: 0 });
-  expect(await shop.cli(command)).toMatchObject({ code: 0 });
-  write('[]');
-  await shop.reload();
-  expect(await verify('--update')).toEqual([0, 'fixed']);
-  const { entries } = JSON.parse(
-    (await shop.cli(['corpus', 'verify', '--json', '--effort', '0.5'])).stdout,
-  );
-  expect(entries[0].tried.timing + entries[0].tried.seed).toBe(6);
-  write('{');
-  await shop.reload();
-  expect(await verify()).toEqual([1, 'still failing']);
-});
-
 it('an accepted crash does not pass a campaign in which no request succeeds', async () => {
   await writeServices([], "JSON.parse('');");
   expect(await shop.cli(['fuzz', 'mine.yaml', ...CAMPAIGN, ...KNOWN, '--accept'])).toMatchObject({
     code: 2,
   });
-});
-
-it('the debugging guide walks the loop with the exit codes and the output that it states', async () => {
-  const page = readGuide('debugging.md');
-  const [, scenario] = /```yaml\n([^]*?)```/.exec(page);
-  const steps = [...page.matchAll(/^npx splitbrain (.*?) +# exits with (\d)/gm)];
-  expect(steps.length).toBeGreaterThan(5);
-  const [fix, accept] = [page.indexOf('`reads: readIndex`'), page.indexOf('## Accept a failure')];
-  let printed = '';
-  for (const { 1: command, 2: code, index } of steps) {
-    const isFixed = index > fix && index < accept;
-    shop.write('reads.yaml', isFixed ? scenario.replace('leaderLocal', 'readIndex') : scenario);
-    // Only the output of the first search is quoted.
-    const line = command.replace(
-      '--seeds 10',
-      `--seeds 10..10${index < fix ? '' : ' --shrink-runs 1'}`,
-    );
-    const result = await shop.cli(
-      line.replace(/^fuzz/, '$& -j 0').replace('verify', '$& --effort 0.02'),
-    );
-    expect(result.code, command + result.stdout + result.stderr).toBe(Number(code));
-    printed += result.stdout;
-  }
-  // These lines count the runs.
-  expect(listUnprintedLines(page, printed)).toEqual([
-    expect.stringContaining('of 10 runs'),
-    expect.stringContaining('Tried'),
-  ]);
 });

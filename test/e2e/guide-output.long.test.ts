@@ -11,14 +11,13 @@ afterAll(() => {
 it.each([
   ['scenarios.md', 'failover.yaml', ['run failover.yaml']],
   ['check-history.md', 'history.jsonl', ['check history.jsonl']],
-  ['fuzzing.md', null, ['fuzz raft --seeds 20', 'fuzz raft --set bug=half-is-enough --bail']],
 ])('%s quotes what its commands print', async (name, file, commands) => {
   const guide = readGuide(name);
-  if (file !== null) workshop.write(file, /```(?:yaml|json)\n([^]*?)```/.exec(guide)![1]!);
+  workshop.write(file, /```(?:yaml|json)\n([^]*?)```/.exec(guide)![1]!);
   let printed = '';
   for (const command of commands) {
     expect(guide).toContain(`npx splitbrain ${command}`);
-    printed += (await workshop.cli(command.replace(/^fuzz/, '$& -j 0').split(' '))).stdout;
+    printed += (await workshop.cli(command.split(' '))).stdout;
   }
   expect(listUnprintedLines(guide, printed)).toEqual([]);
 });

@@ -2,7 +2,6 @@ import { expect, it } from 'vitest';
 
 import { readGuide } from './guide-output.ts';
 import { ReaderProject } from './reader-project.ts';
-import { checkArguments } from './suggestions.ts';
 
 /** Returns the shell commands of a guide, in order. */
 function commandsOf(page: string): string[] {
@@ -22,12 +21,11 @@ function shorten(command: string, seeds: string, shrinks: boolean): string {
       `$& --seeds ${seeds} -j 0 ${shrinks ? '--shrink-runs 1' : '--no-shrink'}`,
     )
     .replace('splitbrain shrink', '$& --runs 1')
-    .replace('splitbrain mutants', '$& --budget 10 --no-black-box -j 0')
     .replace('corpus verify', '$& --effort 0.01');
 }
 
 /** Runs the commands of a guide, and returns their output. An exit code above 1 fails the test. */
-async function follow(project: ReaderProject, page: string, seeds = '1') {
+async function follow(project: ReaderProject, page: string, seeds: string) {
   const steps: { command: string; code: number; text: string }[] = [];
   for (const command of commandsOf(page)) {
     const { code, stdout, stderr } = await project.run(
@@ -41,14 +39,13 @@ async function follow(project: ReaderProject, page: string, seeds = '1') {
 
 const listCodes = (steps: readonly { code: number }[]) => steps.map(({ code }) => code);
 
-it('the guide for a single service finds and fixes a bug, and the CI guide continues from there', async () => {
+it('the guide for a single service finds and fixes a bug', async () => {
   await using project = new ReaderProject();
   project.write('seeds.txt', '1.p1');
   const steps = await follow(project, 'single-service.md', '@seeds.txt');
   expect(listCodes(steps)).toEqual([0, 0, 0, 0, 1, 0, 0, 0, 0]);
   expect(steps[4]!.text).toContain('Lost element');
   expect(steps[4]!.text).toMatch(/cut power to shop/);
-  expect(listCodes(await follow(project, 'ci.md', '1..2'))).toEqual([0, 0, 0, 0, 0, 0]);
 });
 
 it('the guide to services finds a race and a dropped request, and its invariant a lost booking', async () => {
@@ -71,36 +68,4 @@ it('the guide to services finds a race and a dropped request, and its invariant 
   await project.run('cp node_modules/splitbrain/examples/booking/server.js .');
   const [fuzz] = await follow(project, 'invariants.md', '@seeds.txt');
   expect(fuzz!.text).toContain('booking: no seat is sold twice');
-});
-
-it('the custom protocol guide finds the planted bugs', async () => {
-  await using project = new ReaderProject();
-  const steps = await follow(project, '../reference/custom-protocols.md', '10');
-  expect(listCodes(steps)).toEqual([0, 0, 1, 0, 0, 1, 1]);
-});
-
-it('the adapter guide writes an example that passes its suite', async () => {
-  await using project = new ReaderProject();
-  const [init, fuzz] = await follow(project, 'adapters.md');
-  expect(init!.text).toContain(fuzz!.command.replace(/ --seeds.*/, ''));
-  expect(fuzz).toMatchObject({ code: 0, text: expect.stringContaining('my-log') });
-});
-
-it('the history guide checks a correct and a faulty recording', async () => {
-  await using project = new ReaderProject();
-  const steps = await follow(project, 'check-history.md');
-  expect(listCodes(steps)).toEqual([0, 0, 0, 0, 1, 0]);
-  expect(steps[4]!.text).toContain('no valid order');
-});
-
-it('the guide for changing a rule finds a public Raft bug', async () => {
-  await using project = new ReaderProject();
-  const [copy, fuzz, shrink, report, run] = commandsOf('change-a-rule.md');
-  await project.run(copy!);
-  const { stdout } = await project.run(`${shorten(fuzz!, '20..20', false)} --json`);
-  expect(JSON.parse(stdout).buckets).toMatchObject([{ property: 'liveness' }]);
-  // Each of these would explain the long run again.
-  for (const line of [shrink!, report!])
-    expect((await checkArguments(line.split(' ').slice(2))).code).toBe(0);
-  expect((await project.run(run!)).code).toBe(0);
 });

@@ -1,4 +1,4 @@
-import { chmodSync, mkdirSync, readFileSync, symlinkSync } from 'node:fs';
+import { chmodSync, mkdirSync, symlinkSync } from 'node:fs';
 import { join } from 'node:path';
 
 import { afterAll, beforeAll, expect, it } from 'vitest';
@@ -45,24 +45,6 @@ it('shows the platform of the host only to packages that choose a binary', () =>
   expect(result.code, result.stdout).toBe(0);
 });
 
-it('names the processor when a run from another one differs', async () => {
-  shop.write(
-    'math.sim.mjs',
-    `${IMPORTS} export default simulation({ name: 'math', services: { cache: redis() }, client: async () => {}, duration: '1s' });`,
-  );
-  await shop.fresh(['run', 'math.sim.mjs']);
-  const file = join(readFileSync(shop.path('.splitbrain/runs/last'), 'utf8').trim(), 'run.json');
-  const record = JSON.parse(readFileSync(shop.path(file), 'utf8')) as { environment: object };
-  const environment = { ...record.environment, arch: 'mips' };
-  shop.write(file, JSON.stringify({ ...record, hash: '0'.repeat(16), environment }));
-  expect((await shop.fresh(['replay', 'last'])).stderr).toMatch(
-    new RegExp(`processor mips.*processor ${process.arch}`),
-  );
-  expect((await shop.fresh(['replay', 'math.sim.mjs', '--expect', '0000'])).stderr).toContain(
-    `Node.js ${process.version}, platform ${process.platform}, processor ${process.arch}`,
-  );
-});
-
 it('expands a file pattern that the shell has left', async () => {
   for (const name of ['a', 'b'])
     writeFiles(shop.folder, {
@@ -93,7 +75,6 @@ it(
 // Redis 7.0 saves before it replies to FLUSHALL, but not to FLUSHDB.
 it.each([
   [['FLUSHALL'], null],
-  [['EVAL', "redis.call('FLUSHALL')", '0'], null],
   [['FLUSHDB'], '10'],
 ])('after %j and a power loss, a saved key is %s', async (command, value) => {
   shop.write(

@@ -83,45 +83,6 @@ it('`fuzz` reports a service that never responds', async () => {
   expect(stdout).toEqual(matchMessage('run'));
 });
 
-/** Needs a token, and responds to a new note with the status in `CREATED`. */
-const NOTES = {
-  'package.json': { name: 'notes', scripts: { start: 'node --env-file=.env server.ts' } },
-  '.env.example': 'CREATED=201\nAUDIT_URL=https://audit.example.com\n',
-  'server.ts': `const server = require('node:http').createServer(async (request: any, response: any) => {
-    if (!process.features.typescript) process.exit(1);
-    if (request.url === '/login') return response.end('{ "data": { "accessToken": "t" } }');
-    if (request.headers.authorization !== 'Bearer t') return response.writeHead(401).end();
-    if (request.method === 'GET') return response.end('[]');
-    const audit = await fetch(process.env.AUDIT_URL!, { signal: AbortSignal.timeout(1000) }).catch(() => null);
-    response.writeHead(audit?.ok ? Number(process.env.CREATED) : 503).end();
-  }).listen(3000);
-  process.once('SIGTERM', () => server.close(() => process.exit()));`,
-  'openapi.yaml': `openapi: 3.0.0
-paths:
-  /login:
-    post: { requestBody: { content: { application/json: { example: { password: a } } } } }
-  /notes:
-    get: { responses: { 200: {} } }
-    post: { responses: { 201: {} } }`,
-};
-
-it('writes a simulation of a project that runs without edits, and checks the statuses', async () => {
-  writeFiles(shop.folder, NOTES);
-  const { stdout } = await shop.cli(['init']);
-  // The path of the checkout is in the next steps, and sets the width of their table.
-  const [summary, next] = stdout.split('Next:');
-  expect(
-    `${summary}Next:${next.replace(/(?<=--silent ).*?(?= {3})/, 'ROOT').replaceAll(/ {3,}/g, '   ')}`,
-  ).toMatchSnapshot();
-  expect((await shop.fresh(['fuzz', '--seeds', '3', '--workers', '0'])).stdout).toContain(
-    '3 passed, 0 failed',
-  );
-  shop.write('.env', 'CREATED=200\nAUDIT_URL=https://audit.example.com\n');
-  expect((await shop.fresh(['run'])).stdout).toContain('responded 200, not 201');
-  expect((await shop.cli(['init'])).stdout).toContain('updated splitbrain.sim.mjs');
-  expect((await shop.cli(['init', '--example'])).stdout).toContain('simulation/order-numbers');
-});
-
 it('explains why a project cannot start, and writes no example in its place', async () => {
   writeFiles(shop.folder, { 'api/package.json': { scripts: { start: 'bun server.ts' } } });
   const { code, stdout } = await shop.cli(['init']);

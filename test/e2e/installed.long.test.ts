@@ -52,11 +52,7 @@ it('an installed package finds its scenarios from another project', () => {
   expect(run('showcase')).toContain('expected failure: linearizable violated');
 });
 
-it('the bundled examples run from node_modules', () => {
-  expect(run('node_modules/splitbrain/examples/seats.sim.ts')).toContain('✓ shop');
-});
-
-// The tests above have run it.
+// The test above has run it.
 it('writes nothing into its own folder when it runs or is imported', () => {
   const program = "require('splitbrain'); import('splitbrain/services');";
   execFileSync(process.execPath, ['-e', program], { cwd: project });

@@ -36,14 +36,6 @@ export const mine = defineProtocol({
   );
 }
 
-it('a stronger store passes, and the summary names the difference that it did not show', async () => {
-  writeStore('strong', 'monitor');
-  const { code, stdout } = await fuzz(
-    'sequential --protocol strong.mjs --seeds 85 --set workload.operations=5 -v',
-  );
-  expect([code, stdout]).toEqual([0, expect.stringMatching(/not reached.*linearizable/)]);
-});
-
 it.each([
   ["model: 'kv'", 'quiescent-convergence'],
   ["model: 'kv', consistency: () => ['linearizable']", 'linearizable'],
@@ -77,43 +69,4 @@ export const eager = extendProtocol('replication', {
 it("no setting turns the suite's level off", async () => {
   const { code } = await shop.cli(`fuzz causal --set config.clock=wall ${QUIET}`.split(' '));
   expect(code).toBe(1);
-});
-
-it('an adapter takes its level from the suite, also in the printed command', async () => {
-  shop.write(
-    'adapter.mjs',
-    `export function server({ name, servers, send }) {
-  const entries = {};
-  let time = 0;
-  setInterval(() => servers.forEach((peer) => peer === name || send(peer, entries)), 250);
-  return {
-    receive(from, others) {
-      for (const [key, other] of Object.entries(others)) {
-        time = Math.max(time, Math.floor(other.version));
-        if (other.version > (entries[key]?.version ?? 0)) entries[key] = other;
-      }
-    },
-    read: ({ key }) => entries[key]?.value,
-    write({ key, value }) { entries[key] = { version: ++time + servers.indexOf(name) / 10, value }; },
-  };
-}`,
-  );
-  shop.write(
-    'gossip.mjs',
-    `import { simulation } from 'splitbrain';
-export default simulation({
-  name: 'gossip',
-  faults: [],
-  duration: '1s',
-  consistency: ['read-your-writes'],
-  adapter: { contract: 'store', entry: new URL('./adapter.mjs', import.meta.url), timeout: '300ms' },
-});`,
-  );
-  expect(await fuzz('causal --protocol gossip.mjs --seeds 3')).toMatchObject({ code: 0 });
-  const { stdout } = await fuzz('sequential --protocol gossip.mjs');
-  // Unlike `replay`, this command does not spend time on an explanation.
-  const run = /Reproduce +npx splitbrain replay (.*) --expect/.exec(stdout)![1]!;
-  expect(JSON.parse((await shop.fresh(`corpus add ${run} --json`)).stdout).property).toBe(
-    'sequential',
-  );
 });

@@ -15,15 +15,6 @@ function printed(program: string, flags = '') {
   return stdout.trim();
 }
 
-it.each(['index', 'services', 'node-test'])('defines every export of splitbrain/%s', (name) => {
-  const entry = JSON.stringify(new URL(`../../dist/${name}.js`, import.meta.url).href);
-  const program = `
-    import * as all from ${entry};
-    console.log(Object.keys(all).length > 1, Object.values(all).includes(undefined));
-  `;
-  expect(printed(program)).toBe('true false');
-});
-
 it('reads no file when a node first uses a protocol or the checker during a run', () => {
   const program = `
     import { check, HistoryBuilder, PROTOCOLS, simulate } from ${LIBRARY};

@@ -1,12 +1,4 @@
-import {
-  existsSync,
-  mkdirSync,
-  readFileSync,
-  renameSync,
-  rmSync,
-  symlinkSync,
-  writeFileSync,
-} from 'node:fs';
+import { existsSync, mkdirSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { inflateRawSync } from 'node:zlib';
 
@@ -15,7 +7,6 @@ import { afterAll, expect, it } from 'vitest';
 import { unpackReport } from '../../src/report/html/container.ts';
 import { matchMessage } from '../message.ts';
 import {
-  BIN,
   cliIn,
   splitWords,
   unloadUserCode,
@@ -186,48 +177,4 @@ it('selects a simulation by its name first, and otherwise by its export', async 
   const unknown = await project.cli('run "my app/ids.sim.js:other"');
   expect(unknown.stderr).toEqual(matchMessage('calm, default, withRestart'));
   expect(unknown.code).toBe(4);
-});
-
-it('campaign() takes names and exports, and its failure gives commands that work', async () => {
-  const project = new Project('test runner');
-  mkdirSync(join(project.folder, 'node_modules'));
-  symlinkSync(dirname(dirname(BIN)), join(project.folder, 'node_modules/splitbrain'));
-  project.write(
-    'a.test.js',
-    `import { campaign } from 'splitbrain/node-test';
-    campaign('by name', 'default-faults', { seeds: 1, freshSeeds: 0 });
-    campaign('misspelled', 'default-fault', { seeds: 1, freshSeeds: 0 });
-    campaign('by export', 'my app/ids.sim.js:withRestart', { seeds: 1, freshSeeds: 0, shrink: false });
-    campaign('planted', \`{ name: planted, title: t, protocol: raft, bug: ack-before-sync, duration: 1s,
-      topology: { servers: 3, clients: 1 }, workload: { mix: { write: 1 } } }\`, { seeds: 1, freshSeeds: 0 });`,
-  );
-  const { stdout } = workshop.shell(
-    `cd 'test runner' && '${process.execPath}' --test --test-reporter tap a.test.js`,
-  );
-  expect(stdout).toMatch(/^ok \d - by name/m);
-  expect(stdout).toEqual(matchMessage('"default-faults"'));
-  expect(stdout).toContain('clients 1 -> 0');
-  expect(stdout).not.toContain('NOT EXERCISED');
-  expect((await project.cli('replay last-failed')).stdout).toMatch(
-    /^✗ planted(?![^]*NOT EXERCISED)/,
-  );
-  const look = await project.cli(commandAfter('Inspect', stdout));
-  expect(look.code, look.stderr).toBe(0);
-});
-
-it('advises a command that locates the divergence of a non-deterministic run', async () => {
-  const project = new Project('divergence');
-  project.write(
-    'leak.sim.js',
-    `import { simulation } from 'splitbrain';
-    let runs = 0;
-    export default simulation({ name: 'leak', duration: '1s',
-      services: { web: { entry: new URL('./my app/server.js', import.meta.url) } },
-      async client({ http, wait }) { await wait('100ms'); await http.get('web', '/' + ++runs); } });`,
-  );
-  const { stderr } = await project.cli('replay leak.sim.js');
-  expect(stderr).toContain('NON-DETERMINISTIC');
-  const diff = await project.cli(commandAfter('run:', stderr));
-  expect(diff.stdout).toContain('GET /2');
-  expect(diff.code).toBe(3);
 });

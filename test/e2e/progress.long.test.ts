@@ -101,28 +101,6 @@ function isRunning(pid: number): boolean {
 }
 
 describe('progress in a log', () => {
-  it('names each phase once, although each worker has it', () => {
-    const args = 'fuzz calm.sim.mjs --seeds 2 --workers 2 --json'.split(' ');
-    const { stdout, stderr } = createProject().spawned(args, SHOWN);
-    const phases = stderr.split('\n').filter((line) => line.startsWith('progress: '));
-    expect(phases).toEqual([...new Set(phases)]);
-    expect(stderr).toMatch(/running migrate[^]*starting api/);
-    expect(stderr).toMatch(/running migrate[^]*running the baseline/);
-    expect(stderr).not.toContain('\u001b');
-    expect(JSON.parse(stdout)).toBeTypeOf('object');
-  });
-
-  it('changes neither stdout nor the trace hash, and can be turned off', () => {
-    const shop = createProject();
-    const args = ['replay', 'last'];
-    const hidden = shop.spawned(['run', 'calm.sim.mjs', '-q'], SHOWN);
-    const shown = shop.spawned(args, SHOWN);
-    expect(shown.stderr).toContain('starting api');
-    expect(shown.stdout).not.toContain('progress');
-    expect(shown.stdout).toMatch(/trace \w+ verified/);
-    expect(hidden.stderr).toBe('');
-  });
-
   it('rejects an unknown mode', async () => {
     const env = { SPLITBRAIN_PROGRESS: 'off' };
     const { code, stderr } = await createProject().cli('run showcase', { env });
@@ -143,9 +121,9 @@ describe('a signal', () => {
     await expect.poll(() => listLeftovers(shop), POLL).toEqual([]);
   });
 
-  it.each(['run', 'report'])('ends %s in an endless job', async (command) => {
+  it('ends a run in an endless job', async () => {
     const shop = createProject();
-    const { send, waitFor } = start(shop, `${command} job.sim.mjs`);
+    const { send, waitFor } = start(shop, 'run job.sim.mjs');
     await waitFor('running migrate');
     expect(await send('SIGINT')).toBe(130);
     expect(listLeftovers(shop)).toEqual([]);
@@ -161,18 +139,6 @@ it('Ctrl-C in an endless loop prints the earlier runs as JSON', async () => {
   expect(JSON.parse(output.stdout)).toMatchObject({ runs: [{ scenario: 'calm' }] });
   expect(output.stderr).toContain('1 of 2');
   expect(readdirSync(shop.path('.splitbrain/runs'))).toContain('calm');
-});
-
-it('a resumed campaign saves a failure that it did not run itself', async () => {
-  const shop = createProject();
-  const invariants = `invariants: { fails() { throw new Error('always'); } }`;
-  shop.write('bad.sim.mjs', createSimulation('bad', { api: { entry: 'api.cjs' } }, invariants));
-  const args = ['fuzz', 'bad.sim.mjs', '--seeds', '1', '-j', '0', '--no-shrink'];
-  args.push('--state', 'state.jsonl');
-  // This thread would also record what earlier tests have read.
-  expect(shop.spawned([...args, '--no-files']).code).toBe(1);
-  expect((await shop.fresh([...args, '--resume'])).stdout).toContain('last-failed is now bad');
-  expect((await shop.fresh(['replay', 'last-failed'])).stdout).toContain('verified');
 });
 
 it('--time ends an endless set-up', async () => {

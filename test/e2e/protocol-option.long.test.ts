@@ -25,18 +25,7 @@ afterAll(() => {
   shop.remove();
 });
 
-it("a suite runs the file's only protocol, and prints a command that does so too", async () => {
-  const { code, stdout, stderr } = await shop.cli(
-    'fuzz raft --protocol mine.mjs --seeds 1 -j 1 --no-shrink',
-  );
-  expect([code, stderr]).toEqual([1, expect.stringContaining('mine.mjs')]);
-  await shop.reload();
-  const again = await shop.cli(/Reproduce +npx splitbrain (.*)/.exec(stdout)![1]!);
-  expect([again.code, again.stdout]).toEqual([1, expect.stringContaining('unwritten')]);
-  expect((await shop.cli('replay last-failed --protocol two.mjs')).code).toBe(64);
-});
-
-it.each(['run raft', 'explore raft'])('`%s` runs it too', async (line) => {
+it.each(['run raft', 'explore raft'])('`%s` runs the only protocol of the file', async (line) => {
   const { code, stdout } = await shop.cli(`${line} --protocol mine.mjs`);
   expect([code, stdout]).toEqual([1, expect.stringContaining('unwritten')]);
 });

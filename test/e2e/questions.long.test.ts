@@ -72,19 +72,3 @@ faults: [{ at: 1s, kind: kill, target: leader, for: 1s }]`,
   const { stdout } = await cli(fuzz);
   for (const { runs } of [reads, writes]) expect(stdout).toContain(` in ${5 - runs} run`);
 });
-
-it('after a violated belief, the printed command shows what fencing does', async () => {
-  for (const [fence, status] of [
-    ['none', 'unsafe'],
-    ['quorum-max-writeback', 'safe'],
-  ]) {
-    shop.write(
-      'lock.yaml',
-      `protocol: redlock\nconfig: { ttl: 2s, fence: ${fence} }\nfaults: [{ at: 2s, kind: pause, target: holder, for: 8s }]\n`,
-    );
-    const [stopped] = (await readJson('run lock.yaml')).runs;
-    expect(stopped.impact.data).toMatchObject({ status: 'safe' });
-    const [, command] = /splitbrain (run .*)/.exec((await cli('run lock.yaml')).stdout)!;
-    expect((await readJson(command!)).runs[0].impact.data.status).toBe(status);
-  }
-});

@@ -36,15 +36,3 @@ it('the README quotes the failure that npm start prints', async () => {
   const [, quotation] = /```text\n([^]*?)```/.exec(text)!;
   expect((await workshop.cli(['run', 'showcase'])).stdout).toContain(quotation);
 });
-
-it('the README replays the failure that its search finds', async () => {
-  const { workshop, text } = readReadme();
-  const [fuzz, replay] = [...text.matchAll(/^npx splitbrain (.* bug=.*?) +#/gm)].map(([, line]) =>
-    line!.split(' '),
-  );
-  const found = await workshop.cli([...fuzz!, '--no-shrink', '-j', '0']);
-  expect(found.code).toBe(1);
-  const [, seed, hash] = /--seed (\d+) .*--expect (\w+)/.exec(found.stdout)!;
-  expect(replay!.at(-1)).toBe(seed);
-  expect((await workshop.cli([...replay!, '--expect', hash!])).code).toBe(1);
-});

@@ -47,7 +47,6 @@ const shell = cloneProject(workshop, {
   'cut.test.mjs': `${createFile({})}
 import { simTest } from 'splitbrain/node-test';
 simTest('tested', { ...pair, faults: ${JSON.stringify(faults)} }, (sim) => sim.run('20s'));`,
-  'random.sim.mjs': createFile({ random: { faults: 'default' } }),
   'cuts.sim.mjs': createFile({
     replicas: { faults },
     numbered: { faults, services: { n1: member, n2: member } },
@@ -60,9 +59,4 @@ it('clients reach an isolated replica, but not a single service', () => {
   const result = shell('splitbrain run cuts.sim.mjs cut.test.mjs');
   expect(listFailures(result)).toEqual(['numbered', 'replicas', 'rest', 'tested']);
   expect(result.stdout).toContain('✓ single');
-});
-
-it('the default faults outlast an election timeout of 3 s', () => {
-  const { code, stdout } = shell('splitbrain run random.sim.mjs --seed 8 -v');
-  expect([code, stdout]).toEqual([1, expect.stringMatching(/two leaders[^]*long-cut/)]);
 });

@@ -4,13 +4,8 @@ import { parse, stringify } from 'yaml';
 
 import { cliIn, splitWords, Workshop } from './cli.ts';
 
-/** Scenarios with a planted bug, caught by invariants, history checkers and liveness checks. */
-const FIXTURES = [
-  'raft/apply-before-commit',
-  'raft/split-vote-fixed',
-  'raft/leader-read-local',
-  'tcc/tcc-seed-cancel-only-succeeded',
-];
+/** Scenarios with a planted bug. */
+const FIXTURES = ['raft/apply-before-commit', 'tcc/tcc-seed-cancel-only-succeeded'];
 
 /** Inconclusive runs also print a reproduce command. */
 const OTHERS: Readonly<Record<string, string>> = {

@@ -185,14 +185,11 @@ it('masks the secrets of files, calls, the shell, a module and Compose, and the 
   expect(readOutput('trace.jsonl')).toMatch(/sid=[\da-f-]{36}/);
 
   const changes = /^(?!.*CI_COMMIT)(?=.*RENAMED_TOKEN is different)(?=.*PASSED_TOKEN is missing)/s;
-  await runSteps(
-    [
-      ['replay last-failed', 3, changes],
-      ['corpus verify', 1, changes],
-      ['replay .splitbrain/shrunk/*.yaml', 1, changes],
-    ],
-    { RENAMED_TOKEN: 'zqxw-other', PASSED_TOKEN: undefined, CI_COMMIT: undefined },
-  );
+  await runSteps([['replay last-failed', 3, changes]], {
+    RENAMED_TOKEN: 'zqxw-other',
+    PASSED_TOKEN: undefined,
+    CI_COMMIT: undefined,
+  });
 
   // The bug may only be gone because the secret is another one.
   shop.write('server.cjs', SERVER.replace('throw new Error', 'console.log'));

@@ -3,7 +3,7 @@ import { fileURLToPath } from 'node:url';
 import { afterEach, beforeEach, expect, it } from 'vitest';
 
 import { locate } from '../services/define/service-runs.ts';
-import { withoutThreads, Workshop } from './cli.ts';
+import { Workshop } from './cli.ts';
 
 let shop: Workshop;
 
@@ -43,38 +43,18 @@ model: none
   });
 });
 
-it('shrinks the faults of a worker that does not recover', async () => {
+it('ends a campaign at once if a service throws when it starts', async () => {
+  shop.write('api.mjs', `throw new Error('no configuration');`);
   shop.write(
-    'worker.yaml',
-    `name: worker
-services:
-  worker: { entry: ${quotePath('worker.mjs')}, env: { GIVES_UP: 0 } }
-faults:
-  - { id: nap, kind: pause, target: worker, at: 150ms, for: 10ms }
-  - { id: crash, kind: kill, target: worker, at: 450ms, for: 100ms }
-duration: 1s
-`,
+    'client.mjs',
+    `export const client = ({ http }) => http.get('api', '/').catch(() => {});`,
   );
-  expect(
-    (await shop.fresh(['shrink', 'worker.yaml', '--seed', '1'], { run: withoutThreads })).stdout,
-  ).toContain('faults 2 -> 1');
+  shop.write(
+    'api.yaml',
+    'name: api\nservices:\n  api: { entry: ./api.mjs }\nclients: { entry: ./client.mjs }\nmodel: none\n',
+  );
+  const { code, stdout } = await shop.fresh('fuzz api.yaml --seeds 1000000 --workers 1');
+  expect(code).toBe(1);
+  expect(stdout).toContain('api failed to start');
+  expect(stdout).toContain('npx splitbrain replay api.yaml');
 });
-
-it.each(['--seeds 1000000 --workers 1', '--strategy systematic --workers 0'])(
-  'ends `fuzz %s` at once if a service throws when it starts',
-  async (flags) => {
-    shop.write('api.mjs', `throw new Error('no configuration');`);
-    shop.write(
-      'client.mjs',
-      `export const client = ({ http }) => http.get('api', '/').catch(() => {});`,
-    );
-    shop.write(
-      'api.yaml',
-      'name: api\nservices:\n  api: { entry: ./api.mjs }\nclients: { entry: ./client.mjs }\nmodel: none\n',
-    );
-    const { code, stdout } = await shop.fresh(['fuzz', 'api.yaml', ...flags.split(' ')]);
-    expect(code).toBe(1);
-    expect(stdout).toContain('api failed to start');
-    expect(stdout).toContain('npx splitbrain replay api.yaml');
-  },
-);

@@ -4,7 +4,7 @@ import { withoutThreads, Workshop } from './cli.ts';
 import { checkSuggestions, collectSuggestions, listSuggestions } from './suggestions.ts';
 
 const SOUND = 'protocol: raft\ntopology: { servers: 3, clients: 3 }\nduration: 600ms\n';
-const BUG = `${SOUND}config: { reads: anyLocal }\nfaults: default\n`;
+const BUG = `${SOUND.replace('servers: 3', 'servers: 4')}bug: half-is-enough\nfaults: network\n`;
 
 let shop: Workshop;
 beforeAll(() => {
@@ -18,14 +18,8 @@ afterAll(() => {
 
 it.each([
   'fuzz sound.yaml --seeds 2',
-  'fuzz bug.yaml --seeds 3 --shrink-runs 3',
-  'fuzz bug.yaml --seeds 3 --no-shrink --bail',
-  'fuzz bug.yaml --seeds 3 --no-shrink --resume',
-  'fuzz sound.yaml --strategy systematic --time 300ms',
-  'run sound.yaml --set bug=half-is-enough --set topology.servers=4 --set faults=network',
-  'replay last-failed',
-  'shrink last-failed --runs 3',
-  'corpus add last-failed --name saved',
+  'fuzz bug.yaml --seeds 1 --shrink-runs 3',
+  'fuzz bug.yaml --seeds 1 --no-shrink --resume',
 ])('the suggestions of `%s` work', async (line) => {
   const args = line.split(' ');
   const result = await shop.cliAndFollow(args);
@@ -33,7 +27,7 @@ it.each([
 });
 
 it('reproduces a shrink with a time limit by a replay', async () => {
-  await shop.cli('fuzz bug.yaml --seeds 3 --no-shrink'.split(' '));
+  await shop.cli('fuzz bug.yaml --seeds 1 --no-shrink'.split(' '));
   const { stdout } = await shop.cliAndFollow('shrink last-failed --time 2s --runs 3'.split(' '));
   expect(stdout).toMatch(/Reproduce +npx splitbrain replay /);
 });

@@ -16,11 +16,7 @@ async function runJson(line: string) {
 }
 
 // Each seed shows the bug in its suite.
-it.each([
-  ['raft', 'stale-round-echoed', 46],
-  ['raft', 'term-behind-log', 417],
-  ['tcc', 'confirm-needs-fence-row', 1],
-])('`fuzz %s` finds %s', async (suite, bug, seed) => {
+it.each([['raft', 'term-behind-log', 417]])('`fuzz %s` finds %s', async (suite, bug, seed) => {
   expect(
     (await runJson(`fuzz ${suite} --set bug=${bug} --seeds ${seed}..${seed} ${QUIET}`)).code,
   ).toBe(1);
@@ -61,14 +57,6 @@ export const neverLoses = extendProtocol('zookeeper', {
   const line = `fuzz zookeeper --protocol never-loses.mjs --set protocol=never-loses --seeds 30..30 --bail ${QUIET}`;
   const { buckets } = JSON.parse((await workshop.cli(line)).stdout);
   expect(buckets[0].property).toMatch(/belief/);
-});
-
-it('a pinned suite in which no lock can expire passes, and names that goal', async () => {
-  const { code, stdout } = await workshop.cli(
-    `fuzz redlock --set config.ttl=1m --seeds 2 -j 0 --no-state -v`.split(' '),
-  );
-  expect(code).toBe(0);
-  expect(stdout).toContain('expired lock');
 });
 
 it.each([

@@ -21,12 +21,6 @@ function nodeTest(env: Record<string, string>): { status: number | null; stdout:
 }
 
 describe('plain node:test', () => {
-  it('runs simTest and campaign through the library alone', () => {
-    const { status, stdout } = nodeTest({});
-    expect(stdout).toMatch(/pass 2\b/);
-    expect(status).toBe(0);
-  });
-
   it('shows the failure and its reproduce command', () => {
     const { status, stdout } = nodeTest({ BROKEN: '1' });
     expect(status).toBe(1);

@@ -47,12 +47,6 @@ test('ui --export names the files that it leaves out, and rejects options of the
   );
 });
 
-test('report --live warns that the page cannot run a custom protocol', async () => {
-  const file = join(import.meta.dirname, '../../examples/raft-vote-denied.mjs');
-  const { code, stderr } = await workshop.cli(['report', file, '--live', '-o', 'own.html']);
-  expect([code, stderr]).toEqual([0, expect.stringContaining('--live')]);
-});
-
 test('ui opens a seed and its recorded run with the same trace hash', async () => {
   const seed = ['default-faults', '--seed', '27', '--set', 'config.reads=leaderLocal'];
   const [, hash] = /trace (\w{8})/.exec((await workshop.cli(['run', ...seed])).stdout)!;

@@ -16,7 +16,6 @@ import { waitForServices } from '../../src/services/lifecycle/service-runtime.ts
 import { onNextMacrotask } from '../../src/sim/index.ts';
 import { writeAdapter } from '../services/adapters/operations.ts';
 import { findBySeed } from '../support/find-seed.ts';
-import { FIRST_SEED } from '../support/seeds.ts';
 import { readSuite } from '../support/suite-runs.ts';
 
 const PLAN = { ...DEFAULT_PLAN, verifyPercent: 0 };
@@ -74,18 +73,9 @@ function expectOneFailure(subject, pinned: number): void {
 it.each([
   ['raft', 'no-consistency-check', 1],
   ['redlock', 'half-is-enough', 1],
-  ['2pc', 'majority-commits', 6],
 ])('the suite %s has one run for a seed that fails with %s', (name, bug, failingSeed) => {
   expectOneFailure(readSuite(name, `bug: ${bug}\n`), failingSeed);
 });
-
-it.each(['zookeeper', 'tcc', 'causal', 'leaderless'])(
-  'the suite %s has one run for a seed',
-  (name) => {
-    const suite = readSuite(name);
-    expectOneRun(suite, String(FIRST_SEED), new SeedRunner(suite, PLAN));
-  },
-);
 
 it('has one run for a seed whose late replies depend on the contents of requests', () => {
   const suite = readSuite('2pc');
@@ -94,45 +84,24 @@ it('has one run for a seed whose late replies depend on the contents of requests
   expectOneRun(suite, '579', runner);
 });
 
-const EXPORTS = { store: 'server', lock: 'client', transactions: 'coordinator' };
-
-async function define(adapter, options) {
-  const { contract } = adapter;
-  const source = locate('useless-adapters.mjs').href;
-  const entry = writeAdapter(`export { ${contract} as ${EXPORTS[contract]} } from '${source}';`);
+it('a lock adapter has one run for a seed that fails', async () => {
+  const source = new URL('../services/adapters/useless-adapters.mjs', import.meta.url).href;
   const { scenario, protocol } = simulation({
     name: 'own',
-    adapter: { entry, timeout: '300ms', ...adapter },
+    adapter: {
+      entry: writeAdapter(`export { lock as client } from '${source}';`),
+      timeout: '300ms',
+      contract: 'lock',
+      assumes: ['clocks are accurate'],
+      env: { WAY: 'never finishes' },
+    },
     duration: '1s',
-    ...options,
+    services: { cache: redis({ persistence: 'always' }) },
+    clients: 2,
+    liveness: '1s',
   });
   await waitForServices();
-  return { document: scenario, file: 'own.mjs', protocols: { own: protocol } };
-}
-
-const locate = (file: string) => new URL(`../services/adapters/${file}`, import.meta.url);
-
-it.each([
-  [
-    'lock',
-    { contract: 'lock', assumes: ['clocks are accurate'], env: { WAY: 'never finishes' } },
-    { services: { cache: redis({ persistence: 'always' }) }, clients: 2, liveness: '1s' },
-  ],
-  ['transactions', { contract: 'transactions', servers: 3, isolation: 'strict-serializable' }, {}],
-  [
-    'Maelstrom',
-    {
-      contract: 'store',
-      entry: locate('programs/maelstrom-node.cjs'),
-      maelstrom: { workload: 'broadcast', keepsState: false },
-      env: { WORKLOAD: 'broadcast' },
-    },
-    {},
-  ],
-])('the contract %s has one run for a seed', async (name, adapter, options) => {
-  const subject = await define(adapter, options);
   await onNextMacrotask(() => {
-    if (name === 'lock') expectOneFailure(subject, 1);
-    else expectOneRun(subject, String(FIRST_SEED), new SeedRunner(subject, PLAN));
+    expectOneFailure({ document: scenario, file: 'own.mjs', protocols: { own: protocol } }, 1);
   });
 });

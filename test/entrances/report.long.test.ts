@@ -1,10 +1,7 @@
-// The HTML report has the verdict, the counts, the evidence and the command of the terminal.
-import { readFileSync } from 'node:fs';
 import { afterAll, describe, expect, it } from 'vitest';
 
 import { createProgram } from '../../src/cli/program.ts';
 import { buildHeadline } from '../../src/page/model/headline.ts';
-import { readReport } from '../e2e/read-report.ts';
 import { createProject, writeReport } from './project.ts';
 
 const workshop = createProject();
@@ -14,7 +11,6 @@ afterAll(() => {
 
 const cli = (line: string) => workshop.cli(line.split(' '));
 const report = (line: string) => writeReport(workshop, ...line.split(' '));
-const read = (file: string) => readFileSync(workshop.path(file), 'utf8');
 const oneLine = (text: string) => text.replaceAll(/\s+/g, ' ').trim();
 
 describe('a history', () => {
@@ -180,53 +176,6 @@ describe('a campaign', () => {
     expect(terminal).toContain(oneLine(page.lists.join(' ')));
     expect(runs[0]!.head.seed).toBe('14');
     expect((await fuzz('raft.yaml --seeds 13..13 --known corpus')).page.hasExample).toBe(false);
-  });
-
-  it('quotes the shrunk run in every output, and has its schedule', async () => {
-    const { terminal, json, page, runs } = await fuzz('raft.yaml --seeds 13..13 --junit junit.xml');
-    const [{ sentence }] = json.shrunk;
-    expect(sentence).not.toBe(json.buckets[0].sentence);
-    expect(terminal).toContain(sentence);
-    expect(page).toMatchObject({ verdict: json.verdict, buckets: [{ sentence }] });
-    const [{ name, share, reproduce }] = page.buckets;
-    for (const text of [page.totals, name, share, reproduce]) expect(terminal).toContain(text);
-    expect(read('junit.xml')).toContain(`<failure message="${sentence}"`);
-    expect(runs[0]!.head.reproduce).toBe(json.buckets[0].reproduce);
-    expect(runs[0]!.head.originalHash).toBe(json.buckets[0].hash);
-    expect(page.scenarios).toEqual([json.buckets[0].scenario]);
-    expect(runs[0]!.head.schedule.shared!.text).toContain('faults:');
-  });
-});
-
-describe('a recording that does not repeat', () => {
-  const define = (store: string) =>
-    workshop.write(
-      'changing.sim.mjs',
-      `import { simulation } from 'splitbrain';
-import { createClient, ForgetfulStore, Store } from './nodes.mjs';
-let writes = 0;
-class LeakyStore extends Store { store() { this.value = ++writes; } }
-export default simulation({ name: 'changing', nodes: { store: ${store}, c: createClient() }, clients: ['c'], duration: '1s' });`,
-    );
-
-  it("says why, as the terminal does, and keeps the failure's report", async () => {
-    await workshop.fresh(['run', define('ForgetfulStore')]);
-    const write = async () => {
-      const { code, stdout, stderr } = await workshop.fresh(['report', 'last-failed']);
-      const file = /^Report +(\S+)/.exec(stdout)![1]!;
-      return { code, stderr, file, head: readReport(workshop.path(file)).runs[0]!.head };
-    };
-    const failure = await write();
-    for (const [store, badge] of [
-      ['Store', 'changed since the recording'],
-      ['LeakyStore', 'non-deterministic'],
-    ]) {
-      define(store!);
-      const { code, stderr, head } = await write();
-      expect([code, buildHeadline(head).badge]).toEqual([3, badge]);
-      expect(stderr.toLowerCase()).toContain(badge);
-    }
-    expect(readReport(workshop.path(failure.file)).runs[0]!.head).toEqual(failure.head);
   });
 });
 

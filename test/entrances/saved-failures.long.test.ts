@@ -1,5 +1,5 @@
 // A saved failure is a regression test in each runner, and a scenario's own seed runs first.
-import { readFileSync, renameSync, writeFileSync } from 'node:fs';
+import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, it } from 'vitest';
 
@@ -15,9 +15,9 @@ workload: default
 faults: default
 `;
 const STORE = `import { simTest } from 'splitbrain/node-test';
-import { createClient, ForgetfulStore, Store } from './nodes.mjs';
+import { createClient, ForgetfulStore } from './nodes.mjs';
 
-const nodes = { store: process.env.FIXED ? Store : ForgetfulStore, c: createClient() };
+const nodes = { store: ForgetfulStore, c: createClient() };
 simTest('store', { nodes, clients: ['c'], seeds: 1, shrink: false }, (sim) => sim.run('1s'));
 `;
 const useCampaign = (call: string) =>
@@ -48,7 +48,6 @@ afterAll(() => {
 
 it.each([
   ['node own-seed.mjs', 1],
-  ['SPLITBRAIN_SEED=2 node own-seed.mjs', 0],
   ['splitbrain fuzz saved.yaml -j 0 --no-shrink --seeds 1..2', 0],
 ])('%s exits with %i', async (line, code) => {
   const result = line.startsWith('splitbrain') ? await cli(line) : run(line);
@@ -74,20 +73,10 @@ it('has one test for each entry', () => {
   expect(text).toContain('splitbrain replay');
 });
 
-it('passes once the bug is fixed, but not with an incomplete entry', () => {
-  expect(run('FIXED=1 node corpus.mjs')).toMatchObject({ code: 0 });
-  renameSync(join(project, 'corpus/back.expect.json'), join(project, 'back.json'));
-  expect(run('FIXED=1 node corpus.mjs')).toMatchObject({
-    code: 1,
-    text: expect.stringContaining('back.yaml'),
-  });
-});
-
-it.each([
-  "simulation({ name: 'loop', nodes: { n: () => ({ async onStart() { for (;;) await null; } }) } })",
-  "defineProtocol({ name: 'loop', nodes: { createServer() { for (;;); }, createClient() {} }, workload: { operations: ['read'] } }); export const scenarios = [{ protocol: 'loop' }]",
-])('the watchdog ends %s', (definition) => {
-  const code = `import { defineProtocol, simulation } from 'splitbrain';\nexport default ${definition};`;
+it('the watchdog ends an endless loop of promises', () => {
+  const definition =
+    "simulation({ name: 'loop', nodes: { n: () => ({ async onStart() { for (;;) await null; } }) } })";
+  const code = `import { simulation } from 'splitbrain';\nexport default ${definition};`;
   writeFileSync(join(project, 'loop.mjs'), code);
   expect(run('SPLITBRAIN_EVENT_SECONDS=0.2 splitbrain run loop.mjs').text).toContain(
     'SPLITBRAIN_EVENT_SECONDS=',

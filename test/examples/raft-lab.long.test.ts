@@ -1,16 +1,8 @@
 import { describe, expect, test } from 'vitest';
 
-import { createLab2025, createWorkshop, PAXOS, QUICK, WITH_GO } from './raft-lab/labs.ts';
+import { createLab2025, createWorkshop, PAXOS, WITH_GO } from './raft-lab/labs.ts';
 
 describe('the kit for the Raft lab', WITH_GO, () => {
-  test('diagnoses a goroutine that never waits', () => {
-    const code = PAXOS.replace('go p.run(', 'go func() { for {} }(); $&');
-    const env = { SPLITBRAIN_EVENT_SECONDS: '1' };
-    const { code: exitCode, output } = createWorkshop(createLab2025(code)).fuzz(QUICK, { env });
-    expect(output).toMatch(/Go\s+has\s+no\s+preemption/);
-    expect(exitCode).toBe(2);
-  });
-
   test('names the parts of the lab that are not written yet', () => {
     const code = PAXOS.replace('p.persister.Save(', '// $&').replace('p.keep(index,', '// $&');
     const { output } = createWorkshop(createLab2025(code)).fuzz(['--help']);

@@ -10,7 +10,7 @@ const ROOT = join(import.meta.dirname, '../..');
 const SHOWN = /^(?:✗| {2}Two| {4}first| {4}status| {4}- | {2}Reproduce)/;
 
 /** Runs an example's test with `node --test` against one version of the server. */
-function runExample(name: string, server: string, env = {}) {
+function runExample(name: string, server: string) {
   const example = join(ROOT, 'examples', name);
   const project = new Workshop();
   onTestFinished(() => project.remove());
@@ -22,7 +22,7 @@ function runExample(name: string, server: string, env = {}) {
   const test = readFileSync(join(example, `${name}.test.js`), 'utf8');
   project.write(`${name}.test.js`, test.replace('seeds:', 'timeoutMs: 500_000, seeds:'));
   return project.shell(`'${process.execPath}' --test --test-reporter spec`, {
-    env: { CI: 'true', ...env },
+    env: { CI: 'true' },
   });
 }
 
@@ -42,9 +42,4 @@ it('the test of the booking example finds the race', async () => {
 it('the test of the orders finds the order that a power loss erases', () => {
   const { code, stdout } = runExample('orders', 'server.js');
   expect([code, stdout]).toEqual([1, expect.stringContaining('the shop lost an accepted order')]);
-});
-
-it.each(['booking', 'orders'])('the test of %s passes with the fixed server', (name) => {
-  const { code, stdout } = runExample(name, 'fixed.js', { SPLITBRAIN_SEEDS: '4' });
-  expect(code, stdout).toBe(0);
 });

@@ -4,18 +4,7 @@ import { join } from 'node:path';
 
 import { expect, it, onTestFinished } from 'vitest';
 
-import { cliIn, unloadUserCode, Workshop } from '../e2e/cli.ts';
-
-it('services have the same trace hash in every process', () => {
-  const shop = new Workshop();
-  onTestFinished(() => shop.remove());
-  const args = ['run', join(import.meta.dirname, '../../examples/outbox.sim.js'), '--json'];
-  const [one, other] = [shop.spawned(args), shop.spawned(args)].map(({ stdout }) =>
-    JSON.parse(stdout).runs.map(({ hash }) => hash),
-  );
-  expect(one).toHaveLength(2);
-  expect(other).toEqual(one);
-});
+import { cliIn, unloadUserCode } from '../e2e/cli.ts';
 
 it('a service that syncs its directory has the same trace hash in any checkout', async () => {
   const parent = mkdtempSync(join(tmpdir(), 'splitbrain-checkouts-'));

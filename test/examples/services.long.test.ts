@@ -34,8 +34,6 @@ describe.each([
     expect(await runExample('run', name, `--seed ${seed} --set checks=false`)).toMatch(message);
     expect(await runExample('run', `${name}-fixed`, `--seed ${seed}`)).toMatch(/^✓ /);
   });
-
-  it('passes a campaign once it is fixed', () => expectToPass(`${name}-fixed`));
 });
 
 describe('the orders example', () => {

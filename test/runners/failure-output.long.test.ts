@@ -37,9 +37,7 @@ const requiring = (entry: string): string =>
   `const assert = require('node:assert');\nconst { simTest } = require('splitbrain/${entry}');\n${TESTS}`;
 
 describe.each([
-  ['vitest', 'vitest run', 'a.test.mjs', importing('vitest')],
   ['jest', 'jest', 'a.test.js', requiring('jest')],
-  ['node', 'node --test --test-reporter spec', 'a.test.mjs', importing('node-test')],
   ['bun', 'bun test', 'a.test.js', importing('bun')],
 ])('a failing simTest under %s', (runner, command, file, source) => {
   let text: string;

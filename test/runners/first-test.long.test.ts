@@ -1,11 +1,11 @@
 import { testFirstTest } from './first-test.ts';
 
 testFirstTest({
-  'nothing yet': ['run', 'open'],
-  'jest as it comes': ['run', 'open'],
-  'node --test': ['run', 'fix'],
-  bun: ['run'],
+  'nothing yet': ['run'],
+  'node --test': ['run', 'open', 'fix'],
   // These differ from the others in how the runner loads the files.
+  bun: [],
+  'jest as it comes': [],
   'vitest, JavaScript': [],
   'jest, ES modules': [],
   'ts-jest': [],

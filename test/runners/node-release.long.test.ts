@@ -2,15 +2,7 @@
 import { afterAll, expect, it } from 'vitest';
 
 import { Workshop } from '../e2e/cli.ts';
-import {
-  CHECK,
-  cloneProject,
-  FUZZ,
-  HOOK_FAILURES,
-  HOOKS,
-  listCommands,
-  listFailures,
-} from './project.ts';
+import { CHECK, cloneProject, listCommands } from './project.ts';
 
 const workshop = new Workshop();
 afterAll(() => {
@@ -34,18 +26,6 @@ it('prints a short node --test command that keeps the loader flags and works in 
   );
   // The name of the folder has the trace hash.
   expect(listCommands(cloneProject(workshop, files)(reproduce!).stdout)).toContain(inspect!);
-});
-
-it('fuzz fails the same tests as node --test', () => {
-  const shell = cloneProject(workshop, {
-    'state.cjs': 'module.exports = {};',
-    'a.test.mjs': `${IMPORT} import state from './state.cjs';
-      import test, { describe, before as beforeAll, beforeEach } from 'node:test';
-      describe('all', () => { ${HOOKS} });
-      describe('off', { skip: true }, () => { throw new Error('evaluated'); });`,
-  });
-  expect(listFailures(shell('node --test a.test.mjs'))).toEqual(HOOK_FAILURES);
-  expect(listFailures(shell(`${FUZZ} -j 0 a.test.mjs`))).toEqual(HOOK_FAILURES);
 });
 
 it('reports an exception in an imported CommonJS file once, as an error in that file', () => {

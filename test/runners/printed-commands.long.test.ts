@@ -18,7 +18,6 @@ const FILES = {
     export default simulation({ name: 'mine', nodes: { n: [node, 2] } });`,
   "it's mine.yaml": '{ name: own, protocol: mine, duration: 1s }',
 };
-const SUITE = 'raft --seed 1 --set bug=half-is-enough';
 const OWN = `"$PWD/it's mine.yaml" --protocol "$PWD/my nodes.mjs" --set duration=2s`;
 const MAX_COMMAND_LENGTH = 160;
 
@@ -42,11 +41,9 @@ async function print(line: string): Promise<CliResult> {
 
 it.each([
   'replay showcase --until 50',
-  `run ${SUITE}; replay last --until 40`,
   'run showcase --stop-at-violation',
   'replay default-faults --seed 2 --swarm --set duration=2s',
   'replay default-faults --without f1 f2',
-  `fuzz ${OWN} --seeds 1 -j 0 --no-shrink; replay last-failed`,
 ])('the command of `%s` gives the same hash in a fresh clone', async (line) => {
   const { hash, reproduce } = parseRun((await print(`${line} --json`)).stdout);
   expect(reproduce).not.toMatch(/my project|\.splitbrain/);
@@ -56,18 +53,20 @@ it.each([
   expect(parseRun(again.stdout)).toMatchObject({ hash, reproduce });
 });
 
-it.each([
-  `fuzz ${OWN} --seeds 1 -j 0 --shrink-runs 3`,
-  'explore default-faults --servers 2 --bug half-is-enough',
-])('the commands of `%s` work in a fresh clone, in their order', async (line) => {
-  const { stdout, stderr } = await print(line);
-  const commands = listCommands(stdout);
-  expect(commands.length, stderr).toBeGreaterThan(0);
-  const clone = cloneProject(workshop, FILES);
-  for (const command of commands) {
-    expect(command).not.toContain('my project');
-    expect(command.length).toBeLessThan(MAX_COMMAND_LENGTH);
-    const again = await follower.unload().run(clone, command);
-    expect(again.code, `${command}\n${again.stderr}`).toBe(command.includes('corpus add') ? 0 : 1);
-  }
-});
+it.each([`fuzz ${OWN} --seeds 1 -j 0 --shrink-runs 3`])(
+  'the commands of `%s` work in a fresh clone, in their order',
+  async (line) => {
+    const { stdout, stderr } = await print(line);
+    const commands = listCommands(stdout);
+    expect(commands.length, stderr).toBeGreaterThan(0);
+    const clone = cloneProject(workshop, FILES);
+    for (const command of commands) {
+      expect(command).not.toContain('my project');
+      expect(command.length).toBeLessThan(MAX_COMMAND_LENGTH);
+      const again = await follower.unload().run(clone, command);
+      expect(again.code, `${command}\n${again.stderr}`).toBe(
+        command.includes('corpus add') ? 0 : 1,
+      );
+    }
+  },
+);

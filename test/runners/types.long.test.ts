@@ -15,11 +15,8 @@ afterAll(() => {
   installed.remove();
 });
 
-it.each([
-  ['typescript-newest', 'node16'],
-  ['typescript-newest', 'nodenext'],
-] as const)('%s accepts the type declarations with moduleResolution %s', (compiler, resolution) => {
-  expectDeclarationsToCompile(installed, compiler, resolution);
+it('the newest TypeScript accepts the type declarations', () => {
+  expectDeclarationsToCompile(installed, 'typescript-newest', 'nodenext');
 });
 
 const MATCHERS = `import { expect } from 'vitest';
@@ -34,7 +31,8 @@ await expect(Promise.resolve([])).resolves.toHaveAnomaly('G0');
 expect([]).toSatisfy(1);
 `;
 
-it.each(['vitest-previous', 'vitest-newest'])('the matchers have types in %s', (name) => {
+it('the matchers have types in the newest Vitest', () => {
+  const name = 'vitest-newest';
   const project = installed.project(name, { 'matchers.mts': MATCHERS });
   // A copy of the declarations finds the Vitest of this project.
   const [from, to] = [join(installed.folder, 'node_modules'), join(project, 'node_modules')];

@@ -28,21 +28,20 @@ export const CHAPTERS = [
     .sort(),
 ];
 
-export function listBlocks(page: string): { language: string; block: string }[] {
+function listBlocks(page: string): { language: string; block: string }[] {
   return [...readFileSync(join(PAGES, page), 'utf8').matchAll(/^```(\w*)\n([^]*?)\n```$/gm)].map(
     ([, language, block]) => ({ language, block }),
   );
 }
 
-export const getFileName = (block: string): string => /^ ?\/\/ (\S+\.ts)\n/.exec(block)![1];
+const getFileName = (block: string): string => /^ ?\/\/ (\S+\.ts)\n/.exec(block)![1];
 
-export const getExitCode = (line: string): number =>
-  Number(/# exits with (\d+)/.exec(line)?.[1] ?? 0);
+const getExitCode = (line: string): number => Number(/# exits with (\d+)/.exec(line)?.[1] ?? 0);
 
 export const CHECK_TYPES = `node "${ROOT}/node_modules/typescript-native/bin/tsc" --noEmit --strict --skipLibCheck --module nodenext --types node --typeRoots "${ROOT}/node_modules/@types" *.ts`;
 
 /** Each hunk must match in exactly one place, or a reader could not apply it either. */
-export function applyDiff(before: string, diff: string): string {
+function applyDiff(before: string, diff: string): string {
   let code = before;
   for (const hunk of diff.split(/^ \/\/ (?:\.\.\.|\S+\.ts)\n/m).slice(1)) {
     const lines = hunk.trimEnd().split('\n');
@@ -55,7 +54,7 @@ export function applyDiff(before: string, diff: string): string {
   return code;
 }
 
-export function expectQuotation(output: string, quotation: string): void {
+function expectQuotation(output: string, quotation: string): void {
   let rest = `\n${output}`;
   for (const part of quotation.split(/^ *\.\.\.$/m).filter((one) => one.trim() !== '')) {
     const lines = `\n${part.replaceAll(/^\n+|\n+$/g, '')}\n`;

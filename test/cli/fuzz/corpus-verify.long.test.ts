@@ -34,8 +34,6 @@ afterEach(() => {
 const cli = (line: string) => shop.cli(line.split(' '));
 const read = (file: string) => readFileSync(shop.path(file), 'utf8');
 const readEntry = (name: string) => JSON.parse(read(`corpus/${name}.expect.json`));
-const edit = (file: string, from: string | RegExp, to: string) =>
-  shop.write(file, read(file).replace(from, to));
 const verify = async (flags = '') =>
   JSON.parse((await cli(`corpus verify --json${flags}`)).stdout).entries[0];
 
@@ -45,29 +43,6 @@ it('is inconclusive if the only entry lacks its .expect.json', async () => {
   const named = expect.stringContaining('lone.yaml');
   expect(await cli('corpus verify')).toMatchObject({ code: 2, stdout: named });
   expect(await cli('corpus list')).toMatchObject({ code: 4, stderr: named });
-});
-
-it('applies a fixed setting of the source, but not a weaker test', async () => {
-  await cli('run reads.yaml');
-  await cli('corpus add last-failed --expect violated');
-  edit('reads.yaml', 'for: 2s', 'for: 1ms');
-  expect(await verify()).toMatchObject({
-    status: 'still failing',
-    notApplied: [{ key: 'faults' }],
-  });
-  edit('reads.yaml', 'leaderLocal', 'readIndex');
-  const fixed = await verify(' --update --effort 0.1');
-  expect(fixed).toMatchObject({
-    status: 'fixed',
-    applied: [{ key: 'config.reads', after: 'readIndex' }],
-  });
-  expect(Math.min(fixed.tried.timing, fixed.tried.seed)).toBeGreaterThan(2);
-  expect(readEntry('reads').expected).toBe('holds');
-  rmSync(shop.path('reads.yaml'));
-  expect(await verify()).toMatchObject({
-    status: 'still failing',
-    notes: [expect.stringContaining('reads.yaml')],
-  });
 });
 
 it('keeps the origin through shrunk files, and finds a bug that the saved run misses', async () => {

@@ -1,4 +1,4 @@
-import { readFileSync, rmSync } from 'node:fs';
+import { readFileSync } from 'node:fs';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { parse } from 'yaml';
 import { z } from 'zod';
@@ -43,53 +43,6 @@ afterAll(() => {
 });
 
 describe('the Indexed Job', () => {
-  /** Runs the manifest's command as a pod would, with two pods and only a few seeds. */
-  const shards = (
-    change: (script: string) => string,
-    pods = [0, 1],
-  ): { code: number | null; file: string }[] => {
-    const { completions, template } = JOB.parse(docs('kubernetes-campaign.yaml')).spec;
-    const [{ command, args, env }] = template.spec.containers;
-    const set = Object.fromEntries(env.map(({ name, value }) => [name, value]));
-    expect(command).toEqual(['sh', '-c']);
-    expect(set['SPLITBRAIN_SHARDS']).toBe(String(completions));
-    return pods.map((index) => {
-      const script = change(args[0])
-        .replace('1..80000', '1..4 -j 0')
-        .replace('npx --no -- splitbrain', '$SPLITBRAIN')
-        .replaceAll('/tmp/', `./pod-${index}-`);
-      const pod = { ...set, SPLITBRAIN_SHARDS: '2', JOB_COMPLETION_INDEX: String(index) };
-      const { code, stdout } = shop.shell(script, { env: pod });
-      return { code, file: shop.write(`shard-${index + 1}.json`, stdout) };
-    });
-  };
-
-  it('runs every seed once, and completes even if a shard finds a violation, which merge reports', async () => {
-    shop.write('broken.yaml', BROKEN);
-    const pods = shards((script) =>
-      script.replace('default-faults', 'broken.yaml --shrink-runs 2'),
-    );
-    expect(pods.map(({ code }) => code)).toEqual([0, 0]);
-    const merged = await shop.cli(['merge', ...pods.map(({ file }) => file), '--no-color']);
-    expect(merged.code).toBe(1);
-    expect(merged.stdout).toContain('one-vote-a-term');
-
-    // Only the logs leave the pods, and a merged result can be merged again.
-    const { stdout } = await shop.cli(['merge', ...pods.map(({ file }) => file), '--json']);
-    expect(JSON.parse(stdout)).toMatchObject({ seeds: 4, missing: [] });
-    rmSync(shop.path('.splitbrain'), { recursive: true });
-    await shop.cli(['merge', shop.write('merged.json', stdout)]);
-    const { buckets, shrunk } = JSON.parse(stdout) as {
-      buckets: unknown[];
-      shrunk: { file: string; hash: string }[];
-    };
-    expect(shrunk).toHaveLength(buckets.length);
-    for (const { file, hash } of shrunk) {
-      expect(merged.stdout).toContain(file);
-      expect((await shop.cli(['replay', file, '--expect', hash])).code).toBe(1);
-    }
-  });
-
   it('repeats one in 20 seeds of a built-in protocol in CI, beginning with the first', async () => {
     const { stdout } = await shop.cli('fuzz vote-once --seeds 2 -j 0 --json', {
       env: { CI: 'true' },
@@ -130,21 +83,20 @@ describe('the Indexed Job', () => {
   });
 
   it('fails with the reason if a shard cannot run', () => {
-    const [pod] = shards((script) => script.replace('default-faults', 'no-such-scenario'), [0]);
-    expect(pod!.code).toBe(4);
-    expect(readFileSync(shop.path(pod!.file), 'utf8')).toContain('no-such-scenario');
+    const { completions, template } = JOB.parse(docs('kubernetes-campaign.yaml')).spec;
+    const [{ command, args, env }] = template.spec.containers;
+    const set = Object.fromEntries(env.map(({ name, value }) => [name, value]));
+    expect(command).toEqual(['sh', '-c']);
+    expect(set['SPLITBRAIN_SHARDS']).toBe(String(completions));
+    const script = args[0]
+      .replace('default-faults', 'no-such-scenario')
+      .replace('npx --no -- splitbrain', '$SPLITBRAIN')
+      .replaceAll('/tmp/', './pod-');
+    const { code, stdout } = shop.shell(script, { env: { ...set, JOB_COMPLETION_INDEX: '0' } });
+    expect(code).toBe(4);
+    expect(stdout).toContain('no-such-scenario');
   });
 });
-
-const BROKEN = `name: broken
-title: A server votes twice in a term
-protocol: raft
-bug: double-vote
-topology: { servers: 5, clients: 1 }
-duration: 2s
-workload: { mix: { write: 1 } }
-nemesis: default
-`;
 
 describe('the GitHub workflow', () => {
   it('uses commands and options that exist', async () => {

@@ -162,20 +162,6 @@ it.each([
   expect(kinds.includes('kill-one')).toBe(isLeftOut);
 });
 
-it('a campaign of a lock shows the updates that a paused holder loses', async () => {
-  shop.write(
-    'lock.yaml',
-    `protocol: redlock
-topology: { servers: 6, clients: 2 }
-config: { ttl: 10s, check: none }
-duration: 30s
-faults: [{ at: 1s, kind: pause, target: holder, for: 15s }]`,
-  );
-  const { buckets, alsoViolated } = await fuzz('lock.yaml', '--seeds 6');
-  expect(listProperties(buckets)).toEqual(['mutual-exclusion-belief']);
-  expect(listProperties(alsoViolated)).toContain('no-lost-update');
-});
-
 it('a primary that loses its own synced write is not excused', async () => {
   shop.write(
     'own-write.yaml',

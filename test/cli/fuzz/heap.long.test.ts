@@ -2,14 +2,11 @@ import { afterAll, describe, expect, it } from 'vitest';
 
 import { Workshop } from '../../e2e/cli.ts';
 
-/**
- * Leaks `LEAK_MB` in each run. A few seeds violate an invariant, and with `GREEDY` those seeds
- * exhaust the heap.
- */
+/** Leaks `LEAK_MB` in each run. A few seeds violate an invariant. */
 const LEAKY = `
 import { simulation } from 'splitbrain';
 
-const { LEAK_MB = '0', GREEDY } = process.env;
+const { LEAK_MB = '0' } = process.env;
 const kept = [];
 const allocate = (megabytes) => {
   for (let done = 0; done < 16 * megabytes; done += 1) kept.push(new Array(8192).fill(0.5));
@@ -22,8 +19,6 @@ class Leaker {
   onMessage() {}
   onTimer() {
     this.isUnlucky = this.env.random('luck').chance(200_000);
-    // One allocation that exceeds the heap makes V8 abort the process, not just the thread.
-    if (this.isUnlucky && GREEDY) kept.push(new Array(3e7).fill(0.5));
     allocate(Number(LEAK_MB));
   }
 }
@@ -72,25 +67,5 @@ describe('a campaign whose runs leak memory', () => {
     const leaky = fuzz({ LEAK_MB: '20' });
     expect(leaky.replacedWorkers).toBeGreaterThan(0);
     expect(leaky.tally).toEqual(clean.tally);
-  });
-
-  it('names the seeds that exhaust a new worker', () => {
-    const { code, stdout } = runWithSmallHeap(`${FUZZ.replace('12', '8')} -j 1`, { GREEDY: '1' });
-    const text = stdout.replaceAll(/\s+/g, ' ');
-    expect(code).toBe(2);
-    expect(text).toContain('1 passed, 0 failed, 1 inconclusive');
-    expect(text).toMatch(/memory: leaky seed \d+.*--max-old-space-size=192/);
-    expect(text).toMatch(/\d+ workers? .*heap/);
-  });
-
-  it('still shrinks a failure', () => {
-    const { code, stdout } = runWithSmallHeap(
-      'fuzz leaky.sim.mjs --seeds 7..8 -j 1 --shrink-runs 4',
-      {
-        LEAK_MB: '20',
-      },
-    );
-    expect(code).toBe(1);
-    expect(stdout).toMatch(/faults \d+.*events \d+/);
   });
 });

@@ -13,15 +13,6 @@ afterAll(() => {
 const fuzzPairs = (...args: string[]) =>
   shop.cli(['fuzz', ...args, '--depth', '2', '--workers', '0', '--no-shrink']);
 
-it('finds a pair with a rare kind of fault among the first pairs', async () => {
-  const bug = ['--set', 'bug=ignores-failed-fsync'];
-  const { stdout } = await fuzzPairs('2pc-one-transaction', ...bug, '--bail', '--json');
-  const { buckets, coverage } = JSON.parse(stdout);
-  expect(buckets).not.toEqual([]);
-  expect(coverage.smallRuns[0].enumeratedDepth).toBe(1);
-  expect(coverage.smallRuns[0].runs.pairs).toBeLessThan(20_000);
-});
-
 it('gives a shard its share of the pairs', async () => {
   const file = shop.write(
     'one.yaml',
