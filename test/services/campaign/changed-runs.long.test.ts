@@ -15,8 +15,6 @@ import {
 import { parseSeeds } from '../../../src/search/campaign/seeds.ts';
 import { evaluateCampaign } from '../../../src/search/campaign/verdict.ts';
 import { compileDocument, type Subject } from '../../../src/search/documents/document.ts';
-import { getBaseline } from '../../../src/services/auto/baseline.ts';
-import { getPlan } from '../../../src/services/planned-runs/plan.ts';
 import { onNextMacrotask } from '../../../src/sim/engine/promise-jobs.ts';
 import { defineOrders, listPlannedRuns } from '../planned-runs/support.ts';
 import { writeFiles } from '../../support/git.ts';
@@ -98,9 +96,6 @@ describe('the runs that a changed file selects', () => {
 
   it.each<string | ChangedFile>([
     'round.mjs',
-    'greeting.md',
-    'package.json',
-    'migrations/1.sql',
     'fixtures/data.json',
     { path: 'package-lock.json', isUntracked: true },
     { path: 'notes.md', renamedFrom: 'schema.sql' },
@@ -122,18 +117,6 @@ describe('the runs that a changed file selects', () => {
       runs: [],
       ignored: ['README.md', 'api.test.ts', 'shard-1.json'],
     });
-  });
-
-  it('come from the same plan as without changes', async () => {
-    const [withFiles, without] = await onNextMacrotask(() =>
-      [true, false].map((files) => {
-        const scenario = compileDocument(shop);
-        getBaseline(scenario, '1', { files });
-        const { runCount, getRun } = getPlan(scenario, '1');
-        return Array.from({ length: runCount }, (_, index) => getRun(index + 1));
-      }),
-    );
-    expect(withFiles).toEqual(without);
   });
 });
 

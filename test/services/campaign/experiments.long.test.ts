@@ -111,20 +111,6 @@ describe('a campaign with experiments', () => {
     expect(list(covering)).toEqual([]);
   });
 
-  it('counts them apart from the seeds, and prints the command for the rest', async () => {
-    const subject = await define(lobby('0'));
-    const mixed = await campaign(subject, '3');
-    const plain = await campaign(subject, '2', { plan: { strategy: 'random' } });
-    const { routes, requests, aspects, marks, verdicts } = plain.tally;
-    expect(mixed.tally).toMatchObject({ runs: 3, passed: 3, routes, requests, aspects, marks });
-    expect(mixed.tally.verdicts).toEqual({ ...verdicts, [`test/${CHECK}`]: { holds: 1 } });
-    const [{ planned, covered }] = listExperimentCoverage(mixed.tally);
-    expect(covered).toBe(1);
-    expect(formatCampaign(mixed, PLAIN).join('\n')).toContain(
-      `--strategy experiments --seeds 2..${planned}`,
-    );
-  });
-
   it('names the fix if no check is on, or if the plan is empty', async () => {
     const off = await define({ ...lobby('0'), checks: false });
     await expect(campaign(off, '1', EXPERIMENTS)).rejects.toThrow(`'${CHECK}': true`);

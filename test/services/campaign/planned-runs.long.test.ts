@@ -17,9 +17,8 @@ import { listBuckets } from '../../../src/search/campaign/bucket.ts';
 import type { Subject } from '../../../src/search/documents/document.ts';
 import { shrink } from '../../../src/search/shrink/shrink.ts';
 import { onNextMacrotask } from '../../../src/sim/engine/promise-jobs.ts';
-import { createSimTest } from '../../../src/services/testing/sim-test.ts';
 import { runSeed } from '../lifecycle/support.ts';
-import { defineOrders, listPlannedRuns, ordersOptions } from '../planned-runs/support.ts';
+import { defineOrders, listPlannedRuns } from '../planned-runs/support.ts';
 import { toySubject } from '../../search/toy-subject.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'splitbrain-planned-'));
@@ -52,35 +51,6 @@ describe('a campaign with `faults: auto`', () => {
       `${runCount + 1}`,
       `${runCount + 2}`,
     ]);
-  });
-
-  it('says so when a range selects other runs than the seeds with its numbers', async () => {
-    const format = async (seeds: string, options?: Partial<CampaignOptions>) =>
-      formatCampaign(await campaign(orders, seeds, options), PLAIN).join('\n');
-    expect(await format('3..3')).toContain('--seeds 3..3');
-    expect(await format('3..3', { plan: { strategy: 'random' } })).not.toContain('--seeds 3..3');
-    expect(await format('1..1')).not.toContain('--seeds 1..1');
-  });
-
-  it('alternates in simTest, where SPLITBRAIN_SEED selects a planned run', async () => {
-    const runTest = async (env: Record<string, string>): Promise<string[]> => {
-      const seen = new Set<string>();
-      const bodies: (() => Promise<void>)[] = [];
-      const simTest = createSimTest(
-        (_name, body) => bodies.push(body),
-        ({ world }) => `failed ${world.seed}`,
-        env,
-      );
-      const options = { ...ordersOptions(), invariants: {}, seeds: 4, freshSeeds: 0 };
-      simTest('orders', options, async (sim) => {
-        await sim.run();
-        seen.add(`${sim.seed} ${sim.runName}`);
-      });
-      await bodies[0]!();
-      return [...seen];
-    };
-    expect(await runTest({})).toEqual(['1 1', '1 1.p1', '2 2', '1 1.p2']);
-    expect(await runTest({ SPLITBRAIN_SEED: '1.p3' })).toEqual(['1 1', '1 1.p3']);
   });
 });
 

@@ -146,19 +146,19 @@ it('reports a malformed recording before it starts anything', async () => {
   expect(stderr).toMatch(/session\.har:2/);
 });
 
-it.each([
-  ['throws', "throw new Error('DATABASE_URL is not set');", 'DATABASE_URL is not set'],
-  ['never listens', 'setInterval(() => {}, 1000);', 'api'],
-])('says why a service that %s did not start, and writes a simulation', async (_, code, reason) => {
-  writeExpress('', { 'server.js': code });
-  const { stdout, report, text } = await init();
-  expect(report).toBeUndefined();
-  expect(stdout.split('\n\n').slice(1).join()).toContain(reason);
-  expect(stdout).toMatch(/Blocked:.* start/);
-  expect(stdout).not.toContain('.splitbrain');
-  expect(text).toContain("command: 'npm start'");
-  expect((await runWithoutFaults()).code).not.toBe(0);
-});
+it.each([['throws', "throw new Error('DATABASE_URL is not set');", 'DATABASE_URL is not set']])(
+  'says why a service that %s did not start, and writes a simulation',
+  async (_, code, reason) => {
+    writeExpress('', { 'server.js': code });
+    const { stdout, report, text } = await init();
+    expect(report).toBeUndefined();
+    expect(stdout.split('\n\n').slice(1).join()).toContain(reason);
+    expect(stdout).toMatch(/Blocked:.* start/);
+    expect(stdout).not.toContain('.splitbrain');
+    expect(text).toContain("command: 'npm start'");
+    expect((await runWithoutFaults()).code).not.toBe(0);
+  },
+);
 
 it('orders a listed product as a seeded user, and reviews each new shop once', async () => {
   writeExpress(

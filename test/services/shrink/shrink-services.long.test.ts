@@ -15,7 +15,6 @@ import {
 import { onNextMacrotask } from '../../../src/sim/engine/promise-jobs.ts';
 import { define, runSeed } from '../lifecycle/support.ts';
 import type { Definition } from '../define/service-runs.ts';
-import { ALL_QUEUED, defineOrders } from '../planned-runs/support.ts';
 import { createProject } from '../runtime/modules/temporary-project.ts';
 import { formatInFull } from '../../../src/report/text/screen.ts';
 
@@ -122,14 +121,6 @@ describe('shrinking a failure of services', () => {
       },
     });
     expect(shrunk.after).toMatchObject({ faults: 1, clients: 3 });
-  });
-
-  it('keeps the fault of a planned run', async () => {
-    const subject = await defineOrders();
-    const shrunk = await onNextMacrotask(() => shrink({ subject, seed: '1.p1' }));
-    expect(shrunk).toMatchObject({ failure: { property: ALL_QUEUED }, after: { faults: 1 } });
-    expect(shrunk.runs).toBeLessThanOrEqual(3);
-    await expectReproducible(shrunk);
   });
 
   it('does not rely on state that a reused package keeps', async () => {

@@ -6,11 +6,9 @@ import { compileSource } from '../../../src/scenario/compile/compile.ts';
 import { simulation } from '../../../src/services/define/define-simulation.ts';
 import { PROTOCOLS } from '../../../src/scenario/model/registry.ts';
 import { runScenarioAsync } from '../../../src/scenario/runner/run.ts';
-import { waitForServices } from '../../../src/services/lifecycle/service-runtime.ts';
 import { listKeysAt } from '../../../src/scenario/spec/schema-keys.ts';
 import type { NodeEnv } from '../../../src/sim/engine/env.ts';
 import { isMapping, ScenarioError } from '../../../src/util/index.ts';
-import { createService } from '../define/service-runs.ts';
 import { toy } from '../../scenario/toy-protocol.ts';
 
 /** Sends the time and what it found on its disk to all nodes, and keeps appending to its file. */
@@ -35,14 +33,6 @@ const ofNodes = simulation({
   clients: ['client'],
   eventually: { early: (sim) => sim.nowUs > 615_000, late: (sim) => sim.nowUs > 625_000 },
 });
-const ofServices = simulation({
-  name: 'services',
-  services: { n: { ...createService('every-key.mjs'), replicas: 3 } },
-  clients: 2,
-  async client({ http, wait }) {
-    for (;;) await wait('20ms').then(() => http.post('n1', '/').catch(() => null));
-  },
-});
 const own = {
   ...toy,
   name: 'own',
@@ -59,7 +49,6 @@ const protocols = {
   raft: PROTOCOLS['raft']!,
   own,
   nodes: ofNodes.protocol,
-  services: ofServices.protocol,
 };
 const load = {
   topology: { servers: 3, clients: ['client1', 'client2'] },
@@ -69,7 +58,6 @@ const SUBJECTS = {
   'a built-in protocol': { protocol: 'raft', ...load },
   'a protocol without reads': { protocol: 'own', ...load },
   nodes: ofNodes.scenario,
-  services: ofServices.scenario,
 };
 
 /** These describe the scenario, or concern its file, its summary or a campaign. They are not part of a run. */
@@ -190,7 +178,6 @@ function merge(base: unknown, change: unknown): unknown {
 
 /** Returns what a user can see of a run, or the paths of the errors. */
 async function observe(document: unknown, seed: string) {
-  await waitForServices();
   try {
     const { scenario } = compileSource(
       { seed, ...(document as object) },

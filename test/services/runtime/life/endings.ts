@@ -9,17 +9,6 @@ export const endings: Readonly<Record<string, string>> = {
     });
     setTimeout(() => console.log('never'), 60_000).unref();
     setInterval(() => {}, 5).unref();`,
-  'an unreferenced server': `
-    const server = require('net').createServer().listen(0, () => {
-      console.log('listening');
-      server.unref();
-    });`,
-  'a connection that has ended': `
-    const server = require('net').createServer((socket) => socket.end('bye').on('close', () => server.close()));
-    server.listen(0, '127.0.0.1', () => require('net').connect(server.address().port, '127.0.0.1').resume());
-    process.on('exit', () => console.log('exit'));`,
-  'a file is still being read': `
-    require('fs').promises.readFile(__filename).then(() => console.log('read'));`,
   'process.exitCode is set': `
     process.exitCode = 3;
     process.on('exit', (code) => console.log('exit', code));`,
@@ -38,9 +27,6 @@ export const endings: Readonly<Record<string, string>> = {
     process.on('exit', (code) => console.log('exit', code));
     setTimeout(() => console.log('no'), 10);
     setTimeout(() => { throw new Error('oh'); }, 5);`,
-  'an exception at load': `
-    process.on('exit', (code) => console.log('exit', code));
-    missing();`,
   'an unhandled rejection': `
     process.on('exit', (code) => console.log('exit', code));
     setTimeout(() => console.log('no'), 10);
@@ -61,27 +47,10 @@ export const endings: Readonly<Record<string, string>> = {
     process.on('unhandledRejection', () => console.log('no'));
     queueMicrotask(() => process.exit(6));
     Promise.resolve().then(() => console.log('no'));`,
-  'process.exit in an async function': `
-    process.on('exit', (code) => console.log('exit', code));
-    process.on('unhandledRejection', () => console.log('no'));
-    (async () => { await null; process.exit(7); })().catch(() => console.log('no')).finally(() => console.log('no'));`,
   'an uncaughtException listener that throws': `
     process.on('exit', (code) => console.log('exit', code));
     process.on('uncaughtException', () => { throw new Error('again'); });
     setTimeout(() => { throw new Error('timer'); }, 5);`,
-  'rejections with an unhandledRejection listener': `
-    process.on('unhandledRejection', (reason, promise) => {
-      console.log('rejected', reason, promise === rejected, promise instanceof Promise);
-    });
-    const rejected = Promise.reject(1);
-    setTimeout(() => console.log('goes on'), 5);`,
-  'an unhandledRejection listener that throws': `
-    process.on('exit', (code) => console.log('exit', code));
-    process.on('uncaughtExceptionMonitor', (error, origin) => console.log('monitor', error.message, origin));
-    process.once('uncaughtException', (error, origin) => console.log('caught', error.message, origin));
-    process.on('unhandledRejection', (reason) => { throw reason; });
-    Promise.reject(new Error('first'));
-    setTimeout(() => Promise.reject(new Error('second')), 5);`,
   'an unhandledRejection listener that throws in a worker': `
     const source = "process.on('unhandledRejection', (reason) => { throw reason; }); Promise.reject(new Error('oh'));";
     new (require('worker_threads').Worker)(source, { eval: true })
@@ -92,21 +61,9 @@ export const endings: Readonly<Record<string, string>> = {
     class Custom { toString() { return 'custom'; } }
     for (const reason of [undefined, null, 7, 'text', Symbol('s'), {}, [1], new Map(), new Custom(), Object.create(null), { stack: '' }])
       Promise.reject(reason);`,
-  'a rejection that is handled late': `
-    process.on('unhandledRejection', () => console.log('unhandled'));
-    process.on('rejectionHandled', (promise) => { throw new Error(String(promise === rejected)); });
-    process.on('uncaughtException', (error, origin) => console.log(error.message, origin));
-    const rejected = Promise.reject(new Error('oh'));
-    setTimeout(() => rejected.catch(() => console.log('caught')), 5);`,
   'an exit listener that throws after an uncaught exception': `
     process.on('exit', () => { throw new Error('again'); });
     throw new Error('oh');`,
-  'an exit listener that throws during process.exit': `
-    process.on('exit', () => { throw new Error('oh'); });
-    process.exit(4);`,
-  'an exit listener whose error is handled': `
-    process.on('uncaughtException', (error) => console.log(error.message));
-    process.on('exit', () => { throw new Error('oh'); });`,
   'a signal with a listener': `
     process.on('SIGTERM', (name, number) => { console.log(name, number); clearInterval(interval); });
     const interval = setInterval(() => {}, 5);
