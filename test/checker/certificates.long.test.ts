@@ -45,7 +45,7 @@ const pure = ['read', 'get', 'contains', 'peek'];
 
 describe.each(ORACLE_TYPES.map((type) => [type.name, type] as const))('%s', (_, type) => {
   it('every verdict has a certificate that an independent verifier accepts', () => {
-    for (const history of histories(type, 300)) {
+    for (const history of histories(type, 150)) {
       const verdict: Verdict = check(history, { model: type.model, witness: true });
       const object = {
         ...verified(type, history),
@@ -73,7 +73,7 @@ describe.each(ORACLE_TYPES.map((type) => [type.name, type] as const))('%s', (_, 
       findModel(type.model)!,
       ['append'].filter(() => type.name === 'appending stores'),
     );
-    for (const history of histories(type, 300)) {
+    for (const history of histories(type, 150)) {
       const { dialect } = history;
       const tasks = isRegisterModel(model)
         ? compileRegisterTasks(

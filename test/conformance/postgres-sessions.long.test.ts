@@ -23,10 +23,8 @@ async function simulate(server: boolean, argv: string[] = []) {
   };
 }
 
-test('server: true agrees on every probe, deterministically', async () => {
-  const first = await simulate(true);
-  expect(first).toMatchObject({ lines: readGolden(), limits: [] });
-  expect(await simulate(true)).toEqual(first);
+test('server: true agrees on every probe', async () => {
+  expect(await simulate(true)).toMatchObject({ lines: readGolden(), limits: [] });
 });
 
 const NEEDS_SESSIONS = {

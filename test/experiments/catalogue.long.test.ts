@@ -1,12 +1,8 @@
-// One experiment on each store that the other tests of experiments do not use.
+// One planted bug of the catalogue and its fix. The release check has all of them.
 import { expect, test } from 'vitest';
 
 import { fuzzAndReport, selectExperiment } from '../renaming/verdicts.ts';
-import { ATOMIC, expectFound, FILE, RACE } from './catalogue.ts';
-
-test('a large stock is reduced until two orders compete for the last item', async () => {
-  await expectFound(['oversell-postgres', RACE, 2, 'conditional update']);
-});
+import { ATOMIC, expectFound, FILE } from './catalogue.ts';
 
 test('a partial write shows the calls, the missing ones, and both serial outcomes', async () => {
   const output = await expectFound(['dual-write', ATOMIC, 1, 'outbox']);
@@ -15,7 +11,7 @@ test('a partial write shows the calls, the missing ones, and both serial outcome
   ).toMatchSnapshot();
 });
 
-test.for(['dual-write-fixed', 'optimistic-locking'])('%s raises no alarm', async (name) => {
-  const { report } = await fuzzAndReport(`${FILE}:${name}`, selectExperiment(1));
+test('the fix of that partial write raises no alarm', async () => {
+  const { report } = await fuzzAndReport(`${FILE}:dual-write-fixed`, selectExperiment(1));
   expect(report).toMatchObject({ buckets: [], passed: 1 });
 });

@@ -1,4 +1,4 @@
-// benchmarks/races/README.md says that the checks find all 19 planted bugs. The gate has two.
+// benchmarks/races/README.md says that the checks find all 19 planted bugs. The gate has one.
 import { test } from 'vitest';
 
 import { ATOMIC, expectFound, RACE, type Bug } from './catalogue.ts';

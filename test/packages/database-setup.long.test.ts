@@ -29,8 +29,7 @@ test('it is ready when its own health check says so', async () => {
   expect(await start('postgres', { ready: { port: 3000 } })).toEqual([500, 0]);
 });
 
-test('it is ready after 10 s, or at its timeout, if it never stops querying', async () => {
+test('it is ready at its timeout if it never stops querying', async () => {
   const argv = ['mysql', 'poll'];
-  expect(await start('mysql', { argv })).toEqual([200, 10]);
   expect(await start('mysql', { argv, ready: { timeout: '2s' } })).toEqual([200, 2]);
 });

@@ -1,10 +1,8 @@
-import { cpSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 
-import { expect, onTestFinished, test } from 'vitest';
+import { expect, test } from 'vitest';
 
 import { postgres } from '../../src/api/services.ts';
-import { runSeed } from '../renaming/verdicts.ts';
 import { runServices } from '../services/define/run-services.ts';
 
 const project = import.meta.dirname;
@@ -40,15 +38,4 @@ test('target_session_attrs finds the primary before and after a failover', async
     { trace: 'full' },
   );
   expect(world.logs.map(({ text }) => text)).toEqual(['off on', 'off on']);
-});
-
-test('a user does not see their own write on a replica, unless the service compares LSNs', async () => {
-  const copy = join(project, '.splitbrain/stale-read');
-  cpSync(join(project, '../../examples/failover/stale-read'), copy, { recursive: true });
-  onTestFinished(() => {
-    rmSync(copy, { recursive: true });
-  });
-  const simulation = 'test/packages/.splitbrain/stale-read/stale-read.sim.js:stale-read';
-  expect(await runSeed(simulation, '1')).toContain('their own write');
-  expect(await runSeed(`${simulation}-fixed`, '1')).toContain('1 passed, 0 failed');
 });

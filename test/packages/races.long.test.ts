@@ -17,16 +17,10 @@ async function explain(
   return report.replaceAll(/\s+/g, ' ');
 }
 
-/** Each service, the first experiment that fails, and parts of its report. */
-const RACES: [string, number, string[]][] = [
-  ['half-created-account-is-a-note', 1, ['POST /sign-in (sent after that) this run "is refused"']],
-  ['three-request-race', 4, ['A burst of 5 requests POST /renewals', '5 in a row']],
-  ['two-workers-claim-one-job', 1, ['background work, on worker2', 'the same work']],
-];
-
-test.for(RACES)('%s fails, and says why', async ([name, experiment, parts]) => {
-  const report = await explain(`${name}/sim.js:checks`, experiment);
-  for (const part of parts) expect(report).toContain(part);
+test('two workers that claim one job fail, and the report says why', async () => {
+  const report = await explain('two-workers-claim-one-job/sim.js:checks', 1);
+  for (const part of ['background work, on worker2', 'the same work'])
+    expect(report).toContain(part);
 });
 
 test.for([

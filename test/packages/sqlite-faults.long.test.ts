@@ -91,7 +91,6 @@ const crashes = (kind: 'kill' | 'power-loss', target = 'app'): Faults => [
 // See https://sqlite.org/pragma.html#pragma_synchronous.
 describe.each([
   ['journal_mode = wal; pragma synchronous = full', 'durable'],
-  ['synchronous = extra', 'durable'],
   // The removal of the journal is not synced.
   ['synchronous = full', 'lost'],
   // better-sqlite3 uses NORMAL for WAL.

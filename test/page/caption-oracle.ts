@@ -46,21 +46,21 @@ function readState({ model, states }: OpenRun, { timeUs, row }: Caption) {
 type Check = (state: ReturnType<typeof readState>, ...values: string[]) => boolean;
 
 /** Each group of a pattern is a value that its check verifies. */
-export const CHECKS: readonly (readonly [RegExp, Check])[] = [
+const CHECKS: readonly (readonly [RegExp, Check])[] = [
   [
-    /^(\S+) (?:is (?:also )?elected for|became leader of|becomes leader in) (?:term|ballot) (\d+)/d,
+    /^(\S+) (?:is (?:also )?elected for|became leader of|becomes leader in) (?:term|ballot) (\d+)/,
     (s, name, term) => s.hasRole(name, 'leader', term),
   ],
   [
-    /^(\S+) starts an election for (?:term|ballot) (\d+)/d,
+    /^(\S+) starts an election for (?:term|ballot) (\d+)/,
     (s, name, term) => s.hasRole(name, 'candidate', term),
   ],
   [
-    /^(\S+) (?:commits index|decides slot) (\d+)/d,
+    /^(\S+) (?:commits index|decides slot) (\d+)/,
     (s, name, index) => s.node(name)?.fields[COMMIT_FIELD] >= +index,
   ],
   [
-    /^(\S+) commits index (\d+) .* on (\d+) of (\d+) servers/d,
+    /^(\S+) commits index (\d+) .* on (\d+) of (\d+) servers/,
     (s, name, index, copies, total) => {
       const servers = s.names.filter((_, node) => s.head.nodes[node].kind === 'server');
       const up = servers.filter((other) => s.node(other).look.tone !== 'down');
@@ -74,9 +74,9 @@ export const CHECKS: readonly (readonly [RegExp, Check])[] = [
       );
     },
   ],
-  [/^(\S+) appends (?:index|slot) (\d+)/d, (s, name, index) => s.entry(name, index) !== undefined],
+  [/^(\S+) appends (?:index|slot) (\d+)/, (s, name, index) => s.entry(name, index) !== undefined],
   [
-    /^(\S+) acquires lock (\w+) after waiting ([\d.]+ m?s)/d,
+    /^(\S+) acquires lock (\w+) after waiting ([\d.]+ m?s)/,
     (s, name, key, time) =>
       s.holds(name, key).some(({ fromUs }) => fromUs === s.timeUs) &&
       isAbout(
@@ -88,12 +88,12 @@ export const CHECKS: readonly (readonly [RegExp, Check])[] = [
       ),
   ],
   [
-    /^(\S+) acquired lock (\w+) while (\S+) still believed/d,
+    /^(\S+) acquired lock (\w+) while (\S+) still believed/,
     (s, name, key, other) => s.holds(name, key).length > 0 && s.holds(other, key).length > 0,
   ],
-  [/but (\S+) still believes/d, (s, name) => s.holds(name).length > 0],
+  [/but (\S+) still believes/, (s, name) => s.holds(name).length > 0],
   [
-    /^(\S+) writes (\w+) = (\d+)(?:\.| too| out)/d,
+    /^(\S+) writes (\w+) = (\d+)(?:\.| too| out)/,
     (s, name, key, value) =>
       s.head.locks.writes.some(
         (write) =>
@@ -104,11 +104,11 @@ export const CHECKS: readonly (readonly [RegExp, Check])[] = [
       ),
   ],
   [
-    /has granted (\d+) locks/d,
+    /has granted (\d+) locks/,
     (s, count) => s.head.locks.holds.filter(({ fromUs }) => fromUs <= s.timeUs).length === +count,
   ],
   [
-    /^(\d+) znodes .*? lock (\w+)/d,
+    /^(\d+) znodes .*? lock (\w+)/,
     (s, count, key) =>
       s.head.locks.queue.filter(
         ({ path, fromUs, toUs }) =>
@@ -116,7 +116,7 @@ export const CHECKS: readonly (readonly [RegExp, Check])[] = [
       ).length === +count,
   ],
   [
-    /^(\w+) .*?from (\S+) to (\S+) is lost\.$/d,
+    /^(\w+) .*?from (\S+) to (\S+) is lost\.$/,
     (s, type, from, to) =>
       s
         .rowsNow(Kind.DROP)
@@ -126,21 +126,21 @@ export const CHECKS: readonly (readonly [RegExp, Check])[] = [
         ),
   ],
   [
-    /^(\S+) (?:prepares|decides|\w+ its branch).*? transaction ([\w.]*\w)/d,
+    /^(\S+) (?:prepares|decides|\w+ its branch).*? transaction ([\w.]*\w)/,
     (s, name, gid) =>
       s
         .rowsNow(Kind.MARK)
         .some(({ node, payload }) => node === s.id(name) && payload.detail.gid === gid),
   ],
   [
-    /^(\d+) write transactions have succeeded/d,
+    /^(\d+) write transactions have succeeded/,
     (s, count) =>
       s.ended.filter(({ f, status }) => status === 'ok' && f !== 'read' && f !== 'audit').length ===
       +count,
   ],
   [
     // A read under a downgraded lock is part of an increment, so it is not in the history.
-    /^(\S+) reads (\w+) = (\d+) under/d,
+    /^(\S+) reads (\w+) = (\d+) under/,
     (s, name, key, value) =>
       s.holds(name, key).length > 0 &&
       s
@@ -148,7 +148,7 @@ export const CHECKS: readonly (readonly [RegExp, Check])[] = [
         .some(({ node, payload }) => node === s.id(name) && payload.value === +value),
   ],
   [
-    /^(\S+) reads (\w+) (?:and gets|=) (\d+|null)\b(?! under)/d,
+    /^(\S+) reads (\w+) (?:and gets|=) (\d+|null)\b(?! under)/,
     (s, name, key, value) =>
       s.ended.some(
         (read) =>
@@ -159,7 +159,7 @@ export const CHECKS: readonly (readonly [RegExp, Check])[] = [
       ),
   ],
   [
-    /^(\S+) gets no result/d,
+    /^(\S+) gets no result/,
     (s, name) =>
       s.ended.some(
         ({ node, status, completeUs }) =>
@@ -167,14 +167,14 @@ export const CHECKS: readonly (readonly [RegExp, Check])[] = [
       ),
   ],
   [
-    /^Of (\d+) completed requests, (\d+)%/d,
+    /^Of (\d+) completed requests, (\d+)%/,
     (s, count, percent) =>
       s.ended.length === +count &&
       Math.floor((100 * s.ended.filter(({ status }) => status === 'ok').length) / +count) ===
         +percent,
   ],
-  [/began: .*?(\d+) failed/d, (s, count) => countSinceFault(s, 'fail') === +count],
-  [/began: .*?(\d+) with unknown/d, (s, count) => countSinceFault(s, 'info') === +count],
+  [/began: .*?(\d+) failed/, (s, count) => countSinceFault(s, 'fail') === +count],
+  [/began: .*?(\d+) with unknown/, (s, count) => countSinceFault(s, 'info') === +count],
 ];
 
 function countSinceFault({ head, ended }: ReturnType<typeof readState>, wanted: string): number {
@@ -195,15 +195,4 @@ export function isTrue(run: OpenRun, caption: Caption): boolean {
     const match = pattern.exec(caption.text);
     return match === null || check(readState(run, caption), ...match.slice(1));
   });
-}
-
-/** Returns the caption once for each of its checked values, with that value changed. */
-export function falsify(caption: Caption): Caption[] {
-  const { text } = caption;
-  return CHECKS.flatMap(([pattern]) => pattern.exec(text)?.indices.slice(1) ?? []).map(
-    ([start, end]) => ({
-      ...caption,
-      text: `${text.slice(0, start)}999${text.slice(start, end).replace('null', '')}${text.slice(end)}`,
-    }),
-  );
 }

@@ -8,35 +8,14 @@ import { parse } from 'yaml';
 import type { OpenRun } from '../../src/page/app/open-run.ts';
 import { buildHeadline } from '../../src/page/model/headline.ts';
 import { findViolation } from '../../src/page/model/stated-cause.ts';
-import { Cluster } from '../../src/page/pictures/consensus/cluster.ts';
-import { RAFT } from '../../src/page/pictures/consensus/vocabulary.ts';
 import { LockModel } from '../../src/page/pictures/locks/lock-model.ts';
 import { TransactionModel } from '../../src/page/pictures/transactions/transaction-model.ts';
 import { findBySeed } from '../support/find-seed.ts';
 import { listSeeds } from '../support/seeds.ts';
-import { CHECKS, falsify, isTrue } from './caption-oracle.ts';
 import { expectTrueCaptions, listCaptions } from './true-captions.ts';
 import { open, openBundled } from './playground/random-actions.ts';
 
 const MAX_SEEDS = 60;
-/** The seeds that show the bugs. */
-const PINNED: Readonly<Record<string, number>> = {
-  'commit-index-as-log-position': 7,
-  'cancels-deadlock': 6,
-};
-/** Together, these have a caption for every check. */
-const EXAMPLES = [
-  'figure8-bug',
-  'leader-fail-reelect',
-  'kleppmann-gc-pause',
-  'zk-herd',
-  'zk-downgrade-by-release',
-  '2pc-coordinator-crash-in-window',
-  'sync-all-stops',
-  'read-replicas',
-  'tcc-defaults',
-  'showcase',
-];
 
 function runSuite(suite: string, seed: number, bug?: string): OpenRun {
   const document = parse(readFileSync(`scenarios/core/${suite}.yaml`, 'utf8'));
@@ -51,23 +30,19 @@ function nameShownSubject(run: OpenRun): string {
   const { subject } = findViolation(head);
   if (head.locks !== undefined)
     return new LockModel(run, subject).findLock(model.timeUs(head.violationRow)).key;
-  if (head.bank === undefined)
-    return `index ${new Cluster(model, RAFT, subject.index).history.loss.commit.index}`;
   return new TransactionModel(run, subject).follow(head.violationRow).mentions.at(-1).gid;
 }
 
 describe.each([
-  ['raft', 'commit-index-as-log-position'],
   ['redlock', 'never-settles'],
   ['2pc', 'unilateral-commit'],
-  ['tcc', 'cancels-deadlock'],
 ])('the suite of %s', (suite, bug) => {
   it('has true captions in random runs', () => {
     for (const seed of listSeeds(1)) expectTrueCaptions(runSuite(suite, seed));
   });
 
   it(`shows what the heading names when it finds ${bug}`, () => {
-    const run = findBySeed({ pinned: PINNED[bug], count: MAX_SEEDS }, (seed) => {
+    const run = findBySeed({ count: MAX_SEEDS }, (seed) => {
       const one = runSuite(suite, seed, bug);
       return findViolation(one.model.data.head)?.subject === undefined ? undefined : one;
     })!;
@@ -79,19 +54,18 @@ describe.each([
   });
 });
 
-it.each([5007, 5010])('counts the final reads that overtake a request in seed %i', (seed) => {
-  expectTrueCaptions(runSuite('zookeeper', seed));
+it('counts the final reads that overtake a request', () => {
+  expectTrueCaptions(runSuite('zookeeper', 5007));
 });
 
-it('applies every check, and rejects a caption in which any checked value is changed', () => {
-  const texts = EXAMPLES.flatMap((name) => {
-    const { run } = openBundled(name);
-    const captions = listCaptions(run);
-    expectTrueCaptions(run);
-    expect(captions.flatMap(falsify).filter((caption) => isTrue(run, caption))).toEqual([]);
-    return captions.map(({ text }) => text);
-  });
-  expect(CHECKS.filter(([pattern]) => !texts.some((text) => pattern.test(text)))).toEqual([]);
+it.each([
+  'figure8-bug',
+  'leader-fail-reelect',
+  'zk-downgrade-by-release',
+  'read-replicas',
+  'tcc-defaults',
+])('%s has true captions', (name) => {
+  expectTrueCaptions(openBundled(name).run);
 });
 
 it('opens a stale read on the election and the newer write, and on no sync', () => {

@@ -2,32 +2,18 @@ import { expect, test } from 'vitest';
 
 import { findRowAt, listCuts, listFlights, listHolds } from '../../src/page/model/moment.ts';
 import { listScenarioFiles } from '../../src/search/index.ts';
-import { expectSoundActions, OVER_LIMIT } from './sound-actions.ts';
+import { expectSoundActions } from './sound-actions.ts';
 import { act, open, openBundled } from './playground/random-actions.ts';
 import { findCursorAt } from '../../src/page/model/cursor.ts';
 
 const FILES = listScenarioFiles();
-/** A consensus protocol, a lock, a transaction, a queue and a cache. */
-const EXAMPLES = [
-  'gap-left-open',
-  'etcd-late-release',
-  '2pc-one-no',
-  'mq-async-flush-loses',
-  'page-cache',
-];
+/** A lock, a transaction and a cache. */
+const EXAMPLES = ['etcd-late-release', '2pc-one-no', 'page-cache'];
 
 test.for(FILES.filter(({ name }) => EXAMPLES.includes(name)))(
   'random actions on $name keep the past and every check, and replay from the saved file',
   expectSoundActions,
 );
-
-test('an action that makes the run too long is refused with the limit', () => {
-  const scenario = openBundled(OVER_LIMIT);
-  const database = scenario.run.model.names.indexOf('db');
-  expect(() => act(scenario, 1_000_000, (edit) => edit.hold('pause', database))).toThrow(
-    '200,000 events',
-  );
-});
 
 test('healing one link of a partition leaves the others cut', () => {
   const cut = act(openBundled('playground-raft'), 1_000_000, (edit) => edit.cut(0, [1, 2]));

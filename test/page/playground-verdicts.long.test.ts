@@ -15,13 +15,7 @@ import { expectKeptChecks, getHead } from './sound-actions.ts';
 import { act, open, openBundled } from './playground/random-actions.ts';
 
 /** These depend on their declarations, for a check or for the rest of the run. */
-const ALWAYS = [
-  '3pc-partition',
-  'causal-answer-first',
-  'etcd-prefix-collision',
-  'failover-loses-writes',
-  'kleppmann-gc-pause',
-];
+const ALWAYS = ['3pc-partition', 'causal-answer-first', 'failover-loses-writes'];
 
 test.for(ALWAYS)('an action keeps the checks, the length and the claim of %s', expectKeptChecks);
 

@@ -14,9 +14,6 @@ import {
 import { Kind, RandomStream } from '../../src/sim/index.ts';
 import { act, actRandomly, open, openBundled } from './playground/random-actions.ts';
 
-/** Its first random action pauses the database, and the run then has too many events. */
-export const OVER_LIMIT = 'read-heavy-with-cache';
-
 export const getHead = ({ run }) => run.model.data.head;
 const listVerdicts = (scenario): string[] =>
   getHead(scenario).properties.flatMap(({ name, verdict, notJudged }) =>

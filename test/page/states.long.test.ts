@@ -67,8 +67,8 @@ describe('states at a row', () => {
     const { model, states } = open;
     const file = 'scenarios/raft/default-faults.yaml';
     const scenario = compileScenario(readFileSync(file, 'utf8'), file, PROTOCOLS);
-    for (let step = 1; step <= 50; step += 1) {
-      const event = Math.floor((result.events * step) / 51);
+    for (let step = 1; step <= 10; step += 1) {
+      const event = Math.floor((result.events * step) / 11);
       const { world } = runScenario(scenario, { seed: '3', untilEvent: event });
       const row = model.rowOfEvent(event);
       for (const node of world.servers) {

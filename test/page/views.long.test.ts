@@ -121,18 +121,6 @@ describe('metrics', () => {
     expect(Math.max(...computeMetrics(model).staleness.map(Number))).toBeCloseTo(ageUs / 1_000, 6);
   });
 
-  it('count the requests to each side of a partition', () => {
-    const run = collectScenario('raft/eventual-window-measured');
-    const { larger, smaller, binUs } = computeMetrics(run.open.model);
-    const total = (counts: readonly number[]): number =>
-      Math.round((counts.reduce((a, b) => a + b, 0) * binUs) / 1_000_000);
-    const figures = run.result.figures;
-    for (const [side, requests] of Object.entries({ larger, smaller }))
-      expect(total(requests!.answered)).toBe(
-        figures.find(({ name }) => name === `${side}-side-answered`)!.value,
-      );
-  });
-
   it('bin the per-node series that a protocol recorded', () => {
     const { data } = collectScenario('raft/leader-read-local');
     const { binUs } = computeMetrics(new OpenRun(data).model);

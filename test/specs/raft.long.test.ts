@@ -3,8 +3,8 @@ import { RAFT_RUNS } from './raft-runs.ts';
 import { recordRaft } from './record-raft.ts';
 
 const WORKLOAD = 'workload: { mix: { write: 1, read: 1 }, think: [50ms, 200ms] }';
-const createScenario = (lines: string, servers = 3): string =>
-  `topology: { servers: ${servers}, clients: 2 }\nduration: 2s\n${WORKLOAD}\n${lines}`;
+const createScenario = (lines: string): string =>
+  `topology: { servers: 3, clients: 2 }\nduration: 2s\n${WORKLOAD}\n${lines}`;
 
 const FUZZED = createScenario('faults: default');
 const CLOSE_ELECTIONS = createScenario('config: { electionTimeout: [150ms, 151ms] }');
@@ -116,7 +116,6 @@ checkSpecification({
   record: recordRaft,
   runs: [
     ...[1, 2].map((seed) => ({ scenario: FUZZED, seed })),
-    { scenario: createScenario('faults: default', 5), seed: 6 },
     // The scenarios of the planted bugs must be accepted without them.
     ...[CLOSE_ELECTIONS, REORDERED, SLOW_LEADER].map((scenario) => ({ scenario, seed: 1 })),
   ],

@@ -17,8 +17,6 @@ import { FIRST_SEED } from '../../support/seeds.ts';
 interface Shape {
   readonly name: string;
   readonly type: DataType;
-  /** In the soak. */
-  readonly histories: number;
   /** Single operations instead of transactions. */
   readonly isSingle?: boolean;
   /** Values repeat, and elements are removed. */
@@ -26,12 +24,12 @@ interface Shape {
 }
 
 const SHAPES: Shape[] = [
-  { name: 'transactions on registers', type: 'register', histories: 3000 },
-  { name: 'transactions with repeated values', type: 'register', histories: 1000, repeats: true },
-  { name: 'transactions on lists', type: 'list', histories: 3000 },
-  { name: 'transactions on sets', type: 'set', histories: 1000 },
-  { name: 'growing sets', type: 'set', histories: 1000, isSingle: true },
-  { name: 'sets with removals', type: 'set', histories: 1000, isSingle: true, repeats: true },
+  { name: 'transactions on registers', type: 'register' },
+  { name: 'transactions with repeated values', type: 'register', repeats: true },
+  { name: 'transactions on lists', type: 'list' },
+  { name: 'transactions on sets', type: 'set' },
+  { name: 'growing sets', type: 'set', isSingle: true },
+  { name: 'sets with removals', type: 'set', isSingle: true, repeats: true },
 ];
 
 /** Each transaction sees a causally closed subset of the earlier ones, apart from random mistakes. */

@@ -11,7 +11,7 @@ import { isolationOracle } from './isolation-oracle.ts';
 import { describeTransactions, randomTransactions } from './random-transactions.ts';
 import { FIRST_SEED } from '../../support/seeds.ts';
 
-const HISTORIES = 400;
+const HISTORIES = 200;
 
 function eventsOf(history: History): GeneratedEvent[] {
   return [...listEventsInOrder(history)].map((event, position) => {

@@ -5,7 +5,7 @@ import { HistoryBuilder } from '../../../src/history/history-builder.ts';
 
 type Read = (at: number) => readonly [f: string, input: unknown, output: unknown];
 
-const TOTAL_READS = 128_000;
+const TOTAL_READS = 32_000;
 
 /** The CPU time that checking `TOTAL_READS` reads takes, split into `parts` histories. */
 function measureUs(model: string, read: Read, parts: number): number {

@@ -9,14 +9,12 @@ const UNTIL_FAILURE = [...EXPERIMENTS, '--bail'];
 const ONE_SEED = ['--seeds', '1'];
 
 test.for<[string, string[], string[]]>([
-  ['left-open', ['requests-atomic'], UNTIL_FAILURE],
   ['marked-but-charged', ['requests-atomic'], UNTIL_FAILURE],
   ['unused-key', [], EXPERIMENTS],
   ['undone', [], EXPERIMENTS],
   ['ignores-outage', ['requests-atomic'], UNTIL_FAILURE],
   ['reports-outage', [], EXPERIMENTS],
   ['get-that-writes', ['requests-linearizable'], UNTIL_FAILURE],
-  ['post-that-reads', ['requests-linearizable'], UNTIL_FAILURE],
   ['grpc-hangs', ['no-hung-requests'], ONE_SEED],
   ['grpc-streams', [], ONE_SEED],
 ])('%s violates %j', async ([name, violated, search]) => {

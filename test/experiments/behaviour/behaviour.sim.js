@@ -48,7 +48,6 @@ const callGrpc = (RESPONSES) => ({
 });
 
 export default Object.entries({
-  'left-open': order('GET', 'nothing'),
   'marked-but-charged': order('POST', 'mark'),
   'unused-key': {
     ...order('GET', 'mark'),
@@ -65,7 +64,6 @@ export default Object.entries({
     },
   },
   'get-that-writes': count(['get', '/add'], ['get', '/count']),
-  'post-that-reads': count(['post', '/add'], ['post', '/count']),
   'count-in-response': count(['post', '/add-and-tell'], ['get', '/count']),
   'stale-cache-with-heartbeat': {
     ...count(['post', '/add'], ['get', '/count'], ['post', '/add']),

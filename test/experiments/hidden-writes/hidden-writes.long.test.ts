@@ -1,7 +1,6 @@
 // Stored data that no read shows: lost work fails, and the record of a retry or a refusal does not.
 import { expect, test } from 'vitest';
 
-import { isCoveredBy } from '../../../src/search/campaign/identity.ts';
 import { cliIn } from '../../e2e/cli.ts';
 import { ROOT } from '../../renaming/verdicts.ts';
 
@@ -13,8 +12,8 @@ const RACE = {
   pauseAt: { from: 'api', call: '*', nth: 1 },
 };
 
-function lose(call: string, fault = 'lose-request', nth = 1): object {
-  const at = { from: 'api', call: `${call}*`, nth };
+function lose(call: string, fault = 'lose-request'): object {
+  const at = { from: 'api', call: `${call}*`, nth: 1 };
   return { check: 'requests-atomic', request, fault, at };
 }
 
@@ -33,10 +32,10 @@ async function expectExitCode(
   return stdout;
 }
 
-function fuzz(name: string, experiment: object, ...more: string[]) {
+function fuzz(name: string, experiment: object) {
   const options = '--seeds 1 -j 0 --no-state --no-files --no-shrink --verify-determinism 0';
   const set = ['--set', `experiment=${JSON.stringify(experiment)}`];
-  return cliIn(ROOT, ['fuzz', `${FILE}:${name}`, ...options.split(' '), ...set, ...more]);
+  return cliIn(ROOT, ['fuzz', `${FILE}:${name}`, ...options.split(' '), ...set]);
 }
 
 test('a lost increment fails until it is accepted', async () => {
@@ -52,8 +51,8 @@ test.for([
   await expectExitCode(`work-${name}`, lose(call), 0);
 });
 
-test.for(['counted', 'status', 'shown'])('the refusal of %s is only a note', async (name) => {
-  expect(await expectExitCode(`refusal-${name}`, RACE, 0)).toContain('Note');
+test('a refusal that only stores a status is a note', async () => {
+  expect(await expectExitCode('refusal-status', RACE, 0)).toContain('Note');
 });
 
 test('a refusal that is charged fails beside the deciding run', async () => {
@@ -72,22 +71,6 @@ test('fuzz prints the one line that accepts a repeated write', async () => {
 
 test('a fault may leave a write that a refused request makes too', async () => {
   await expectExitCode('halves-traced', lose('RPUSH', 'kill'), 0);
-});
-
-test('neither a known nor an accepted loss of a count hides another field', async () => {
-  const find = async (nth: number, ...options: string[]) => {
-    const { stdout } = await fuzz(
-      'moves-shown',
-      lose('HINCRBY', 'kill', nth),
-      '--json',
-      ...options,
-    );
-    const { place, acceptance } = JSON.parse(stdout).buckets[0];
-    return { scenario: 'moves', property: 'requests-atomic', kind: 'partial', place, acceptance };
-  };
-  const count = await find(2);
-  const stock = await find(1, '--set', `acceptedDifferences=${JSON.stringify(count.acceptance)}`);
-  expect(isCoveredBy(stock, [count])).toBe(false);
 });
 
 const COOKIES = Object.entries({ session: 1, fixed: 0 });

@@ -30,11 +30,6 @@ async function orderItem(http) {
   await http.get('api', '/sold');
 }
 
-async function move(http) {
-  await order(http);
-  await http.get('api', '/shelves');
-}
-
 async function orderAndPay(http, variant) {
   const options = { cookies: true };
   if (variant === 'session') await http.post('api', '/login', {}, options);
@@ -46,8 +41,7 @@ const [RACE, ATOMIC] = ['requests-linearizable', 'requests-atomic'];
 
 export default [
   ...define('work', 'increment slow-retry cache', ATOMIC, order),
-  ...define('refusal', 'status shown counted charged', RACE, orderAndRead),
+  ...define('refusal', 'status charged', RACE, orderAndRead),
   ...define('halves', 'traced twice', ATOMIC, orderItem),
-  ...define('moves', 'shown', ATOMIC, move),
   ...define('cookie', 'session fixed', ATOMIC, orderAndPay, 'cache'),
 ];

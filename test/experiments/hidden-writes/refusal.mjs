@@ -3,20 +3,16 @@ import { serve } from '../services/lib/serve.js';
 import { store } from './stores.mjs';
 
 const { VARIANT } = process.env;
-const AFTERWARDS = {
-  counted: (isSold) => isSold || store.increment('attempts'),
-  charged: () => store.increment('attempts'),
-};
 
 serve({
-  'GET /log': async () => [200, VARIANT === 'shown' ? await store.list('log') : []],
+  'GET /log': () => [200, []],
   async 'POST /orders'() {
     const seen = await store.readSold();
     const isSold = await store.sell(seen);
     const status = isSold ? 201 : 409;
     const text = `${Date.now()} ${isSold ? 'sold' : 'conflict'}`;
     await store.append('log', VARIANT === 'status' ? status : text);
-    await AFTERWARDS[VARIANT]?.(isSold);
+    if (VARIANT === 'charged') await store.increment('attempts');
     return [status, {}];
   },
 });

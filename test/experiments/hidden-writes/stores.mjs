@@ -13,5 +13,4 @@ export const store = {
   readSold: async () => Number(await redis.get('sold')),
   sell: (seen) => redis.eval(SWAP, 1, 'sold', seen),
   cache: (key, text) => redis.set(key, text, 'EX', 600),
-  list: (list) => redis.lrange(list, 0, -1),
 };

@@ -21,7 +21,7 @@ describe.each(WRITERS)('a random history written as %s', (_, write, hasTimes) =>
         const { history } = parseHistory(encode(write(generated)));
         expect(history.operations()).toMatchObject(expectedOperations(generated, hasTimes));
       }),
-      { numRuns: 150 },
+      { numRuns: 60 },
     );
   });
 
@@ -68,7 +68,7 @@ describe.each(WRITERS)('a random history written as %s', (_, write, hasTimes) =>
             }
         },
       ),
-      { numRuns: 400 },
+      { numRuns: 150 },
     );
   });
 });

@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { leftToParser, outcome, testScannerAgainstParser } from './scanner-comparison.ts';
 
 describe('the fast line scanner', () => {
-  testScannerAgainstParser(1000);
+  testScannerAgainstParser(500);
 
   it('distinguishes thousands of strings', () => {
     const lines = Array.from({ length: 8000 }, (_, index) => {

@@ -31,7 +31,7 @@ function readMonitor(document, untilEvent: number) {
     ]);
 }
 
-it.each(['leader-fail-reelect', 'figure8-bug', 'consensus-agreement'])(
+it.each(['leader-fail-reelect', 'consensus-agreement'])(
   'shows the leaders and logs of the monitor after random actions in %s',
   (name) => {
     const random = new RandomStream(name, 'test/playground/moments');

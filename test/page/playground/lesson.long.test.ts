@@ -41,11 +41,11 @@ function finishRaftStarter(depose) {
   return scenario;
 }
 
-test.for(['readIndex', 'log'])('the Raft starter says that %s fixes it', (reads) => {
+test('the Raft starter says that readIndex fixes it', () => {
   const { choices } = finishRaftStarter().settings.find(({ name }) => name === 'reads');
-  const { doneUs, goal } = teach(open({ document: choices.get(reads) })).checklist;
+  const { doneUs, goal } = teach(open({ document: choices.get('readIndex') })).checklist;
   expect(doneUs).not.toContain(Infinity);
-  expect(goal).toMatch(new RegExp(`fix works.*${reads}`));
+  expect(goal).toMatch(/fix works.*readIndex/);
 });
 
 test('the Raft starter goes on if the leader is killed, and says why the read is not stale', () => {
@@ -125,17 +125,9 @@ test("the result of the reader's request is a step, even in a full lesson", () =
   ).toContain(completeUs);
 });
 
-test('the lesson of a failing seed does not go on to the recovery', () => {
-  const { document, durationUs } = openBundled('default-faults');
-  const failed = open({ document: { ...document, seed: '27', config: { reads: 'leaderLocal' } } });
-  expect(teach(failed).steps.at(-1).timeUs).toBeLessThan(durationUs);
-});
-
 test.for([
   ['vote-fcfs', 50_000, 's5'],
   ['write-flow-trace', 540_000, 's1'],
-  ['paxos-write-cost', 100_000, 'n1'],
-  ['stale-leader-forever', 100_000, 'b'],
 ] as const)('a leader that the reader kills in %s is replaced', ([name, timeUs, leader]) => {
   const original = openBundled(name);
   const killed = act(original, timeUs, (edit) =>

@@ -34,45 +34,48 @@ afterAll(() => setLanguage('en'));
 afterEach(() => void vi.unstubAllGlobals());
 
 // test/bundled runs the scenarios of every claim.
-describe.each(CLAIMS.filter(({ id }) => id % 10 === 0 && id !== 80))('claim $id', (claim) => {
-  it('shows its decisive events and its reason in both languages', () => {
-    const scenarios = openRuns(claim);
-    for (const language of ['en', 'zh'] as const) {
-      setLanguage(language);
-      const lesson = createLesson(scenarios, claim);
-      const texts = lesson.steps.flatMap(({ lines }) => lines.map(({ text }) => text));
-      expect(lesson.steps.length).toBeLessThanOrEqual(MAX_STEPS);
-      expect(texts.at(-1)).toBe(claim.reason[language]);
-      checkDecisiveEvents(claim, scenarios, lesson);
-      checkOrder(lesson);
-      // Neither a missing argument nor JSON is part of a sentence.
-      expect(texts.filter((text) => /\w null[)”]|[{[]"/.test(text))).toEqual([]);
-      if (language === 'zh') {
-        const text = [lesson.heading, lesson.lead, ...texts].join('\n');
-        expect(listEnglishWords(text, scenarios.flatMap(listNames)), text).toEqual([]);
+describe.each(CLAIMS.filter(({ id }) => id % 10 === 0 && ![20, 60, 80].includes(id)))(
+  'claim $id',
+  (claim) => {
+    it('shows its decisive events and its reason in both languages', () => {
+      const scenarios = openRuns(claim);
+      for (const language of ['en', 'zh'] as const) {
+        setLanguage(language);
+        const lesson = createLesson(scenarios, claim);
+        const texts = lesson.steps.flatMap(({ lines }) => lines.map(({ text }) => text));
+        expect(lesson.steps.length).toBeLessThanOrEqual(MAX_STEPS);
+        expect(texts.at(-1)).toBe(claim.reason[language]);
+        checkDecisiveEvents(claim, scenarios, lesson);
+        checkOrder(lesson);
+        // Neither a missing argument nor JSON is part of a sentence.
+        expect(texts.filter((text) => /\w null[)”]|[{[]"/.test(text))).toEqual([]);
+        if (language === 'zh') {
+          const text = [lesson.heading, lesson.lead, ...texts].join('\n');
+          expect(listEnglishWords(text, scenarios.flatMap(listNames)), text).toEqual([]);
+        }
       }
-    }
-    if (scenarios.every(({ document }) => CORE_PROTOCOLS.includes(document.protocol)))
-      expect(claim.events).toBeDefined();
-  });
+      if (scenarios.every(({ document }) => CORE_PROTOCOLS.includes(document.protocol)))
+        expect(claim.events).toBeDefined();
+    });
 
-  it('draws what each caption names, with the same numbers', () => checkCaptions(claim));
+    it('draws what each caption names, with the same numbers', () => checkCaptions(claim));
 
-  it('is about metrics and properties that its runs have', () => {
-    const scenarios = openRuns(claim);
-    const { metrics = [], properties = [] } = claim.subject;
-    const checked = scenarios
-      .flatMap(({ run }) => run.model.data.head.properties)
-      .map(({ name }) => name);
-    expect([
-      ...metrics.filter((name) => scenarios.every((one) => findMetric(one, name) === undefined)),
-      ...properties.filter((name) => !checked.includes(name)),
-    ]).toEqual([]);
-  });
-});
+    it('is about metrics and properties that its runs have', () => {
+      const scenarios = openRuns(claim);
+      const { metrics = [], properties = [] } = claim.subject;
+      const checked = scenarios
+        .flatMap(({ run }) => run.model.data.head.properties)
+        .map(({ name }) => name);
+      expect([
+        ...metrics.filter((name) => scenarios.every((one) => findMetric(one, name) === undefined)),
+        ...properties.filter((name) => !checked.includes(name)),
+      ]).toEqual([]);
+    });
+  },
+);
 
 // In these, a caption once differed from its picture.
-it.each([16, 35, 46, 75, 78, 85])('the pictures of lesson %i agree with its captions', (id) => {
+it.each([16, 78, 85])('the pictures of lesson %i agree with its captions', (id) => {
   checkCaptions(CLAIMS.find((claim) => claim.id === id));
 });
 

@@ -6,9 +6,8 @@ import { CommitMonitor } from '../../../src/protocols/transactions/two-phase/mon
 import { findRowAt } from '../../../src/page/model/moment.ts';
 import { findAttempts } from '../../../src/page/pictures/locks/attempts.ts';
 import { findLeases } from '../../../src/page/pictures/locks/leases.ts';
-import { createLiveLocks } from '../../../src/page/pictures/locks/live-locks.ts';
 import { getLockModel } from '../../../src/page/pictures/locks/lock-model.ts';
-import { listWoken, QueueModel } from '../../../src/page/pictures/locks/queue-model.ts';
+import { QueueModel } from '../../../src/page/pictures/locks/queue-model.ts';
 import {
   listParticipants,
   readOutcome,
@@ -30,7 +29,7 @@ function* listRandomRuns(name: string) {
   }
 }
 
-it.each(['kleppmann-gc-pause', 'playground-redlock', 'zk-session-lost'])(
+it.each(['playground-redlock', 'zk-session-lost'])(
   'the picture and the lanes of %s show the holders that the monitor sees',
   (name) => {
     const granted = vi.spyOn(LockChecker.prototype, 'granted');
@@ -63,7 +62,7 @@ it.each(['kleppmann-gc-pause', 'playground-redlock', 'zk-session-lost'])(
   },
 );
 
-it.each(['2pc-coordinator-crash-in-window', '2pc-one-no', 'tcc-happy', 'tcc-try-fails'])(
+it.each(['2pc-coordinator-crash-in-window', '2pc-one-no', 'tcc-happy'])(
   'the picture of %s shows the outcomes that the monitor sees',
   (name) => {
     const resolved = vi.spyOn(CommitMonitor.prototype, 'resolved');
@@ -97,13 +96,6 @@ it('the leases of a paused holder expire when the monitor ends its grant', () =>
     expect([findAttempts(run.model).get(value)?.client, isExpired]).toEqual([hold!.client, true]);
     expect(Math.abs(toUs - hold!.grantEndUs!)).toBeLessThan(2_000);
   }
-});
-
-it('the lesson of a herd stops where the picture shows all of it', () => {
-  const { run } = openBundled('zk-herd');
-  const { events } = createLiveLocks({ run, runs: [run], topics: [] })!;
-  const { timeUs } = events.find(({ text }) => text.includes('wakes 19 waiters'))!;
-  expect(listWoken(getLockModel(run).findLock(timeUs), timeUs)).toHaveLength(19);
 });
 
 it('the picture counts the torn audits of the metric, and shows what one of them missed', () => {

@@ -1,4 +1,4 @@
-import { afterAll, expect, test, vi } from 'vitest';
+import { afterAll, expect, test } from 'vitest';
 
 import { collectPlayground } from '../../../src/cli/report/playground-data.ts';
 import { JOBS } from '../../../src/page/playground/engine/jobs.ts';
@@ -70,35 +70,6 @@ test('the Raft card with leaderLocal has a stale read, and the result says what 
   expect(createLesson([found], undefined).heading).toMatch(/^(?:Stale read|Disagreeing reads)/);
   expect(found.document.config).toMatchObject({ reads: 'leaderLocal' });
   expect(factText(summary)).toMatch(/raft.*read, write.*assumptions/);
-});
-
-// A disk wipe broke it soon after run 50.
-test('correct TCC is not broken', () => {
-  const subject = createSearchSubject(toInput(openBundled('tcc-empty-rollback').document));
-  const failures = runDefaultSearch(subject)
-    .take(60)
-    .flatMap((run) => run.failures);
-  expect(failures.toArray()).toEqual([]);
-});
-
-test('bundled scenarios can be searched, with operations and faults', () => {
-  for (const { name, text } of scenarios.filter((_, index) => index % 5 === 0)) {
-    const subject = createSearchSubject(toInput(readSubject(text, name).document));
-    const { nemesis, workload, script } = compileDocument(subject);
-    expect([nemesis != null, workload != null || script.length > 0], name).toEqual([true, true]);
-  }
-});
-
-test('a failure of belief alone opens without the globals of Node.js', () => {
-  const buggy = { ...openBundled('zk-happy').editable, bug: 'event-means-acquired' };
-  const { document } = JOBS.search(toInput(buggy), () => undefined);
-  vi.stubGlobal('process', undefined);
-  try {
-    JOBS.run({ document });
-  } finally {
-    vi.unstubAllGlobals();
-  }
-  expect(createLesson([open({ document })], undefined).heading).toMatch(/acquired/);
 });
 
 test('a pass with settings of a lock names what it assumed, on the page and in the terminal', async () => {

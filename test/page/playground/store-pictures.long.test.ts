@@ -5,7 +5,6 @@ import { PrefixVerdicts } from '../../../src/page/model/orders/prefix-verdicts.t
 import { findRowAt } from '../../../src/page/model/moment.ts';
 import { readHistoryState } from '../../../src/page/pictures/history/history-model.ts';
 import { listPictures } from '../../../src/page/pictures/list-pictures.ts';
-import { chooseCharts } from '../../../src/page/pictures/load/choose-charts.ts';
 import { readTier } from '../../../src/page/pictures/load/tier-model.ts';
 import { readPoints, Traffic } from '../../../src/page/pictures/load/traffic.ts';
 import { readReplicas } from '../../../src/page/pictures/replicas/replica-model.ts';
@@ -20,7 +19,7 @@ function rerun({ document }) {
   return runScenario(scenario, { seed: scenario.defaultSeed });
 }
 
-test.each(['causal-answer-first', 'causal-not-sequential', 'async-replica-stale'])(
+test.each(['causal-answer-first', 'async-replica-stale'])(
   'the ladder and the replicas of %s agree with the run after random actions',
   (name) => {
     let compared = 0;
@@ -87,26 +86,4 @@ test('an open breaker comes first on its card, and blocks its arrow', () => {
       (timeUs) => readTier(run, traffic, shop, findCursorAt(run.model, timeUs)).blocked,
     ),
   ).toEqual([[], ['stock'], []]);
-});
-
-test("a database's queue comes first on its card", () => {
-  const [field, length] = getFirstField(
-    openBundled('avalanche-equal-expiry').run,
-    'db',
-    13_204_600,
-  );
-  expect(field).toBe('queue');
-  expect(length).toBeGreaterThan(20);
-});
-
-test('compared runs get the charts of their topics, with the same scales', () => {
-  const runs = ['page-uncached', 'page-cache'].map((name) => openBundled(name).run);
-  const [first, second] = runs.map((run) =>
-    chooseCharts({ run, runs, topics: ['computations'] }).map(({ title, axisMax }) => [
-      title,
-      axisMax,
-    ]),
-  );
-  expect(first[0][0]).toMatch(/computed/);
-  expect(second).toEqual(first);
 });

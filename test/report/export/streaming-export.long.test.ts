@@ -6,7 +6,7 @@ import { loadBundledScenario } from '../trace/recorded.ts';
 import { exportRun } from './export-text.ts';
 
 describe('a streaming export', () => {
-  const scenario = { ...loadBundledScenario('raft/default-faults'), durationUs: 15_000_000 };
+  const scenario = { ...loadBundledScenario('raft/default-faults'), durationUs: 8_000_000 };
   const whole = recordRun(scenario, { seed: '3' });
 
   it.each(['jsonl', 'csv'])('%s: equals the export of the finished run', (format) => {

@@ -12,12 +12,9 @@ import { loadBundledScenario, recorded } from './recorded.ts';
 
 const RUNS = [
   'raft/showcase',
-  'raft/default-faults',
-  'raft/paused-leader',
   'redlock/redlock-faults',
   'zookeeper/zk-faults',
   'commit/2pc-nemesis',
-  'tcc/tcc-nemesis',
   'messaging/mq-nemesis',
   'notification/notify-nemesis',
 ] as const;

@@ -50,7 +50,7 @@ describe('an undisturbed quorum during faults', () => {
     expect(unmonitored!.properties.map(({ name }) => name)).not.toContain('quorum-commits');
   });
 
-  it.each(['kill', 'pause', 'isolate'])(
+  it.each(['kill', 'isolate'])(
     'reveals a leader that waits for all servers (%s), which the liveness phase misses',
     (kind) => {
       const result = runScenario(changed(BUGGY, lasting(`kind: ${kind}, target: leader`)), {

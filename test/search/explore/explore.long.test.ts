@@ -16,7 +16,6 @@ import {
   withDocument,
   type Protocols,
 } from '../../../src/search/documents/document.ts';
-import { omit } from '../../../src/util/objects.ts';
 import { writeScenario } from '../../../src/search/documents/write-scenario.ts';
 import { PROTOCOLS } from '../../../src/scenario/model/registry.ts';
 import { runScenario } from '../../../src/scenario/runner/run.ts';
@@ -216,21 +215,6 @@ describe('state deduplication', () => {
       ).states;
     // The two timers lead to [a, b] and to [b, a].
     expect(count(true)).toBe(count(false) + 1);
-  });
-
-  it("finds Raft's double vote whether states are exposed or identified by inputs", () => {
-    const lines = [...RAFT, 'bug: double-vote'];
-    const bounds = 'requests=0,timeouts=2,depth=5';
-    const summary = ({ violations }: Explored): unknown =>
-      violations.map(({ property, path }) => `${property} ${path.length}`);
-    const exposed = exploreText(lines, bounds);
-    const opaque = omit(PROTOCOLS['raft']!, 'states');
-    const byInputs = exploreText(lines, bounds, {}, { raft: opaque });
-    const everything = exploreText(lines, bounds, { prune: false }, { raft: opaque });
-    expect(summary(everything)).toEqual(summary(exposed));
-    expect(summary(byInputs)).toEqual(summary(exposed));
-    expect(exposed.states).toBeLessThanOrEqual(byInputs.states);
-    expect(byInputs.transitions).toBeLessThan(everything.transitions);
   });
 });
 

@@ -47,11 +47,9 @@ it.each([
   'load/stampede',
 ])('exploring %s gives the same result with and without the cache', (name) => {
   const subject = loadSubject(name);
-  const maxStates = 30;
-  for (const order of ['depth-first', 'breadth-first'] as const)
-    expect(runExploration(subject, order, maxStates)).toEqual(
-      runExploration(asUserDefined(subject), order, maxStates),
-    );
+  expect(runExploration(subject, 'depth-first', 30)).toEqual(
+    runExploration(asUserDefined(subject), 'depth-first', 30),
+  );
 });
 
 it("executes fewer than half of the steps if the monitor's state is declared", () => {

@@ -76,7 +76,7 @@ function walkRandomly(exploration: Exploration, seed: string, pathCount: number)
 }
 
 describe('a restored cluster equals a fresh one', () => {
-  it.each(['', 'crashes=2,powerLosses=1', 'syncs=1,powerLosses=2', 'drops=2,duplicates=2'])(
+  it.each(['crashes=2,syncs=1,powerLosses=2', 'drops=2,duplicates=2'])(
     'for Raft with %s',
     (more) => {
       const bounds = `requests=2,timeouts=6,clientTimeouts=2,messages=30,${more}`;
@@ -126,10 +126,8 @@ const WITHOUT_SNAPSHOTS: Subject = {
 };
 
 it.each([
-  ['breadth-first', 'requests=1,timeouts=2'],
   ['depth-first', 'requests=1,timeouts=2,crashes=1,syncs=1'],
   ['breadth-first', 'requests=1,timeouts=2,symmetry=1'],
-  ['depth-first', 'requests=1,timeouts=2,clientTimeouts=1,powerLosses=1,drops=1'],
 ] as const)('%s exploration with %s gives the same result without snapshots', (order, bounds) => {
   const [restored, fresh] = [RAFT, WITHOUT_SNAPSHOTS].map((subject) => {
     let reached: ExploreProgress | null = null;

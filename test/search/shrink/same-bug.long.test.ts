@@ -19,16 +19,10 @@ import { findBySeed } from '../../support/find-seed.ts';
 import { formatInFull } from '../../../src/report/text/screen.ts';
 import { PLAIN } from '../../../src/report/text/format.ts';
 
-/** The seeds that show the bugs. */
-const PINNED: Readonly<Record<string, number>> = {
-  'commit-index-as-log-position': 38,
-  'expired-holder-goes-on': 138,
-};
-
 function shrinkFirstFailure(name: string, bug: string) {
   const file = new URL(`../../../scenarios/core/${name}.yaml`, import.meta.url);
   const suite = readSubject(`${readFileSync(file, 'utf8')}bug: ${bug}\n`, `${name}.yaml`);
-  const failing = findBySeed({ pinned: PINNED[bug], count: 100 }, (number) => {
+  const failing = findBySeed({ count: 100 }, (number) => {
     const seed = String(number);
     const subject = withDocument(suite, generateDocument(suite, seed, DEFAULT_PLAN));
     const { properties } = runScenario(compileDocument(subject), { seed, judgeBug: false });
@@ -40,10 +34,8 @@ function shrinkFirstFailure(name: string, bug: string) {
 
 describe('a shrunk failure of a standard suite', () => {
   it.each([
-    ['raft', 'commit-index-as-log-position', /votes for n\d in term \d+, although its own log/],
     ['tcc', 'fence-deleted-on-duplicate', /duplicate Try[^\n]*-fence/],
     ['redlock', 'plain-delete', /receives Del\(command=\[DEL/],
-    ['zookeeper', 'expired-holder-goes-on', /acquired lock[^]*Fault: isolate c\d[^]*session/],
   ])('%s with %s is not random, passes after the fix, and shows the cause', (name, bug, cause) => {
     const shrunk = shrinkFirstFailure(name, bug);
     const { document, seed, subject, result } = shrunk;

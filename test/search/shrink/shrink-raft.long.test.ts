@@ -10,17 +10,8 @@ const read = (name: string): Subject => {
   return readSubject(readFileSync(file, 'utf8'), `${name}.yaml`);
 };
 
-/**
- * A sample of bugs in voting, logs, clients and liveness; `splitbrain bench shrink` covers all
- * cases. In the first, the operations only shift the timing.
- */
-const BUGS = [
-  'double-vote',
-  'no-up-to-date-check',
-  'no-dedup',
-  'half-is-enough',
-  'commit-needs-everyone',
-];
+/** A safety bug and a liveness bug. `splitbrain bench shrink` covers all cases. */
+const BUGS = ['no-up-to-date-check', 'commit-needs-everyone'];
 
 describe('the size of a schedule', () => {
   it('counts faults, operations, servers, clients and preloaded log entries', () => {

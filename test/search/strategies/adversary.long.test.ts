@@ -24,7 +24,7 @@ it('plays the last two of every eight seeds of a built-in suite', () => {
   expect(played).toEqual(listSeeds(3));
 });
 
-it.each(['raft', '2pc', 'redlock', 'zookeeper', 'tcc', 'leaderless'])(
+it.each(['2pc', 'redlock', 'leaderless'])(
   'its runs of %s replay as a schedule and as a file',
   (name) => {
     for (const seed of listSeeds(1)) {

@@ -1,4 +1,5 @@
 // Runs the probes of the group in PROBES against MONGODB_URL, and prints one line for each.
+// OMITTED is a JSON list of probes to leave out.
 const { MongoClient } = require('mongodb');
 
 /** Formats a value so that the BSON number types differ: 1, 1L, 1.0 and 1m. */
@@ -47,7 +48,9 @@ async function main() {
     return response;
   };
   const tools = { client, db, items, fill, run, format, describeError };
+  const omitted = JSON.parse(process.env.OMITTED ?? '[]');
   for (const [name, probe] of Object.entries(require(`./${process.env.PROBES}.cjs`)(tools))) {
+    if (omitted.includes(name)) continue;
     const result = await probe().then(format, (error) => describeError(error.cause ?? error));
     console.log(`${name} => ${result}`);
   }

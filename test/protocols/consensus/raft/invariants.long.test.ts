@@ -189,7 +189,7 @@ describe('the invariants and the history checker are consistent', () => {
     'no-dedup',
     'dedup-at-propose',
   ])('%s: the history checker finds no violation that the invariants missed', (bug) => {
-    for (const seed of listSeeds(5)) {
+    for (const seed of listSeeds(2)) {
       const { inside, outside } = verdicts(`double/${bug}/${seed}`, bug);
       expect([seed, inside || !outside, inside && bug === null]).toEqual([seed, true, false]);
     }

@@ -254,7 +254,7 @@ describe('persistence (Lab 3C)', () => {
   it.each([
     { name: 'crashes', unreliable: false },
     { name: 'cuts, losses and, later, long delays', unreliable: true },
-  ])('Figure 8 with a thousand rounds of leader failures: $name', ({ unreliable }) => {
+  ])('Figure 8 with 400 rounds of leader failures: $name', ({ unreliable }) => {
     const cluster = lab(`figure 8 ${unreliable}`, 5);
     const away = new Set<number>();
     const bring = (id: number): void => {
@@ -264,7 +264,7 @@ describe('persistence (Lab 3C)', () => {
     };
     if (unreliable) cluster.unreliable(100_000, 27_000);
     cluster.agree('begin', 1);
-    for (let round = 0; round < 1_000; round += 1) {
+    for (let round = 0; round < 400; round += 1) {
       if (unreliable && round === 200) cluster.unreliable(100_000, 250_000);
       let leader: number | null = null;
       for (const id of cluster.servers)

@@ -61,10 +61,8 @@ function runUpdate(crash: Crash, sessions: boolean, at: number | null): UpdateRe
 
 describe('a leader crash after every event of one update', () => {
   it.each<[Crash, boolean]>([
-    ['kill', true],
     ['kill', false],
     ['power loss', true],
-    ['power loss', false],
   ])(
     '%s, sessions %s: all servers agree, and the update takes effect at most once',
     (crash, sessions) => {

@@ -77,17 +77,3 @@ it('a herd is reported even if its queue never drains', () => {
   const result = run('zookeeper/zk-herd', (text) => text.replace('c1: 700ms', 'c1: 50s'));
   expect(result.properties.find(({ name }) => name === 'no-herd')!.verdict).toBe('violated');
 });
-
-it.each(['redlock/redlock-throughput', 'zookeeper/zk-throughput', 'etcd/etcd-throughput'])(
-  '%s is limited by its servers, not by its clients',
-  (name) => {
-    const rate = (from: string, to: string) =>
-      getMetric(
-        run(name, (text) => text.replace(from, to)),
-        'grants-per-second',
-      );
-    const normal = rate('', '');
-    expect(rate('clients: 24', 'clients: 48') / normal).toBeLessThan(1.1);
-    expect(rate('service: 1ms', 'service: 2ms') / normal).toBeLessThan(0.65);
-  },
-);

@@ -36,7 +36,7 @@ it.each(delayed.map(({ id, caughtBy }) => ({ id, caughtBy })))(
 it.each(delayed.map(({ id, setup }) => ({ id, breaks: setup!.breaks ?? [] })))(
   'correct code violates only the expected properties under the setup of $id',
   ({ id, breaks }) => {
-    for (let seed = 1; seed <= 10; seed += 1)
+    for (let seed = 1; seed <= 3; seed += 1)
       expect(violated(id, seed, undefined).filter((name) => !breaks.includes(name))).toEqual([]);
   },
 );

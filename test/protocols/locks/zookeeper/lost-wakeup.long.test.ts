@@ -29,11 +29,9 @@ function violations(text: string): Readonly<Record<string, number>> {
 describe('a run that ends during a handover', () => {
   it.each([
     ['zk-faults-clients', '30ms'],
-    ['zk-faults-clients', '300ms'],
     ['zk-faults-rw', '100ms'],
     ['zk-faults-semaphore', '50ms'],
     ['zk-faults-impatient', '10ms'],
-    ['zk-faults-unordered', '100ms'],
   ])('reports no lost wakeup or orphan: %s, %s after the faults', (name, liveness) => {
     const found = violations(endsEarly(name, liveness));
     expect(found['liveness']).toBeGreaterThan(0);

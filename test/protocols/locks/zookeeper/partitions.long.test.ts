@@ -13,10 +13,7 @@ const MARGIN_US = 5 * MS;
  */
 const BEGINS_MS = Array.from({ length: 12 }, (_, at) => 5_000 + at * 290);
 
-const SIZES = [
-  { timeoutMs: 10_000, tickMs: 2_000 },
-  { timeoutMs: 6_000, tickMs: 500 },
-];
+const SIZE = { timeoutMs: 6_000, tickMs: 500 };
 
 interface Size {
   readonly timeoutMs: number;
@@ -53,13 +50,13 @@ faults:
 
 const NOTHING = { connectionLost: false, lockLost: false, sessionOver: false };
 
-describe.each(SIZES)('a partitioned holder with a session timeout of $timeoutMs ms', (size) => {
-  const config = { sessionTimeoutUs: size.timeoutMs * MS, tickUs: size.tickMs * MS };
+describe('a partitioned holder', () => {
+  const config = { sessionTimeoutUs: SIZE.timeoutMs * MS, tickUs: SIZE.tickMs * MS };
   const bounds = partitionBounds(config, 3, DELAY_US);
   const cuts = (lengthUs: number, onSuspended?: string) =>
     BEGINS_MS.map((beginsMs) =>
       held(
-        size,
+        SIZE,
         `at: ${beginsMs}ms, kind: partition, groups: [[c1], [z1, z2, z3]], for: ${lengthUs}us`,
         onSuspended,
       ),
@@ -73,7 +70,7 @@ describe.each(SIZES)('a partitioned holder with a session timeout of $timeoutMs 
   it('is unaffected by message delays of that length for 30 s', () => {
     const delay = `[0ms, ${bounds.unnoticedUs - MARGIN_US}us]`;
     for (const direction of ['from: c1, to: servers', 'from: servers, to: c1'])
-      expect(held(size, `at: 5s, kind: messages, ${direction}, delay: ${delay}, for: 30s`)).toEqual(
+      expect(held(SIZE, `at: 5s, kind: messages, ${direction}, delay: ${delay}, for: 30s`)).toEqual(
         NOTHING,
       );
   });

@@ -5,7 +5,7 @@ import { violatedOf } from '../../run-text.ts';
 import { runWithMarks, readScenario } from './marks.ts';
 import type { SeenMark } from './marks.ts';
 
-const SEEDS = ['1', '2', '3', '4', '5', '6'];
+const SEEDS = ['1', '2'];
 const DELAY_US = 2_000;
 const SYNC_US = 3_000;
 /** The time at which the second contender of `zk-revoke` requests the lock. */

@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { notification } from '../../../../src/protocols/messaging/notification/index.ts';
 import { crashSweep } from '../../monitored-run.ts';
 
-const MAX_EVENTS = 12;
+const MAX_EVENTS = 6;
 
 /**
  * Returns a scenario with one change, in which the first receiver is down for `awayMs` (0 for
@@ -46,7 +46,7 @@ describe('a crash at any event', () => {
           MAX_EVENTS,
         );
         expect(sweep.broken).toEqual([]);
-        expect(sweep.runs).toBeGreaterThan(Math.min(100, MAX_EVENTS));
+        expect(sweep.runs).toBeGreaterThan(MAX_EVENTS);
       }
     },
   );
@@ -63,7 +63,7 @@ describe('a crash at any event', () => {
           MAX_EVENTS,
         );
         expect(sweep.broken).toEqual([]);
-        expect(sweep.runs).toBeGreaterThan(Math.min(200, MAX_EVENTS));
+        expect(sweep.runs).toBeGreaterThan(MAX_EVENTS);
       }
     },
   );

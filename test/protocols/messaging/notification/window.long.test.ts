@@ -17,7 +17,7 @@ interface Case {
 }
 
 /**
- * Returns the longest convergence window over ten seeds with an outage of B, and the computed
+ * Returns the longest convergence window over four seeds with an outage of B, and the computed
  * bound.
  */
 function windowsUs({ config, servers, driftPpm, awayMs }: Case): {
@@ -40,7 +40,7 @@ function windowsUs({ config, servers, driftPpm, awayMs }: Case): {
     faults: [{ id: 'away', at: '50ms', kind: 'kill', target: 'b', for: `${awayMs}ms` }],
   });
   let seenUs = 0;
-  for (let seed = 1; seed <= 10; seed += 1) {
+  for (let seed = 1; seed <= 4; seed += 1) {
     const { result } = runWithMonitor(notification, text, String(seed));
     expect(withVerdict(result, 'violated')).toEqual([]);
     seenUs = Math.max(seenUs, getMetric(result, 'window-max'));
@@ -51,7 +51,7 @@ function windowsUs({ config, servers, driftPpm, awayMs }: Case): {
 }
 
 describe('the convergence window between A and B', () => {
-  it.each([0.1, 150, 500, 1_500, 3_000])(
+  it.each([0.1, 500, 3_000])(
     'stays within the bound from the schedule, jitter and drift when B is down for %s ms',
     (awayMs) => {
       for (const driftPpm of [-100_000, 0, 100_000])

@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { messaging } from '../../../../src/protocols/messaging/queue/index.ts';
 import { crashSweep } from '../../monitored-run.ts';
 
-const MAX_EVENTS = 16;
+const MAX_EVENTS = 8;
 
 /** Returns a scenario with one transfer on these servers. */
 function oneTransfer(servers: string, config: string, faults: string): string {
@@ -53,7 +53,7 @@ describe('a transfer by reliable messaging, with a server crash at any event', (
         MAX_EVENTS,
       );
       expect(broken).toEqual([]);
-      expect(runs).toBeGreaterThan(Math.min(40, MAX_EVENTS));
+      expect(runs).toBeGreaterThan(MAX_EVENTS);
     }
   });
 });

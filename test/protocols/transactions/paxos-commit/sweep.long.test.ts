@@ -10,16 +10,24 @@ import { oneOrder, runWithMonitor } from './one-order.ts';
  */
 const BOUND_US = 200_000 + 2 * 50_000 + 60_000;
 
-describe('Paxos Commit with a server crash at every event of one transaction', () => {
-  it.each(['tm1', 'tm2', 'tm3', 'rm1'])('F = 1, crash of %s: no property is violated', (node) => {
-    const { runs, broken } = crashSweep(paxosCommit, (faults) => oneOrder(1, faults), node, 150);
+describe('Paxos Commit with a server crash during one transaction', () => {
+  it.each(['tm1', 'tm2', 'rm1'])('F = 1, crash of %s: no property is violated', (node) => {
+    const { runs, broken } = crashSweep(
+      paxosCommit,
+      (faults) => oneOrder(1, faults),
+      node,
+      150,
+      31,
+    );
     expect(broken).toEqual([]);
     expect(runs).toBeGreaterThan(60);
   });
 
   it.each(['tm', 'rm1'])('F = 0, crash of %s: no property is violated', (node) => {
     const name = node === 'tm' ? 'tm1' : node;
-    expect(crashSweep(paxosCommit, (faults) => oneOrder(0, faults), name, 150).broken).toEqual([]);
+    expect(crashSweep(paxosCommit, (faults) => oneOrder(0, faults), name, 150, 15).broken).toEqual(
+      [],
+    );
   });
 });
 

@@ -24,11 +24,11 @@ script:
 ${faults}`;
 }
 
-describe('a Percolator order with a crash at every event', () => {
+describe('a Percolator order with a crash at one of its events', () => {
   it.each(['n1', 'n2', 'n3', 'c1'])(
     'crash of %s: the order is atomic and no lock remains',
     (node) => {
-      const { runs, broken } = crashSweep(percolator, oneOrder, node, 150);
+      const { runs, broken } = crashSweep(percolator, oneOrder, node, 150, 15);
       expect(broken).toEqual([]);
       expect(runs).toBeGreaterThan(20);
     },

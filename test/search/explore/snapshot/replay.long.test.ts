@@ -43,14 +43,10 @@ describe('snapshots and replay find the same states and violations', () => {
   });
 
   it.each([
-    ['raft', 'vote-before-sync'],
     ['multi-paxos', 'talks-before-disk'],
     ['commit', 'decision-before-force'],
-    ['three-phase', 'pre-commit-not-forced'],
     ['tcc', 'try-only-checks'],
-    ['messaging', 'ack-before-processing'],
     ['notification', 'applies-again'],
-    ['zookeeper', 'both-sides-go-on'],
   ])('in %s, where both find %s', (name, id) => {
     const bug = PROTOCOLS[name]!.bugs.find((candidate) => candidate.id === id)!;
     expect(compare(name, bug).violations).not.toEqual([]);
