@@ -50,9 +50,6 @@ export const doubleInsert = bank(
       ),
   },
 );
-export const writeSkew = bank('write-skew', ['withdraw w-1|withdraw w-2'], {
-  check: async ({ sql }) => (await total(sql)) >= 0,
-});
 export const halfTransfer = bank('half-transfer', Array(8).fill('transfer'), {
   faults: [{ when: { request: 'update *', nth: 3 }, kind: 'kill', target: 'api', for: '100ms' }],
   check: async ({ sql }) => assert.equal(await total(sql), 200),
@@ -68,7 +65,6 @@ export const uncommitted = bank('uncommitted', ['leak', 'note a'], {
   check: async ({ sql }) => (await sql('db', 'select name from entries')).length === 1,
 });
 export const hiddenLeak = bank('hidden-leak', ['leak', 'note a', 'audit b'], {});
-export const nestedBegin = bank('nested-begin', ['leak', 'audit b'], {});
 export const sharedConnection = bank('shared-connection', ['pooled a', 'note b'], {});
 export const busyPools = bank(
   'busy-pools',

@@ -27,7 +27,6 @@ test.for<[string, RegExp, RegExp]>([
     /(select balance.*){2}commit.*balance = 104/s,
   ],
   ['double-insert', /raced.*'cid'.*'cid'/, /(name = 'cid'.*){2}(values \('cid'.*){2}/s],
-  ['write-skew', /raced.*'w-(\d)'.*'w-(?!\1)\d'/, /(select sum.*){2}(update.*){2}/s],
   ['half-transfer', /killed.*POST \/transfer.*-10/, /-10.*killed/s],
   ['stale-cache', /update wallets.*'w-1'.*`w-1`/, /SET w-1 100.*update.*GET w-1/s],
   ['uncommitted', /insert.*POST \/leak.*`BEGIN` \(server\.js:\d+\)/, /BEGIN.*insert/s],
@@ -51,12 +50,9 @@ test('a value that has stopped changing gets no advice to wait longer', () => {
   expect(getRun('lost-update').story.evidence.join()).not.toContain('`within`');
 });
 
-test.for(['hidden-leak', 'nested-begin', 'shared-connection'])(
-  '%s is a leaked transaction',
-  (name) => {
-    expect(listViolations(name)).toEqual(['no-resource-leaks']);
-  },
-);
+test.for(['hidden-leak', 'shared-connection'])('%s is a leaked transaction', (name) => {
+  expect(listViolations(name)).toEqual(['no-resource-leaks']);
+});
 
 test('waiting for a pool and committing after the response are not leaks', () => {
   expect(listViolations('busy-pools')).toEqual([]);

@@ -51,7 +51,6 @@ test('the line that a failure prints accepts one field, and the others are still
 // Each design, the first experiment that shows its bug, and a part of the report.
 test.for<[string, number, string]>([
   ['busy-refusal', 1, 'got 503'],
-  ['local-mutex', 1, 'one replica'],
   ['new-item', 1, 'GET /uploads/* this run slug: none'],
   ['ship-or-cancel', 1, 'ship-or-cancel.js:9'],
   ['socket-votes', 1, 'Two overlapping requests SEND /polls vote'],

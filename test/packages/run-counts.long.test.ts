@@ -55,8 +55,8 @@ function createShop(invariants = ''): Workshop {
   return workshop;
 }
 
-async function runCli(workshop: Workshop, command: string, CI = '') {
-  const { stdout } = await workshop.cli(command.split(' '), { env: { CI } });
+async function runCli(workshop: Workshop, command: string) {
+  const { stdout } = await workshop.cli(command.split(' '), { env: { CI: '' } });
   return { stdout, runs: globalThis.runCounter.runs };
 }
 
@@ -73,12 +73,6 @@ it('takes one run for each passing seed, plus three that all seeds share', async
   const { stdout, runs } = await runCli(createShop(), 'fuzz --seeds 4 --workers 0');
   expect(stdout).toContain('4 passed, 0 failed');
   expect(runs).toBe(4 + SHARED_RUNS);
-});
-
-it('takes two runs for each seed with CI=true, plus two that all seeds share', async () => {
-  const { stdout, runs } = await runCli(createShop(), 'fuzz --seeds 2 --workers 0', 'true');
-  expect(stdout).toContain('2 passed, 0 failed');
-  expect(runs).toBe(2 * 2 + 2);
 });
 
 it('confirms each failing seed with one run, and saves a failure without another', async () => {

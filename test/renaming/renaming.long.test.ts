@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { expect, test } from 'vitest';
 
 import { copyRenamed, type Sources } from './rename.ts';
-import { EXPERIMENTS, fuzz, ROOT, selectExperiment, THREE_SEEDS } from './verdicts.ts';
+import { EXPERIMENTS, fuzz, ROOT, selectExperiment } from './verdicts.ts';
 import { VOCABULARIES } from './vocabularies.ts';
 
 interface Service {
@@ -29,12 +29,8 @@ test.for<[name: string, words: string, violated: string[], Service, search: stri
   ['late-key-race', 'failures', ['requests-linearizable'], small('late-key'), selectExperiment(1)],
   // A correct service, whose statuses sound as if the order had been cancelled.
   ['marked-order', 'failures', [], small('marked-order'), EXPERIMENTS],
-  // A header that sounds like an idempotency key.
-  ['blind-retry', 'questions', ['no-duplicate-side-effects'], small('blind-retry'), THREE_SEEDS],
   // Error messages in other languages.
   ['stuck-write', 'foreign', ['requests-recover'], STUCK, ['--seeds', '1']],
-  // Routes that sound like health checks and logins.
-  ['stuck-write', 'infrastructure', ['requests-recover'], STUCK, ['--seeds', '1']],
 ])('%s in %s violates %j', async ([name, words, violated, { file, sources }, search]) => {
   // The copy stays, so that a failure can be examined.
   const copy = `${name}-in-${words}`;

@@ -25,37 +25,6 @@ const failures: Vocabulary = {
   ],
 };
 
-/** Everything sounds like a harmless question, or as if the receiver could deduplicate it. */
-const questions: Vocabulary = {
-  route: split(`check-out check-in verify validate search query quotes estimates lookup score rates
-    token introspect graphql`),
-  table: split('searches quotes estimates lookups scores tokens checks queries caches'),
-  column: split(`event_id message_id delivery_id idempotency_key request_id trace_id uuid owner_id
-    correlation_id event_key`),
-  header: split('x-request-id x-correlation-id x-event-id'),
-  status: split('ok success verified valid checked done quoted'),
-  message: ['unauthorized', 'log in first', 'the session token is forbidden', 'not authenticated'],
-};
-
-/** Everything sounds like a health check, a login, a migration or an outage. */
-const infrastructure: Vocabulary = {
-  route: split(`health healthz ready readiness live ping status metrics up login sign-in auth sso
-    logout register password confirm`),
-  table: split(`migrations schema_migrations knex_migrations sequelize_meta typeorm_metadata
-    flyway_schema_history databasechangelog schemaversion changelog_lock`),
-  column: split(`msg detail description hint instance meta stack status_code retry_after issues
-    extensions param`),
-  header: split('x-session-id x-user x-auth-token'),
-  status: split('error fail unavailable closed terminated timeout unreachable'),
-  message: [
-    'connect ECONNREFUSED',
-    'connection terminated',
-    'internal server error',
-    'socket timed out, the leader is unavailable',
-    'fetch failed',
-  ],
-};
-
 /** German, Spanish, Polish, Russian and Japanese. */
 const foreign: Vocabulary = {
   route: split(`bestellungen erstattungen anmelden pedidos reembolsos buscar zamowienia platnosci
@@ -76,7 +45,5 @@ const foreign: Vocabulary = {
 
 export const VOCABULARIES: Readonly<Record<string, Vocabulary>> = {
   failures,
-  questions,
-  infrastructure,
   foreign,
 };

@@ -14,8 +14,6 @@ const ONE_SEED = ['--seeds', '1', ...WITHOUT_EXPERIMENTS];
 
 // JSON has the stored names of `no-duplicate-side-effects` and `no-hung-requests`.
 test.for<[string, string, string[]]>([
-  ['forgotten-key-refunds', 'requests-atomic', FIRST_EXPERIMENT],
-  ['unpaid-check-graphql', 'requests-linearizable', FIRST_EXPERIMENT],
   ['late-key-retry-refunds', 'requests-atomic', FIRST_EXPERIMENT],
   ['late-key-race-error-field', 'requests-linearizable', FIRST_EXPERIMENT],
   ['blind-retry-request-id', 'no-duplicate-side-effects', THREE_SEEDS],

@@ -2,7 +2,6 @@
 import { simulation } from 'splitbrain';
 import { http } from 'splitbrain/services';
 
-const KEYS = ['key-0001', 'key-0002', 'key-0003'];
 const locate = (name) => new URL(`services/${name}.mjs`, import.meta.url);
 const killAfter2s = (target) => [{ at: '2s', kind: 'kill', target, for: '1s' }];
 
@@ -36,8 +35,6 @@ function pay(file, TARGET, check, client, env = {}) {
   };
 }
 
-const forgetKey = (path) => pay('forgotten-key', path, 'requests-atomic', postWithKeys(KEYS));
-const checkUnpaid = (path) => pay('unpaid-check', path, 'requests-linearizable', postTimes(1));
 const storeKeyLate = (path, check, env) => pay('late-key', path, check, postWithKeys(['a']), env);
 
 const retryBlindly = (TRACE_HEADER) => ({
@@ -89,14 +86,11 @@ const hang = (VERSION) => ({
 });
 
 const definitions = {
-  'forgotten-key-refunds': forgetKey('/refunds'),
-  'unpaid-check-graphql': checkUnpaid('/graphql'),
   'late-key-retry-refunds': storeKeyLate('/v1/refunds', 'requests-atomic'),
   'late-key-race': storeKeyLate('/v1/checkout', 'requests-linearizable'),
   'late-key-race-error-field': storeKeyLate('/v1/checkout', 'requests-linearizable', {
     BODY: '{"error_code":485}',
   }),
-  'blind-retry': retryBlindly('x-trace-id'),
   'blind-retry-request-id': retryBlindly('x-request-id'),
   'lasting-outage-unique': stayBroken('500', { error: 'cannot get a unique order number' }),
   'marked-order': markOrder('declined'),

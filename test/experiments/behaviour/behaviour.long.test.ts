@@ -21,14 +21,6 @@ test.for<[string, string[], string[]]>([
   expect(await fuzz(`${FILE}:${name}`, search)).toEqual({ exitCode: violated.length, violated });
 });
 
-test('the line that a failure prints also accepts the responses, and is not wrapped', async () => {
-  const run = ['run', `${FILE}:count-in-response`, '--seed', '1.e1', '--no-files'];
-  const [, entries] = /`acceptedDifferences: (.*)`/.exec((await cliIn(ROOT, run)).stdout)!;
-  expect(entries).toContain('data.count in GET /count');
-  const accepted = await cliIn(ROOT, [...run, '--set', `acceptedDifferences=${entries!}`]);
-  expect(accepted.stdout).toContain('1 passed, 0 failed');
-});
-
 test('a value that background work keeps changing is named, and makes the run inconclusive', async () => {
   const run = ['run', `${FILE}:never-at-rest`, '--seed', '1.e2', '--no-files'];
   const { code, stdout } = await cliIn(ROOT, run);

@@ -64,7 +64,6 @@ export default Object.entries({
     },
   },
   'get-that-writes': count(['get', '/add'], ['get', '/count']),
-  'count-in-response': count(['post', '/add-and-tell'], ['get', '/count']),
   'stale-cache-with-heartbeat': {
     ...count(['post', '/add'], ['get', '/count'], ['post', '/add']),
     services: {

@@ -7,6 +7,5 @@ createServer(async (request, response) => {
   const isIncrement = request.url.includes('add');
   const count = await send('GET count');
   if (isIncrement) await send(`SET count ${count + 1}`);
-  const add = request.url === '/add-and-tell' ? count + 1 : 'done';
-  response.end(JSON.stringify({ data: isIncrement ? { add } : { count } }));
+  response.end(JSON.stringify({ data: isIncrement ? { add: 'done' } : { count } }));
 }).listen(3000);

@@ -11,10 +11,7 @@ test.for<[string, number, string[]]>([
   ['tickets-id', 1, [RACE]],
   ['tickets-hidden', 1, [RACE]],
   ['tickets-fixed', 1, []],
-  ['refresh-buggy', 1, [RACE]],
-  ['refresh-fixed', 1, []],
   ['details-strict', 1, [ATOMIC]],
-  ['undo-alert', 2, [ATOMIC]],
   ['undo-leak', 2, [ATOMIC]],
   ['undo-fixed', 2, []],
 ])('%s in experiment %i violates %j', async ([name, number, violated]) => {

@@ -29,15 +29,7 @@ const withRedis = () => ({ cache: redis() });
 const withMembers = () => ({ db: postgres({ server: true, schema: MEMBERS }) });
 const withMocks = () => ({
   bank: http({ '*': { status: 200 } }),
-  pager: http({ '*': { status: 200 } }),
 });
-
-function withProvider() {
-  const provider = http({
-    'POST /token': () => ({ status: provider.done('POST /token').length > 0 ? 400 : 200 }),
-  });
-  return { provider };
-}
 
 const write = ({ http }) => http.post('api', '/items');
 
@@ -54,7 +46,6 @@ async function stepDownAndReturn({ http }) {
 export default [
   ...define('tickets', ['id', 'hidden', 'fixed'], withRedis, RACES, write),
   ...define('owners', ['fixed'], withMembers, RACES, stepDownAndReturn),
-  ...define('refresh', ['buggy', 'fixed'], withProvider, RACES, writeAndRead),
   ...define('details', ['strict'], withRedis, FAULTS, writeAndRead),
-  ...define('undo', ['alert', 'leak', 'fixed'], withMocks, FAULTS, writeAndRead),
+  ...define('undo', ['leak', 'fixed'], withMocks, FAULTS, writeAndRead),
 ];

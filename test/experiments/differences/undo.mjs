@@ -1,4 +1,4 @@
-// A failed order is marked and undone. One variant alerts and does not refund, and one loses stock.
+// A failed order is marked and undone. One variant loses stock.
 import { createServer } from 'node:http';
 
 const { VARIANT } = process.env;
@@ -11,7 +11,7 @@ createServer(async ({ method, url }, response) => {
   stock -= 1;
   const isPaid = (await post('http://bank/charges')) !== null;
   orders.push({ state: isPaid ? 'paid' : 'failed' });
-  if (!isPaid) await post(VARIANT === 'alert' ? 'http://pager/alerts' : 'http://bank/refunds');
+  if (!isPaid) await post('http://bank/refunds');
   if (!isPaid && VARIANT !== 'leak') stock += 1;
   response.writeHead(isPaid ? 201 : 503).end('{}');
 }).listen(3000);

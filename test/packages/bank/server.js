@@ -43,13 +43,6 @@ const routes = {
     await sleep(50);
     if (rowCount === 0) await addEntry(pool, name);
   },
-  withdraw: (id) =>
-    transaction(async (db) => {
-      const { rows } = await db.query('select sum(balance) from wallets');
-      await sleep(50);
-      if (rows[0].sum >= 150)
-        await db.query('update wallets set balance = balance - 150 where id = $1', [id]);
-    }),
   async transfer() {
     await add('w-1', -10);
     await add('w-2', 10);

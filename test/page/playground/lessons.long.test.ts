@@ -34,7 +34,7 @@ afterAll(() => setLanguage('en'));
 afterEach(() => void vi.unstubAllGlobals());
 
 // test/bundled runs the scenarios of every claim.
-describe.each(CLAIMS.filter(({ id }) => id % 10 === 0 && ![20, 60, 80].includes(id)))(
+describe.each(CLAIMS.filter(({ id }) => id % 10 === 0 && ![20, 50, 60, 80, 100].includes(id)))(
   'claim $id',
   (claim) => {
     it('shows its decisive events and its reason in both languages', () => {

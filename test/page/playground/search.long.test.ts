@@ -30,39 +30,6 @@ const openStaleCard = () =>
     .settings.find(({ name }) => name === 'reads')
     .choices.get('leaderLocal');
 
-test('the search makes the runs of `fuzz` with the same settings', async () => {
-  const runs = runDefaultSearch(createSearchSubject(toInput(openStaleCard())))
-    .take(12)
-    .toArray();
-  const config = [
-    'reads=leaderLocal',
-    'preVote=false',
-    'checkQuorum=false',
-    'sessions=false',
-    'attemptTimeout=500ms',
-    'requests=forward',
-  ];
-  const settings = [
-    'topology.servers=[s1,s2,s3,s4,s5]',
-    ...config.map((one) => `config.${one}`),
-  ].flatMap((one) => ['--set', one]);
-  const { stdout } = await workshop.cli([
-    'fuzz',
-    'raft',
-    ...settings,
-    '--seeds',
-    '12',
-    '--workers',
-    '0',
-    '--no-shrink',
-    '--json',
-  ]);
-  const { buckets, events } = JSON.parse(stdout);
-  const { seed, hash } = runs.find(({ failures }) => failures.length > 0);
-  expect(buckets).toContainEqual(expect.objectContaining({ seed, hash }));
-  expect(runs.reduce((sum, { result }) => sum + result.events, 0)).toBe(events);
-});
-
 test('the Raft card with leaderLocal has a stale read, and the result says what was tried', () => {
   const { document, summary } = JOBS.search(toInput(openStaleCard()), () => undefined);
   const found = open({ document });

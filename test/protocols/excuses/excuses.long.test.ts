@@ -16,9 +16,6 @@ it('every protocol that excuses violations has a row', () => {
   expect(new Set(ROWS.map((row) => readBase(row).protocol))).toEqual(new Set(excusing));
 });
 
-/** An excuse that is too broad hides most bugs, so a sample shows it. */
-const MAX_BUGS = 2;
-
 describe.each(ROWS)('$name', (row) => {
   const { example, bugs: pinned } = SEEDS[row.name];
   const bugs = listBugs(row);
@@ -58,7 +55,14 @@ describe.each(ROWS)('$name', (row) => {
     expect(atRisk.map(({ id }) => id).filter((id) => !known.includes(id))).toEqual([]);
   });
 
-  it.each(bugs.filter(({ id }) => id in pinned).slice(0, MAX_BUGS))('does not hide $id', (bug) => {
+  // One bug for each property that it may excuse.
+  const sample = new Set(
+    row.excuses.flatMap(
+      (name) => bugs.find(({ id, caughtBy }) => id in pinned && caughtBy.includes(name)) ?? [],
+    ),
+  );
+
+  it.each([...sample])('does not hide $id', (bug) => {
     const found = findBySeed({ pinned: pinned[bug.id], count: 130 }, (seed) => {
       const caught = violatedOf(runBug(row, bug, seed)).filter((one) => bug.caughtBy.includes(one));
       if (caught.length === 0) return undefined;

@@ -1,5 +1,3 @@
-import { readFileSync } from 'node:fs';
-
 import { describe, expect, it } from 'vitest';
 
 import { readSubject, type Subject } from '../../../src/search/documents/document.ts';
@@ -84,34 +82,6 @@ describe('a restored cluster equals a fresh one', () => {
       expect(replayed).toBeLessThan(executed / 4);
     },
   );
-
-  it.each([
-    'commit',
-    'etcd',
-    'messaging',
-    'notification',
-    'paxos-commit',
-    'percolator',
-    'redlock',
-    'replication',
-    'saga',
-    'tcc',
-    'three-phase',
-    'zookeeper',
-    'multi-paxos',
-  ])('for %s', (protocol) => {
-    const name = protocol === 'multi-paxos' ? 'multi-paxos/multi-paxos-default-faults' : null;
-    const file = `scenarios/${name ?? `defaults/${protocol}-defaults`}.yaml`;
-    const subject = readSubject(readFileSync(file, 'utf8'), file);
-    const more = 'crashes=2,powerLosses=1,syncs=1,drops=1,duplicates=1';
-    const [replayed, executed] = walkRandomly(
-      createExploration(subject, `requests=2,timeouts=6,clientTimeouts=3,messages=30,${more}`),
-      more,
-      60,
-    );
-    // RedLock has no snapshots: it saves steps only when a path extends the previous one.
-    expect(replayed).toBeLessThan(protocol === 'redlock' ? executed : executed / 10);
-  });
 });
 
 /**

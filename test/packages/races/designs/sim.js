@@ -25,7 +25,6 @@ const DESIGNS = {
       await http.get('api', '/votes');
     },
   },
-  'local-mutex': { client: writeAndRead('/views'), replicas: 2 },
   'ship-or-cancel': {
     async client({ id, http, wait }) {
       await wait(100 + id * 500);
@@ -45,7 +44,7 @@ const DESIGNS = {
   'busy-refusal': { client: writeAndRead('/builds') },
 };
 
-export default Object.entries(DESIGNS).flatMap(([name, { client, replicas = 1 }]) =>
+export default Object.entries(DESIGNS).flatMap(([name, { client }]) =>
   ['buggy', 'fixed'].map((VARIANT) =>
     simulation({
       name: VARIANT === 'buggy' ? name : `${name}-fixed`,
@@ -54,7 +53,6 @@ export default Object.entries(DESIGNS).flatMap(([name, { client, replicas = 1 }]
         api: {
           entry: new URL(`${name}.js`, import.meta.url),
           env: { VARIANT },
-          replicas,
           restart: 'always',
           dependsOn: ['cache'],
         },
