@@ -12,8 +12,11 @@ import { lazyModules, listLazyEntries, writeEntryWrappers } from './lazy-modules
  * core must match no code for services.
  */
 const CHUNKS = [
-  // The core and the TypeScript loader share `wildcard-match`.
-  ['util', /src[\\/]util[\\/](?!.*yaml)|node_modules[\\/]wildcard-match[\\/]/],
+  // The core and the code for services share these two packages. Few commands need the YAML parser.
+  [
+    'util',
+    /src[\\/]util[\\/](?!.*(?:yaml|scan-structure|secret-files))|node_modules[\\/](?:wildcard-match|escape-string-regexp)[\\/]/,
+  ],
   ['manifest', /services[\\/]project[\\/]files[\\/]manifest\.ts$/],
   ['sucrase', /node_modules[\\/]sucrase[\\/]/],
   ['typescript', /modules[\\/].*[\\/](?:transpiler|compilations|source-map)\.ts$/],

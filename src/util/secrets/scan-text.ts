@@ -2,7 +2,6 @@
 
 import { findSecrets, isSecretName, listUrlPasswords, toWords } from './find-secrets.ts';
 import { listGenerated, visitGenerated } from './generated-text.ts';
-import { listNestedValues } from './scan-structure.ts';
 
 /** More generated values of one length under one key are the IDs or checksums of a data set. */
 export const MAX_ALIKE_VALUES = 100;
@@ -37,8 +36,8 @@ const PRIVATE_KEY = /PRIVATE KEY-----([^-]+)/g;
 const NOT_A_VALUE =
   /\$\{|\{\{|^[\^~<>=]*\d+\.[\dx]+\.[\dx]|^null$|^\p{Lu}[\p{L}'’]*(?:[ ,]+[\p{L}'’-]+)+[.!?…:]*$/u;
 
-/** Lists the secrets in a data file. */
-export function scanData(fileName: string, text: string): string[] {
+/** Lists the secrets in a data file that show without its structure. */
+export function scanText(fileName: string, text: string): string[] {
   const name = fileName.split(/(?<=.)\.(?=\w+$)/).findLast(isSecretName);
   const isSecretFile = name !== undefined;
   const alike = new Map<string, Set<string>>();
@@ -54,12 +53,14 @@ export function scanData(fileName: string, text: string): string[] {
   return [
     ...secrets,
     ...[...alike.values()].flatMap((words) => (words.size > MAX_ALIKE_VALUES ? [] : [...words])),
-    ...[...listNamedValues(text), ...listDirectives(text), ...listNestedValues(text)].flatMap(
-      ([key, value]) => (NOT_A_VALUE.test(value) ? [] : findSecrets(key, value)),
-    ),
+    ...[...listNamedValues(text), ...listDirectives(text)].flatMap(findInSetting),
     ...[...text.matchAll(PRIVATE_KEY)].flatMap(([, key]) => key!.split(/(?:\s|\\[nr])+/)),
     ...(isSecretFile && isOneValue(name, text.trim()) ? findSecrets(name, text.trim()) : []),
   ];
+}
+
+export function findInSetting([key, value]: readonly [string, string]): string[] {
+  return NOT_A_VALUE.test(value) ? [] : findSecrets(key, value);
 }
 
 /** `password.txt` may hold several words, but those of `password-reset.txt` are a message. */

@@ -7,7 +7,8 @@ import { parse } from 'dotenv';
 import { decodeLeniently } from '../text/decode-text.ts';
 import { listGenerated } from './generated-text.ts';
 import { addPublicNames, addSecrets, addVariables } from './mask-secrets.ts';
-import { scanData, scanSource } from './scan-text.ts';
+import { listNestedValues } from './scan-structure.ts';
+import { findInSetting, scanSource, scanText } from './scan-text.ts';
 
 const MAX_ENV_FILE_BYTES = 1_000_000;
 /** A larger file is searched in parts, which overlap so that no secret is cut in two. */
@@ -38,6 +39,11 @@ export function addFileSecrets(file: string, bytes: Uint8Array): void {
     if (isEnvFile && bytes.length <= MAX_ENV_FILE_BYTES)
       addVariables(Object.entries(parse(text, { fast: true })));
   }
+}
+
+/** Lists the secrets in a data file. */
+export function scanData(fileName: string, text: string): string[] {
+  return [...scanText(fileName, text), ...listNestedValues(text).flatMap(findInSetting)];
 }
 
 /**

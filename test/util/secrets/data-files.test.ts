@@ -4,7 +4,7 @@ import { inspect } from 'node:util';
 import { expect, it } from 'vitest';
 
 import { addSecrets, addVariables, maskSecrets } from '../../../src/util/secrets/mask-secrets.ts';
-import { scanData } from '../../../src/util/secrets/scan-text.ts';
+import { scanData } from '../../../src/util/secrets/secret-files.ts';
 
 it.each([
   ['a.yaml', 'passwords: [plum-otter-violin-harbour]', 'plum-otter-violin-harbour'],
