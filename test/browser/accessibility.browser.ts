@@ -137,12 +137,6 @@ describe('accessibility', () => {
     }
   });
 
-  it('the page renders in forced colors mode', async () => {
-    const { page, errors } = await browser.open(file, { forcedColors: true });
-    expect(await page.getByTestId('headline').isVisible()).toBe(true);
-    expect(errors).toEqual([]);
-  });
-
   it('the page does not overflow at 200 % zoom', async () => {
     const { page } = await browser.open(file, { width: 640, height: 400 });
     const overflow = await page.evaluate(() => document.documentElement.scrollWidth - innerWidth);

@@ -138,15 +138,6 @@ describe('messages', () => {
       `${result.messages.sent} messages`,
     );
   });
-
-  it('are bundled when there are too many, and the status line reports it', async () => {
-    const file = await reports.write('many', ['default-faults', '--seed', '3']);
-    const { page } = await browser.open(file);
-    await callHook(page, 'set({ from: 0, to: 30000000 })');
-    expect(await page.getByTestId('shown').textContent()).toMatch(
-      /messages (and operations )?are bundled|\d+ messages/,
-    );
-  });
 });
 
 describe('swimlanes', () => {

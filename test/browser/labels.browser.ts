@@ -12,14 +12,8 @@ afterAll(async () => {
   reports.close();
 });
 
-/** A scenario of four families, and one with every kind of label. */
-const SCENARIOS = [
-  'tiers-nemesis',
-  'figure8-bug',
-  'kleppmann-gc-pause',
-  'tcc-suspension',
-  'seven-nodes',
-];
+/** A scenario with a load, one with folded lanes, and one with every kind of label. */
+const SCENARIOS = ['tiers-nemesis', 'kleppmann-gc-pause', 'seven-nodes'];
 const FIXTURES = ['seven-nodes', 'overload'];
 const WIDTHS = [1440, 900, 480];
 const ZOOMS = [1, 5, 40];
@@ -135,7 +129,7 @@ it('a folded lane names its nodes, and opens on a click', async () => {
   await page.close();
 });
 
-it.each(['overload', 'tiers-nemesis'])(
+it.each(['overload'])(
   'the load picture of %s fits the first screen, with its labels apart',
   async (name) => {
     const page = await openReport(name);

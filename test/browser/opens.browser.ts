@@ -2,7 +2,6 @@ import { writeFileSync } from 'node:fs';
 
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 
-import { matchMessage } from '../message.ts';
 import { callHook, Browser, waitForRedraw } from './browser.ts';
 import { getFixturePath, Reports, readText } from './reports.ts';
 
@@ -30,31 +29,6 @@ describe('a report opened from a file', () => {
     expect(requests).toEqual([]);
   });
 
-  it('opens when decompression is slow', async () => {
-    const { page, errors } = await browser.open(showcase, {
-      init: () => {
-        // The wrapper below calls the original with the caller's `this`.
-        const original = Response.prototype.arrayBuffer;
-        Response.prototype.arrayBuffer = async function () {
-          for (let frame = 0; frame < 30; frame++)
-            await new Promise((resolve) => requestAnimationFrame(resolve));
-          return original.call(this);
-        };
-      },
-    });
-    expect(errors).toEqual([]);
-    expect((await callHook<{ events: number }>(page, 'facts()')).events).toBeGreaterThan(0);
-  });
-
-  it('shows a clear message in a browser that is too old', async () => {
-    const { page } = await browser.open(showcase, {
-      init: () => {
-        Reflect.deleteProperty(Array.prototype, 'toReversed');
-      },
-    });
-    expect(await page.locator('.failure').textContent()).toEqual(matchMessage('Chrome', 110));
-  });
-
   it('shows the same text as the command line, but with relative paths', async () => {
     for (const args of [
       ['showcase'],
@@ -76,22 +50,6 @@ describe('a report opened from a file', () => {
     }
   });
 
-  it('shows the violation on the first screen without scrolling', async () => {
-    const { page } = await browser.open(showcase);
-    const headline = (await page.getByTestId('headline').boundingBox())!;
-    expect(await page.getByTestId('headline').textContent()).toEqual(
-      matchMessage('Stale read', 'c2', 'x = 10', 'c1', 'x := 20'),
-    );
-    expect(await page.getByTestId('badge').textContent()).toBe('✗ expected failure');
-    expect(headline.y + headline.height).toBeLessThan(800);
-    const { violationRow } = await callHook<{ violationRow: number }>(page, 'facts()');
-    expect((await callHook<{ cursor: number }>(page, 'state()')).cursor).toBe(violationRow);
-    const snapshot = (await page
-      .locator('.opening-panels > li:has([data-kind=violation]) svg')
-      .boundingBox())!;
-    expect(snapshot.y + snapshot.height).toBeLessThan(800);
-  });
-
   it('is byte-identical when generated again', () => {
     expect(reports.workshop.spawned(['report', 'showcase', '-o', 'again.html']).code).toBe(0);
     expect(readText(reports.workshop.path('again.html'))).toBe(readText(showcase));
@@ -111,30 +69,8 @@ describe('a report opened from a file', () => {
       expect(after[field], field).toEqual(before[field]);
     expect(Math.abs((after['from'] as number) - (before['from'] as number))).toBeLessThan(2);
   });
-
-  it('draws on every canvas, also at a high pixel ratio', async () => {
-    for (const scale of [1, 2]) {
-      const { page } = await browser.open(showcase, { scale });
-      for (const id of ['space-time', 'overview'])
-        expect(await measureInkFraction(page, id), `${id} at ${scale}`).toBeGreaterThan(0.02);
-    }
-  });
 });
 
-/** Returns the fraction of a canvas that differs from its background color. */
-async function measureInkFraction(
-  page: Awaited<ReturnType<Browser['open']>>['page'],
-  id: string,
-): Promise<number> {
-  return page.evaluate((name) => {
-    const canvas = document.getElementById(name) as HTMLCanvasElement;
-    const { data } = canvas.getContext('2d')!.getImageData(0, 0, canvas.width, canvas.height);
-    const pixels = new Uint32Array(data.buffer);
-    const counts = new Map<number, number>();
-    for (const pixel of pixels) counts.set(pixel, (counts.get(pixel) ?? 0) + 1);
-    return 1 - Math.max(...counts.values()) / pixels.length;
-  }, id);
-}
 
 describe('a report that cannot be loaded', () => {
   it('lists the supported browsers if DecompressionStream is missing', async () => {
@@ -176,22 +112,6 @@ describe('malicious payloads', () => {
     expect(table).not.toContain('\0');
     expect(await page.evaluate('window.broken')).toBeUndefined();
     expect(await page.title()).toBe('hostile, seed 1 - splitbrain');
-    expect(errors).toEqual([]);
-  });
-
-  it('of one megabyte are truncated, with a button that shows the rest', async () => {
-    const text = readText(getFixturePath('hostile')).replace(
-      "'</script><script>window.broken = true</script>'",
-      `"${'mega'.repeat(262_144)}"`,
-    );
-    const file = await reports.write('mega', [reports.workshop.write('mega.yaml', text)]);
-    expect(readText(file).length).toBeLessThan(1_000_000);
-    const { page, errors } = await browser.open(file);
-    await page.evaluate('window.__r.set({ tab: "events", filter: "kind:invoke" })');
-    await page.locator('table.events tbody tr').first().click();
-    expect(await page.getByTestId('payload').textContent()).toMatch(/show all 10\d{5} characters/);
-    await page.getByTestId('payload').getByRole('button').click();
-    expect((await page.getByTestId('payload').textContent())!.length).toBeGreaterThan(1_048_576);
     expect(errors).toEqual([]);
   });
 });

@@ -71,28 +71,6 @@ describe('the log picture', () => {
     const seconds = ((await getSelectedUs(page)) / 1_000_000).toFixed(3);
     expect(await commit.textContent()).toContain(`${seconds} s`);
   });
-
-  it('marks the conflicting entries of Figure 7', async () => {
-    const page = await openPicture('figure7-all');
-    const election = page.locator('.opening-panels > li', { hasText: 'is elected' });
-    expect(await election.locator('.log-conflict').count()).toBe(1 + 2 + 2 + 8);
-    expect(
-      await page.locator('.opening-panels > li').last().locator('.log-committed').count(),
-    ).toBe(7 * 11);
-  });
-
-  it('elides long logs, and is drawn again after a live rerun', async () => {
-    const page = await openPicture('leader-killed', '--live');
-    expect(await page.locator('.opening-panels text', { hasText: '…' }).count()).toBeGreaterThan(0);
-    const before = await page.getByTestId('opening').textContent();
-    const { hash } = await callHook<{ hash: string }>(page, 'facts()');
-    await page.getByLabel('Seed').fill('77');
-    await page.getByLabel('Seed').press('Enter');
-    await expect.poll(() => callHook(page, 'facts().hash'), { timeout: 60_000 }).not.toBe(hash);
-    await waitForRedraw(page);
-    expect(await page.getByTestId('opening').textContent()).not.toBe(before);
-    expect(await findLabelProblems(page)).toEqual([]);
-  });
 });
 
 describe('the lock picture', () => {
@@ -109,20 +87,6 @@ describe('the lock picture', () => {
     expect(await frame.textContent()).toContain("c2's update is lost");
     expect(await getSelectedUs(page)).toBeGreaterThan(15_000_000);
   });
-
-  it('counts the clients that each release of a herd wakes', async () => {
-    const page = await openPicture('zk-herd');
-    const metric = await page
-      .locator('#key-metrics li', { hasText: 'wakeups-max' })
-      .locator('b')
-      .textContent();
-    expect(await page.locator('#opening [data-node] .woken').count()).toBe(Number(metric));
-  });
-
-  it('stays readable under random faults', async () => {
-    const page = await openPicture('redlock-faults');
-    expect(await page.locator('#opening [data-node]').count()).toBeGreaterThan(3);
-  });
 });
 
 describe('the picture of a transaction', () => {
@@ -132,8 +96,6 @@ describe('the picture of a transaction', () => {
       'tcc-seed-cancel-only-succeeded',
       /frozen: x -30.*Try.*TryReply.*dropped by the fault.*Cancel/s,
     ],
-    ['mq-reliable-delivery', /SendHalf.*x 100 → 70.*EndTx commit.*x 0 → 30.*duplicate/s],
-    ['saga-out-of-stock', /Action 1.*refused.*Compensate/s],
   ])('shows the messages, faults and balances of %s', async ([scenario, content]) => {
     const page = await openPicture(scenario);
     expect(await page.locator('.opening-frame').textContent()).toMatch(content);

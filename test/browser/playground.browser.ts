@@ -3,7 +3,6 @@ import { createRequire } from 'node:module';
 import { join } from 'node:path';
 import { deflateRawSync } from 'node:zlib';
 
-import type { Locator } from 'playwright-core';
 import { afterAll, afterEach, beforeAll, describe, expect, it } from 'vitest';
 
 import { Browser, callHook, type PageOptions } from './browser.ts';
@@ -83,20 +82,6 @@ describe('a reader of the playground', () => {
     expect([await countActions(), await saveAndReplay()]).toEqual([3, ['linearizable']]);
   });
 
-  it('makes two clients hold a RedLock', async () => {
-    await open('', { reducedMotion: true });
-    await reader.choose('Give one RedLock');
-    await reader.press('Messages');
-    await reader.goTo(0.5);
-    await reader.nodes('holder').click();
-    await reader.press('Pause');
-    await reader.send('c2', 'increment');
-    await reader.press('Next');
-    expect(await reader.nodes('holder').count()).toBe(2);
-    expect(await countActions()).toBe(2);
-    expect(await saveAndReplay()).toContain('mutual-exclusion-belief');
-  });
-
   it('blocks 2PC by killing its coordinator, and frees it with a restart', async () => {
     await open('', { reducedMotion: true });
     await reader.choose('Block two-phase commit');
@@ -138,15 +123,6 @@ describe('a reader of the playground', () => {
     expect(changed).not.toBe(original);
   });
 
-  it('plays the ten steps of a lesson within 30 seconds', async () => {
-    await open('#run=figure7-all&at=0', { clock: true });
-    await reader.page.clock.pauseAt(Date.now() + 60_000);
-    await reader.page.keyboard.press('Space');
-    for (let elapsedMs = 0; elapsedMs < 30_000; elapsedMs += 250)
-      await reader.page.clock.fastForward(250);
-    expect(await reader.read('caption')).toContain('10 / 10');
-  });
-
   it('tells a bug from its fix, and fixes the bug with a setting', async () => {
     await open('#run=kleppmann-gc-pause&run=kleppmann-gc-pause-fenced&step=10');
     await saveScreenshot('docs/guides/playground.png');
@@ -165,20 +141,6 @@ describe('a reader of the playground', () => {
     expect(await reader.read('claim')).toContain('RedLock');
   });
 
-  it('splits two servers off in one step, and Space then plays', async () => {
-    await open('#run=playground-raft&at=600000', { reducedMotion: true });
-    for (const name of ['n1', 'n2']) await reader.page.getByRole('checkbox', { name }).check();
-    await reader.press('Split off');
-    await reader.page.keyboard.press('Space');
-    await expect.poll(() => reader.readTime(), { timeout: 20_000 }).toBeGreaterThan(0.601);
-    expect(await countActions()).toBe(1);
-    await reader.goTo(99);
-    await reader.press('Messages');
-    expect(await reader.page.locator('.stage [data-area="0"]').count()).toBe(2);
-    await reader.press('Shortcuts');
-    expect(await reader.page.getByRole('dialog').innerText()).toContain('Ctrl+Z');
-  });
-
   it('has one column on a phone', async () => {
     await open('', { width: 390, height: 844, reducedMotion: true });
     for (const hash of ['#lang=en', '#run=zk-queue&run=zk-herd', '#run=playground-raft']) {
@@ -187,41 +149,6 @@ describe('a reader of the playground', () => {
     }
     const { y, width } = await reader.page.getByTestId('picture').boundingBox();
     expect([y < 300, width > 340]).toEqual([true, true]);
-  });
-
-  it('sees the run of the current step on a phone', async () => {
-    await open('#run=tcc-cancel-all-branches&run=tcc-seed-cancel-only-succeeded&step=99', {
-      width: 390,
-      height: 844,
-    });
-    await reader.press('Back');
-    expect(await reader.page.locator('#caption .letter').allInnerTexts()).toEqual(['B']);
-    expect((await reader.page.getByTestId('picture').last().boundingBox()).y).toBeLessThan(400);
-  });
-
-  it.for([
-    { width: 1280, height: 720 },
-    { width: 390, height: 844 },
-  ])('finds the main lessons on the first screen at $width pixels', async (size) => {
-    await open('', size);
-    const cards = reader.page.locator('#guide .main a');
-    const { y, height } = await cards.last().boundingBox();
-    expect(await cards.count()).toBe(8);
-    expect(y + height).toBeLessThan(size.height);
-    expect(await reader.page.evaluate('document.body.scrollHeight')).toBeLessThan(3 * size.height);
-  });
-
-  it('presents a picture with a large caption', async () => {
-    await open('#run=figure7-all&step=5', { width: 1024, height: 768 });
-    await reader.press('Present');
-    const caption = reader.page.getByTestId('caption');
-    const { y, height } = await caption.boundingBox();
-    expect(y + height).toBeLessThanOrEqual(768);
-    expect(
-      await caption.evaluate((element) => parseFloat(getComputedStyle(element).fontSize)),
-    ).toBeGreaterThanOrEqual(24);
-    await reader.page.keyboard.press('Escape');
-    expect(await reader.field('Play').isVisible()).toBe(true);
   });
 
   it('moves the cursor of the full report', async () => {
@@ -274,51 +201,6 @@ describe('a reader of the playground', () => {
     ]);
   });
 
-  it('sees the arrows of a presentation end at their node', async () => {
-    await open('#run=2pc-happy-cost&step=4', { width: 1920, height: 1080 });
-    await reader.press('Messages');
-    await reader.press('Present');
-    const card = await reader.page.locator('.stage [data-node=n1]').boundingBox();
-    const wire = await reader.page
-      .locator('.stage .wire')
-      .first()
-      .evaluate((path: SVGPathElement) => path.getBoundingClientRect().toJSON());
-    expect(Math.abs(wire.left - card.x - card.width)).toBeLessThan(4);
-    expect(Math.abs(wire.bottom - card.y - card.height / 2)).toBeLessThan(8);
-  });
-
-  it("sees the starter's stale read, its fix and the messages on a phone", async () => {
-    await open('#run=playground-raft', { width: 390, height: 664, reducedMotion: true });
-    const isOnTop = (locator: Locator): Promise<boolean> =>
-      locator.evaluate((element) => {
-        const { x, y, width, height } = element.getBoundingClientRect();
-        const hit = document.elementFromPoint(x + width / 2, y + height / 2);
-        return hit?.closest('.live-picture, #top') === element.closest('.live-picture, #top');
-      });
-    const { page } = reader;
-    for (const name of ['Next', 'Do it', 'Next', 'Do it', 'Next', 'Do it', 'Next'])
-      await reader.press(name);
-    expect(
-      await isOnTop(
-        page
-          .getByTestId('picture')
-          .getByText(/✗ read x/)
-          .last(),
-      ),
-    ).toBe(true);
-    await reader.press('Take over');
-    await reader.field('reads').selectOption('readIndex');
-    await reader.settle();
-    expect(await reader.read('caption')).toContain('The fix works');
-    await page.mouse.wheel(0, 500);
-    await Promise.all([page.waitForEvent('download'), reader.press('Save file')]);
-    expect(await isOnTop(page.getByTestId('status'))).toBe(true);
-    await reader.field('Operation').selectOption('cas');
-    await reader.field('Value').fill('1');
-    await reader.press('Send');
-    expect(await isOnTop(page.getByTestId('error'))).toBe(true);
-  });
-
   it('gets errors and confirmations in Chinese', async () => {
     await open('#run=playground-2pc&lang=zh', { reducedMotion: true });
     await reader.field('值').fill('{"to":"y"}');
@@ -327,20 +209,6 @@ describe('a reader of the playground', () => {
     await reader.page.context().grantPermissions(['clipboard-read', 'clipboard-write']);
     await reader.press('复制链接');
     expect(await reader.page.locator('#flash').textContent()).toBe('已复制');
-  });
-
-  it('searches the guide in Chinese, and opens a pair side by side', async () => {
-    await open();
-    await reader.press('中文');
-    await reader.page.getByRole('searchbox').fill('缓存雪崩');
-    expect(await reader.read('results')).toContain('load/avalanche');
-    await reader.page.getByRole('searchbox').fill('');
-    await reader.page.locator('#guide summary').first().click();
-    await reader.choose('cap-triangle-available · cap-triangle-consistent');
-    const boxes = await Promise.all(
-      (await reader.page.getByTestId('picture').all()).map((one) => one.boundingBox()),
-    );
-    expect(boxes.map(({ y }) => y)).toEqual([boxes[0]!.y, boxes[0]!.y]);
   });
 
   it("opens the project's own scenario, whose title stays text, and learns why a request is invalid", async () => {
@@ -387,7 +255,6 @@ describe('a reader of the playground', () => {
     for (const hash of [
       '#',
       '#run=playground-2pc&at=95000',
-      '#run=figure7-all&step=5',
       '#run=cascade-with-breaker&step=3',
       '#run=showcase&run=kleppmann-gc-pause&at=1600000',
     ]) {

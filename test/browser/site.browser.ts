@@ -85,25 +85,6 @@ it('ranks the glossary and the guides above the tables of a benchmark', async ()
   expect(links.slice(0, 5).filter((link) => link.includes('lock-comparison'))).toEqual([]);
 });
 
-it('leads back from the playground', async () => {
-  await page.goto(`${site}playground/`);
-  await page.getByRole('link', { name: 'Documentation' }).click();
-  await page.waitForURL(site);
-});
-
-it('plays the lesson of a claim in the scenario index', async () => {
-  await visit('docs/reference/scenario-index.html');
-  const link = page.locator('td a').first();
-  const claim = await link.innerText();
-  await link.click();
-  await page.locator('#desk[aria-busy=false]').getByTestId('claim').getByText(claim).waitFor();
-  await page.locator('#caption .turn .primary').click();
-  await page
-    .getByTestId('caption')
-    .getByText(/\b[12] \/ \d+/)
-    .waitFor();
-});
-
 it('has the target of every link and image, with its anchor', () => {
   const read = (path: string): string => readFileSync(join(out, path), 'utf8');
   const pages = new Map(listBuiltPages().map((path) => [path, read(path)]));

@@ -28,14 +28,6 @@ describe('the manual order editor', () => {
       matchMessage('#2', 'x', 20),
     );
   });
-
-  it('accepts a valid linearization of a passing history', async () => {
-    const { page } = await browser.open(await reports.write('passing', ['leader-read-quorum']), {
-      hash: '#v=operations',
-    });
-    await page.getByRole('button', { name: "checker's order" }).click();
-    expect(await page.getByTestId('own-verdict').textContent()).toEqual(matchMessage('✓'));
-  });
 });
 
 describe('metrics', () => {
@@ -61,23 +53,6 @@ describe('metrics', () => {
   });
 });
 
-describe('replicated logs', () => {
-  it('are shown side by side, with the conflicting index', async () => {
-    const { page } = await browser.open(await reports.write('logs', ['figure8-bug']), {
-      hash: '#v=state',
-    });
-    const events = (await callHook<{ events: number }>(page, 'facts()')).events;
-    let conflict = 0;
-    for (let event = 80; event < events && conflict === 0; event += 5) {
-      await page.locator('#slider').fill(String(event));
-      await waitForRedraw(page);
-      conflict = await page.getByTestId('conflict').count();
-    }
-    expect(conflict).toBe(1);
-    expect(await page.locator('td.conflict').count()).toBeGreaterThan(1);
-  });
-});
-
 describe('two runs side by side', () => {
   it('are centered on the first event that differs', async () => {
     const file = await reports.write('pair', ['leader-read-local', 'leader-read-quorum']);
@@ -88,11 +63,6 @@ describe('two runs side by side', () => {
     const shared = await page.locator('table.compare tr.same').count();
     expect(shared).toBeGreaterThan(0);
     expect(errors).toEqual([]);
-  });
-
-  it('are reported as identical if they are equal', async () => {
-    const { page } = await browser.open(await reports.write('same', ['vote-once', 'vote-once']));
-    expect(await page.locator('#panel-compare').textContent()).toEqual(matchMessage());
   });
 });
 

@@ -17,6 +17,7 @@ const CHUNKS = [
     'util',
     /src[\\/]util[\\/](?!.*(?:yaml|scan-structure|secret-files))|node_modules[\\/](?:wildcard-match|escape-string-regexp)[\\/]/,
   ],
+  ['jsonc', /node_modules[\\/]jsonc-parser[\\/]/],
   ['manifest', /services[\\/]project[\\/]files[\\/]manifest\.ts$/],
   ['sucrase', /node_modules[\\/]sucrase[\\/]/],
   ['typescript', /modules[\\/].*[\\/](?:transpiler|compilations|source-map)\.ts$/],
