@@ -7,6 +7,7 @@ const BENCHMARKS = {
   bugs: ['runner/main.mjs', 'how soon fuzz finds public bugs'],
   compare: ['speed/compare.mjs', 'CPU time and memory against a commit'],
   mutants: ['mutants/main.mjs', 'which mutants the standard suites find'],
+  power: ['power/main.mjs', "which of a fixed sample of bugs the project's own tests catch"],
   races: ['races/main.mjs', 'which races fuzz finds'],
   report: ['../test/browser/figures.mjs', 'the size and speed of large HTML reports'],
   searches: ['searches/main.mjs', 'systematic searches that take hours'],

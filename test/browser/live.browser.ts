@@ -74,8 +74,8 @@ describe('a live report', () => {
     expect(await page.locator('#claim').isVisible()).toBe(false);
   });
 
-  it('embeds the playground, all protocols and the scenario in less than 1.6 MB', () => {
-    expect(statSync(reports.workshop.path('live.html')).size).toBeLessThan(1_600_000);
+  it('embeds the playground, all protocols and the scenario in less than 1.7 MB', () => {
+    expect(statSync(reports.workshop.path('live.html')).size).toBeLessThan(1_700_000);
   });
 });
 

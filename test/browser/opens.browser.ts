@@ -71,7 +71,6 @@ describe('a report opened from a file', () => {
   });
 });
 
-
 describe('a report that cannot be loaded', () => {
   it('lists the supported browsers if DecompressionStream is missing', async () => {
     const { page } = await browser.open(showcase, {

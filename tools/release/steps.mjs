@@ -14,7 +14,7 @@ const sum = (items, read) => items.reduce((total, item) => total + (read(item) ?
  * `run` gets the path of its log. It fails by throwing, and may return a `status`, `notes`, and the
  * `files` of ci-reporter.ts. The status `missed` is a known miss of a bug or of the right verdict.
  */
-export async function runStep({ name, run }, folder, print = console.log) {
+async function runStep({ name, run }, folder, print = console.log) {
   const log = join(folder, `${name.replaceAll(/[/ ]/g, '-')}.log`);
   const startMs = performance.now();
   const result = { name, status: 'passed', notes: [], files: [] };

@@ -16,7 +16,7 @@ export function isFailedComparison(error: string | null, dialect: Dialect): bool
 }
 
 /** The canonical register operations, to which names such as `get` and `put` are mapped. */
-export type RegisterFunction = 'read' | 'write' | 'cas' | 'delete';
+type RegisterFunction = 'read' | 'write' | 'cas' | 'delete';
 
 /**
  * A model whose whole state is one value, so that the register machine and the zone check apply.
