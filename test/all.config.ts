@@ -25,10 +25,37 @@ export const MOCKING = [
 
 const setupFiles = ['test/support/unload-user-code.ts'];
 
+/**
+ * A process that has run services, or many commands, runs a protocol up to twice as slowly. So these
+ * groups of folders get new processes.
+ */
+const GROUPS = {
+  commands: ['cli', 'e2e'],
+  entrances: ['compat', 'entrances', 'examples', 'runners'],
+  packages: ['conformance', 'experiments', 'packages', 'renaming'],
+  services: ['services'],
+};
+
+const toPatterns = (folders: string[]) => folders.map((name) => `test/${name}/**/*.long.test.ts`);
+const createProject = (include: string[], exclude: string[] = []) => ({
+  include,
+  exclude: [...ISOLATED, ...MOCKING, ...exclude],
+  setupFiles,
+});
+
 /** `npm run test:long` selects the names that begin with `long`. */
 const PROJECTS = {
   quick: { include: ['test/**/*.test.ts'], exclude: ['**/*.{long,release}.test.ts'] },
-  long: { include: ['test/**/*.long.test.ts'], exclude: [...ISOLATED, ...MOCKING], setupFiles },
+  ...Object.fromEntries(
+    Object.entries(GROUPS).map(([name, folders]) => [
+      `long-${name}`,
+      createProject(toPatterns(folders)),
+    ]),
+  ),
+  'long-simulator': createProject(
+    ['test/**/*.long.test.ts'],
+    toPatterns(Object.values(GROUPS).flat()),
+  ),
   'long-browser': { include: ['test/browser/**/*.browser.ts'], setupFiles },
   'long-isolated': { include: ISOLATED, isolate: true },
   'long-mocking': {

@@ -9,10 +9,62 @@ export interface Work {
   processes: number;
 }
 
-export const BUDGET: Work = { events: Infinity, programs: Infinity, processes: Infinity };
+const BUDGET: Work = { events: 750_000, programs: 250, processes: 16 };
 
 /** The files that may do more, by their paths below `test`. Keep this list short. */
-export const ALLOWANCES: Record<string, Partial<Work> & { reason: string }> = {};
+export const ALLOWANCES: Record<string, Partial<Work> & { reason: string }> = {
+  'browser/first-screen.browser.ts': {
+    programs: 1_300,
+    reason: "The report reruns an adapter's failure to explain it.",
+  },
+  'bundled/declared.long.test.ts': { events: 4_000_000, reason: 'It runs every bundled scenario.' },
+  'bundled/pairs.long.test.ts': {
+    events: 2_300_000,
+    reason: 'It swaps the settings of each pair of scenarios.',
+  },
+  'cli/selfcheck/selfcheck.long.test.ts': {
+    events: 1_800_000,
+    reason: 'Statistics need many cheap events.',
+  },
+  'cli/selfcheck/selfcheck-load.long.test.ts': {
+    events: 2_100_000,
+    reason: 'Statistics need many cheap events.',
+  },
+  'compat/documented.long.test.ts': {
+    events: 4_000_000,
+    processes: 20,
+    reason: 'It runs each command of the last release, even `bench`.',
+  },
+  'e2e/secrets.long.test.ts': {
+    processes: 28,
+    reason: 'A process remembers secrets, so each command needs a new one.',
+  },
+  'lint/layers.long.test.ts': {
+    processes: 24,
+    reason: 'It runs the script once for each broken import.',
+  },
+  'protocols/consensus/raft/mutants.long.test.ts': {
+    events: 1_800_000,
+    reason: 'It finds each planted bug of Raft.',
+  },
+  'protocols/locks/etcd/lease-deadline.long.test.ts': {
+    events: 1_600_000,
+    reason: 'Leases are checked every millisecond.',
+  },
+  'protocols/replication/systems.long.test.ts': {
+    events: 1_200_000,
+    reason: 'It runs each preset of a real system.',
+  },
+  'services/adapters/forgetting.long.test.ts': {
+    programs: 420,
+    reason: 'Its faults restart servers.',
+  },
+  'services/adapters/steps.long.test.ts': { programs: 420, reason: 'Its faults restart servers.' },
+  'services/runtime/isolation/processes.long.test.ts': {
+    programs: 480,
+    reason: 'It compares what separate processes see.',
+  },
+};
 
 /** Adds up the lines that preload.cjs has written. */
 export function sumWork(log: string): Work {

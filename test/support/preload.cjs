@@ -7,6 +7,10 @@ const { closeSync, openSync, writeSync } = require('node:fs');
 if (require('node:worker_threads').isMainThread)
   require('node:v8').setFlagsFromString('--invocation-count-for-turbofan=60000');
 
+// The default number of workers follows this, and with it the count of threads.
+require('node:os').availableParallelism = () => 2;
+require('node:module').syncBuiltinESMExports();
+
 /** A thread can be terminated at any time, so nothing waits for its end. */
 const BATCH = { events: 1_000, programs: 1, processes: 1 };
 const pending = { events: 0, programs: 0, processes: 0 };
