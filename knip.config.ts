@@ -20,7 +20,7 @@ export default {
     ...productEntries.map((file) => `src/${file}!`),
     // Vitest loads these.
     'test/**/*.{test,browser,config}.ts',
-    'test/support/{ci-reporter.ts,measure-file.ts,preload.cjs,register-hooks.ts,seed-fast-check.ts,source-hooks.mjs,unload-user-code.ts}',
+    'test/support/{ci-reporter.ts,forget-secrets.ts,measure-file.ts,preload.cjs,register-hooks.ts,seed-fast-check.ts,source-hooks.mjs,unload-user-code.ts}',
     'test/entrances/project/*.mjs',
     'test/services/campaign/defaults/*.mjs',
     'test/services/checks/places/*.js',

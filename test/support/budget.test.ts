@@ -8,7 +8,7 @@ const FILE = 'test/bundled/declared.long.test.ts';
 it('fails a file that exceeds any count, unless its allowance covers that count', () => {
   const work = sumWork('events 500000\nprocesses 1\nevents 500000\n');
   expect(work).toEqual({ events: 1_000_000, programs: 0, processes: 1 });
-  expect(() => checkBudget('test/other.test.ts', work)).toThrow('1000000 events');
+  expect(() => checkBudget('test/message.test.ts', work)).toThrow('1000000 events');
   expect(() => checkBudget(FILE, work)).not.toThrow();
   expect(() => checkBudget(FILE, { ...work, programs: 999 })).toThrow('999 programs');
 });

@@ -53,7 +53,7 @@ export const ALLOWANCES: Record<string, Partial<Work> & { reason: string }> = {
   },
   'protocols/replication/systems.long.test.ts': {
     events: 1_200_000,
-    reason: 'It runs each preset of a real system.',
+    reason: 'Every store preset gets faults.',
   },
   'services/adapters/forgetting.long.test.ts': {
     programs: 420,
