@@ -39,9 +39,18 @@ export const ALLOWANCES: Record<string, Partial<Work> & { reason: string }> = {
     processes: 28,
     reason: 'A process remembers secrets, so each command needs a new one.',
   },
+  'entrances/same-verdict.long.test.ts': {
+    programs: 400,
+    processes: 20,
+    reason: 'It tries every entrance.',
+  },
   'lint/layers.long.test.ts': {
     processes: 24,
     reason: 'It runs the script once for each broken import.',
+  },
+  'page/playground/search.long.test.ts': {
+    events: 4_000_000,
+    reason: 'It searches and shrinks, and its count varies.',
   },
   'protocols/consensus/raft/mutants.long.test.ts': {
     events: 1_800_000,
