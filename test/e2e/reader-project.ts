@@ -5,7 +5,7 @@ import { unloadUserCode, Workshop, type CliResult } from './cli.ts';
 
 const ROOT = join(import.meta.dirname, '../..');
 
-/** The project of somebody who follows a page of the documentation. */
+/** The project of a reader who follows a page of the documentation. */
 export class ReaderProject extends Workshop implements AsyncDisposable {
   #isEdited = false;
 

@@ -25,7 +25,7 @@ test('two workers that claim one job fail, and the report says why', async () =>
 
 test.for([
   ['a rate limit counts a failed attempt', 'POST /comments', 'kill', 'INCR*'],
-  ['an event that nobody awaits is lost', 'POST /projects', 'lose-request', 'POST /events'],
+  ['an unawaited event is lost', 'POST /projects', 'lose-request', 'POST /events'],
   ['an unconfirmed order expires', 'POST /orders', 'kill', 'SET*'],
 ])('it is no partial write if %s', async ([, route, fault, call]) => {
   const at = { from: 'api', call, nth: 1 };

@@ -58,7 +58,7 @@ const PROJECTS: Readonly<Record<string, [line: string, files: Readonly<Record<st
 const FAILURE = 'two orders have the number 1';
 const FIXED_LINE = 'const number = `${this.env.incarnation}-${this.orders}`;';
 
-/** What a test does after `init`: run the example, open it in the CLI, reproduce it, and fix it. */
+/** Describes what a test does after `init`: run the example, open it in the CLI, reproduce it, and fix it. */
 type Step = 'run' | 'open' | 'reproduce' | 'fix';
 
 /** Tests the example that `init` writes, with the given steps in each project. */

@@ -50,7 +50,7 @@ export const ALLOWANCES: Record<string, Partial<Work> & { reason: string }> = {
   },
   'page/playground/search.long.test.ts': {
     events: 4_000_000,
-    reason: 'It searches and shrinks, and its count varies.',
+    reason: 'Its count varies, because real time bounds its shrinking.',
   },
   'protocols/consensus/raft/mutants.long.test.ts': {
     events: 1_800_000,

@@ -12,7 +12,7 @@ export const MASK = '***';
 
 export type EnvEntry = readonly [name: string, value: string];
 
-/** What one thread tells another, so that both mask the same text. */
+/** Threads exchange these rules, so that all of them mask the same text. */
 export type MaskingRule = EnvEntry | { readonly secret: string } | { readonly publicName: string };
 
 /** Matching takes time in proportion to a secret's length. A private key is shorter than this. */
@@ -122,7 +122,7 @@ export function addSecrets(secrets: Iterable<string>): void {
 }
 
 /**
- * Masks a credential that a call carries. One that is signed anew for each call would fill the
+ * Masks a credential that a call carries. One that is signed again for each call would fill the
  * memory, so only the first of each name and length count.
  */
 export function addCredential(name: string, value: string, isOfRun?: () => boolean): void {

@@ -82,7 +82,7 @@ function isSecretKey(key: string): boolean {
   return !/^keys?$/i.test(key) && isSecretName(key);
 }
 
-// What the user's code spells out. It becomes a secret when a call uses it as a credential.
+// Literals in the user's code. One becomes a secret when a call uses it as a credential.
 const generatedLiterals = new Set<string>();
 const namedLiterals = new Set<string>();
 
