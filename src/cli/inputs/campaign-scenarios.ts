@@ -9,6 +9,7 @@ import {
   type Subject,
 } from '../../search/index.ts';
 import { CommandError } from '../io/exit-codes.ts';
+import { warnIfShellDiffers } from '../runs/recorded-shell.ts';
 import { RUN_TO_END, withChanges } from './changed-scenarios.ts';
 import { readSource, type ScenarioEntry } from './find-scenarios.ts';
 import { loadChangedScenarios } from './load-changed.ts';
@@ -34,6 +35,7 @@ export async function prepareScenarios(
   for (const [index, changed] of withChanges(entries, set, swarm).entries()) {
     const entry = entries[index]!;
     const subject = readSubject(readSource(changed.file), changed.file);
+    warnIfShellDiffers(entry.file);
     const added = listDefaultOverrides(subject, options);
     if (needsWholeRuns(subject, known, options)) {
       if (set.includes('runToEnd=false'))

@@ -105,6 +105,8 @@ export interface RunSubject<Monitor = unknown> extends ProtocolDefinition<unknow
   readonly hasCalendar: boolean;
   /** The settings of the user's programs and servers. A run records the fingerprints of their secrets. */
   readonly variables?: readonly EnvEntry[] | undefined;
+  /** The variables that its Compose file would take from the shell, whether or not they are set. */
+  readonly shellNames?: readonly string[] | undefined;
   readonly httpMocks: readonly string[];
   /** The replicated servers. */
   readonly clusters: readonly ClusterLayout[];

@@ -53,6 +53,7 @@ interface Definition
   readonly model?: ModelName | Model | null;
   readonly consistency?: readonly Consistency[];
   readonly notes?: readonly string[];
+  readonly shellNames?: readonly string[];
 }
 
 interface Parts {
@@ -200,6 +201,7 @@ function createSubject(parts: Parts): RunSubject & CampaignSubject {
     setupNodes: plan?.setupNodes ?? [],
     hasCalendar: true,
     variables: [...listProgramVariables(settings), ...(services.variables ?? [])],
+    shellNames: definition.shellNames,
     httpMocks,
     clusters,
     ...(plan !== undefined && {

@@ -41,6 +41,7 @@ export type Expanded<Options> = Omit<Options, 'compose' | 'services'> &
   Pick<ServiceOptions, 'services'> & {
     /** The guesses and omissions in reading the Compose file. */
     readonly notes?: readonly string[];
+    readonly shellNames?: readonly string[];
   };
 
 /**
@@ -86,7 +87,8 @@ export function expandCompose<Options extends ComposeServiceOptions>(
   const fromHost = [...new Set([...project.hostVariables, ...Object.keys(passed)])];
   if (fromHost.length > 0)
     notes.push(`These variables come from the shell: ${fromHost.join(', ')}.`);
-  return { ...rest, services, hosts: mergeHosts(project, services, options.hosts ?? {}), notes };
+  const hosts = mergeHosts(project, services, options.hosts ?? {});
+  return { ...rest, services, hosts, notes, shellNames: [...project.shellNames, ...passEnv] };
 }
 
 function isProgram(source: Source | null | undefined): source is Service {

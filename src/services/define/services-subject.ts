@@ -68,6 +68,7 @@ export function createServicesSubject(definition: ServicesDefinition): CheckedSu
     setupNodes,
     hasCalendar: definition.hasCalendar ?? false,
     variables: definition.variables,
+    shellNames: definition.shellNames,
     httpMocks: definition.httpMocks ?? [],
     clusters,
     requiredNodes: [...listRequiredNodes(nodes), ...setupNodes],

@@ -70,6 +70,8 @@ export interface ServiceNodes {
   readonly replicaGroups?: readonly (readonly string[])[];
   /** See `RunSubject.variables`. */
   readonly variables?: readonly EnvEntry[] | undefined;
+  /** See `RunSubject.shellNames`. */
+  readonly shellNames?: readonly string[] | undefined;
   /** The replicated servers. */
   readonly clusters?: readonly ClusterLayout[];
 }

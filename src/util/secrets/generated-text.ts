@@ -10,8 +10,8 @@ const IDENTIFIER = /^[A-Za-z][a-z]{1,11}(?:[A-Z][a-z]{1,11})*V?\d{1,4}(?:[A-Z][a
 const NUMBERED_NAME = /^(?:[A-Z]{1,12}[_-])+V?\d{1,9}(?:[_-]\d{1,9})?$/;
 const PATH = /^(?:[.~]*\/|[A-Za-z][a-z_.-]{2,}\/)/;
 
-/** Calls `visit` with each generated word of a text, and with the offset of the word. */
-export function visitGenerated(text: string, visit: (word: string, at: number) => void): void {
+export function listGenerated(text: string): string[] {
+  const words: string[] = [];
   for (const { 0: match, index } of text.matchAll(WORD)) {
     const isEscaped = text[index - 1] === '\\' && 'nrt'.includes(match[0]!);
     const word = isEscaped ? match.slice(1) : match;
@@ -19,16 +19,11 @@ export function visitGenerated(text: string, visit: (word: string, at: number) =
     const isPath =
       PATH.test(word) && !/^\/(?![A-Z]?[a-z]+\/)(?=.*[A-Z])[A-Za-z\d+/]+=*$/.test(word);
     if (!isPath && !isGenerated(word)) continue;
-    if (!isPath) visit(word, index);
+    if (!isPath) words.push(word);
     // A program may use one part of a host name, of a query string or of a JWT.
     const parts = word.split(isPath ? /[/.&?#]/ : /[.&?#]/);
-    if (parts.length > 1) for (const part of parts.filter(hasGeneratedRun)) visit(part, index);
+    if (parts.length > 1) for (const part of parts.filter(hasGeneratedRun)) words.push(part);
   }
-}
-
-export function listGenerated(text: string): string[] {
-  const words: string[] = [];
-  visitGenerated(text, (word) => words.push(word));
   return words;
 }
 

@@ -5,7 +5,7 @@
 
 import { findSecrets, isOrdinaryText, isPublicName } from './find-secrets.ts';
 import { listGenerated } from './generated-text.ts';
-import { isWrittenInSource, MAX_ALIKE_VALUES } from './scan-text.ts';
+import { isWrittenInSource } from './scan-text.ts';
 import { listDecodings, listEncodedForms, SecretMatcher, type Span } from './secret-matcher.ts';
 
 export const MASK = '***';
@@ -13,10 +13,17 @@ export const MASK = '***';
 export type EnvEntry = readonly [name: string, value: string];
 
 /** Threads exchange these rules, so that all of them mask the same text. */
-export type MaskingRule = EnvEntry | { readonly secret: string } | { readonly publicName: string };
+export type MaskingRule =
+  | EnvEntry
+  | { readonly secret: string }
+  | { readonly dataSet: readonly string[] }
+  | { readonly publicName: string };
 
 /** Matching takes time in proportion to a secret's length. A private key is shorter than this. */
 const MAX_SECRET_LENGTH = 16_384;
+/** Each secret has about 20 encoded forms, which take too much memory for a large data set. */
+const MAX_ENCODED_VALUES = 2_000;
+const MAX_ALIKE_CREDENTIALS = 100;
 const MIN_LABELLED_LENGTH = 3;
 /** Fewer decoded bytes are not a key, and could be any data. */
 const MIN_KEY_BYTES = 8;
@@ -28,6 +35,7 @@ const SEPARATOR = String.raw`=|\\{0,8}["']?: ?\\{0,8}["']`;
 
 class SecretSet {
   readonly secrets = new Set<string>();
+  readonly #plain = new Set<string>();
   /** Most secrets never reach any output, so they are indexed on first use. */
   readonly #unindexed: string[] = [];
   readonly #anywhere = new SecretMatcher(isPublic);
@@ -43,8 +51,22 @@ class SecretSet {
     return true;
   }
 
+  /** Adds values without their encoded forms, and returns the new ones. */
+  addPlain(values: readonly string[]): string[] {
+    const added = [...new Set(values)].filter((value) => !this.#plain.has(value));
+    for (const value of added) {
+      this.#plain.add(value);
+      this.#anywhere.add(value.slice(0, MAX_SECRET_LENGTH));
+    }
+    return added;
+  }
+
+  get isEmpty(): boolean {
+    return this.secrets.size + this.#plain.size === 0;
+  }
+
   mask(text: string): string {
-    if (this.secrets.size === 0) return text;
+    if (this.isEmpty) return text;
     for (const secret of this.#unindexed.splice(0)) {
       this.#index(secret);
       for (const bytes of listDecodings(secret)) this.#indexDecoded(bytes);
@@ -121,6 +143,17 @@ export function addSecrets(secrets: Iterable<string>): void {
   for (const secret of secrets) if (all.add(secret)) rules.push({ secret });
 }
 
+/** Masks the generated values of one file from now on. */
+export function addGenerated(values: readonly string[]): void {
+  if (new Set(values).size <= MAX_ENCODED_VALUES) addSecrets(values);
+  else addDataSet(values);
+}
+
+function addDataSet(values: readonly string[]): void {
+  const dataSet = all.addPlain(values);
+  if (dataSet.length > 0) rules.push({ dataSet });
+}
+
 /**
  * Masks a credential that a call carries. One that is signed again for each call would fill the
  * memory, so only the first of each name and length count.
@@ -129,7 +162,7 @@ export function addCredential(name: string, value: string, isOfRun?: () => boole
   if (all.secrets.has(value)) return;
   const group = `${name} ${value.length}`;
   const count = credentialCounts.get(group) ?? 0;
-  if ((count >= MAX_ALIKE_VALUES && !isWrittenInSource(value)) || isOfRun?.() === true) return;
+  if ((count >= MAX_ALIKE_CREDENTIALS && !isWrittenInSource(value)) || isOfRun?.() === true) return;
   credentialCounts.set(group, count + 1);
   addSecrets([value]);
 }
@@ -152,6 +185,7 @@ export function takeNewMaskingRules(): MaskingRule[] {
 export function addMaskingRules(added: readonly MaskingRule[]): void {
   for (const rule of added)
     if ('secret' in rule) addSecrets([rule.secret]);
+    else if ('dataSet' in rule) addDataSet(rule.dataSet);
     else if ('publicName' in rule) addPublicNames([rule.publicName]);
     else addVariables([rule]);
 }
@@ -188,7 +222,7 @@ export function isMasked([name, value]: EnvEntry): boolean {
 
 /** Masks the strings in arrays and plain objects. Any other object is returned as it is. */
 export function maskData<Value>(value: Value): Value {
-  return all.secrets.size === 0 ? value : (maskValue(value, new Map()) as Value);
+  return all.isEmpty ? value : (maskValue(value, new Map()) as Value);
 }
 
 function maskValue(value: unknown, copies: Map<object, object>): unknown {

@@ -1,15 +1,15 @@
 // Reads the values that single lines do not show: lists, maps, and strings with several lines.
 
 import { createScanner } from 'jsonc-parser';
-import { isMap, isScalar, isSeq, parseDocument } from 'yaml';
+import { isAlias, isMap, isScalar, isSeq, parseAllDocuments, type Document } from 'yaml';
 
-import { isSecretName, toWords } from './find-secrets.ts';
+import { isSecretName } from './find-secrets.ts';
 
-/** The nearest secret's name above a value, and the keys between the two. */
+/** The nearest secret's name above a value, and the value's own key if that is another. */
 interface Place {
   readonly name: string;
   readonly key?: string;
-  readonly depth: number;
+  /** Whether a list lies between the name and the value. */
   readonly isInList: boolean;
 }
 
@@ -17,6 +17,8 @@ type Visit = (place: Place | undefined, value: string) => void;
 
 const JSON_START = /^\s*(?:\/\/.*\n\s*){0,100}(?:\{(?!\{)|\[\s*["{])/;
 const YAML_KEY = /(?<![\w.-])([\w.-]{1,80})["']?:(?=\s|$)/g;
+const YAML_ALIAS = /[:,[-]\s+\*\S|\[\*\S/;
+const YAML_OPTIONS = { schema: 'failsafe', uniqueKeys: false, prettyErrors: false };
 const TOML_COLLECTION = /^[ \t]*([\w.-]{1,80})[ \t]*=[ \t]*[[{]/;
 const TOML_TABLE = /^\[([\w.-]{1,80})\]\s*$/;
 const PHRASE = /^\p{L}+(?:(?: \p{L}+){2,}|(?:-\p{L}+){3,})$/u;
@@ -31,41 +33,35 @@ export function listNestedValues(text: string): [name: string, value: string][] 
     for (const one of new Set([value, ...lines])) found.push([place.name, one.trim()]);
   };
   if (JSON_START.test(text)) visitJson(text, visit);
-  else
-    for (const block of listBlocks(text))
-      visitYaml(
-        parseDocument(block, { schema: 'failsafe', uniqueKeys: false, prettyErrors: false })
-          .contents,
-        undefined,
-        visit,
-      );
+  else {
+    // An alias may name an anchor anywhere in the file.
+    const blocks = [...listBlocks(text)];
+    const hasAlias = blocks.some((block) => YAML_ALIAS.test(block));
+    for (const block of hasAlias ? [...blocks, text] : blocks)
+      for (const document of parseAllDocuments(block, YAML_OPTIONS)) visitYaml(document, visit);
+  }
   return found;
 }
 
-/** `passwords` holds only secrets. `auth` and `keys` hold settings too, so there the form decides. */
-function isSecretAt({ name, key, depth, isInList }: Place, value: string): boolean {
+/** A list under `auth` may hold roles, and `keys` those of a map, so there the form decides. */
+function isSecretAt({ name, key, isInList }: Place, value: string): boolean {
   const isBareKey = /^keys?$/i.test(name);
-  if (depth === 0 && !isBareKey) return true;
-  if (depth === 0 && !isInList) return false;
-  const lastWord = toWords(name).split('_').at(-1)!;
-  const holdsSecrets =
-    !isBareKey && isSecretName(lastWord) && /(?:s|password|secret)$/.test(lastWord);
   const isSetting = key !== undefined && !isSecretName(`secret_${key}`);
-  if (holdsSecrets && depth === 1 && !isSetting) return true;
-  if ((holdsSecrets || depth === 0) && PHRASE.test(value)) return true;
+  if (!isBareKey && (key === undefined || (!isInList && !isSetting))) return true;
+  if (key === undefined && !isInList) return false;
+  if (!isSetting && PHRASE.test(value)) return true;
   if (!/^\S{8,}$/.test(value) || !/[a-z]/.test(value)) return false;
-  const isUnusual = /[!#$%&*^~?+]/.test(value) || (!isSetting && /\d/.test(value));
-  return value.includes('!') || (/[A-Z]/.test(value) && isUnusual);
+  const hasSymbol = /[!#$%&*^~?+]/.test(value);
+  if (!isSetting && !isBareKey) return hasSymbol || /\d/.test(value);
+  return value.includes('!') || (/[A-Z]/.test(value) && (hasSymbol || (!isSetting && /\d/.test(value))));
 }
 
 function enterKey(place: Place | undefined, key: string): Place | undefined {
   // `routingKeys` is a setting, as `routingKey` is.
   const isSecret = isSecretName(key.replace(/(?<=key)s$/i, ''));
   if (isSecret && (place === undefined || !/^key$/i.test(key)))
-    return { name: key, depth: 0, isInList: false };
-  // The fields of a record in a list describe it, as the ID of a token does.
-  const levels = place?.isInList === true ? 2 : 1;
-  return place && { name: place.name, key, depth: place.depth + levels, isInList: false };
+    return { name: key, isInList: false };
+  return place && { ...place, key };
 }
 
 function enterList(place: Place | undefined): Place | undefined {
@@ -93,12 +89,21 @@ function visitJson(text: string, visit: Visit): void {
   }
 }
 
-function visitYaml(node: unknown, place: Place | undefined, visit: Visit): void {
-  if (isScalar(node) && typeof node.value === 'string') visit(place, node.value);
-  else if (isSeq(node)) for (const item of node.items) visitYaml(item, enterList(place), visit);
-  else if (isMap(node))
-    for (const { key, value } of node.items)
-      visitYaml(value, isScalar(key) ? enterKey(place, String(key.value)) : place, visit);
+function visitYaml(document: Document, visit: Visit): void {
+  // Anchors may contain themselves.
+  const followed = new Set<unknown>();
+  const walk = (node: unknown, place: Place | undefined): void => {
+    if (isScalar(node) && typeof node.value === 'string') visit(place, node.value);
+    else if (isSeq(node)) for (const item of node.items) walk(item, enterList(place));
+    else if (isMap(node))
+      for (const { key, value } of node.items)
+        walk(value, isScalar(key) && key.value !== '<<' ? enterKey(place, String(key.value)) : place);
+    else if (isAlias(node) && place !== undefined && !followed.has(node)) {
+      followed.add(node);
+      walk(node.resolve(document), place);
+    }
+  };
+  walk(document.contents, undefined);
 }
 
 /**
@@ -123,7 +128,7 @@ function* listBlocks(text: string): Generator<string> {
     while (at + 1 < lines.length && belongs(lines[at + 1]!)) block.push(lines[(at += 1)]!);
     if (table !== undefined) yield convertToml([`${table}:`, ...block.slice(1)].join('\n '));
     else if (tomlName !== undefined) yield convertToml(block.join('\n'));
-    else if (block.length > 1 || /[[{]|''/.test(line)) yield block.join('\n');
+    else if (block.length > 1 || /[[{*&]|''/.test(line)) yield block.join('\n');
   }
 }
 

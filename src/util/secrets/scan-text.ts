@@ -1,10 +1,7 @@
 // Finds the secrets in a file by patterns, because a program may read any format.
 
 import { findSecrets, isSecretName, listUrlPasswords, toWords } from './find-secrets.ts';
-import { listGenerated, visitGenerated } from './generated-text.ts';
-
-/** More generated values of one length under one key are the IDs or checksums of a data set. */
-export const MAX_ALIKE_VALUES = 100;
+import { listGenerated } from './generated-text.ts';
 
 const NAME = String.raw`[A-Za-z_][\w.-]{0,79}`;
 /** `"key":`, `key: `, `key=`, `<key>`, and `key" value=` in a list of settings. */
@@ -12,7 +9,6 @@ const KEY = new RegExp(
   String.raw`(?<![\w./@-])(${NAME})(?:["']?\s{1,40}value)?(?:\\?["'][ \t]*[:=]|[ \t]*(?:=|:(?=\s))|(?<=<[\w.:-]{1,80})>)`,
   'g',
 );
-const KEY_BEFORE = new RegExp(String.raw`(?<=(${NAME})["']? ?[:=>][ \t]{0,8}["']?)`, 'y');
 const QUOTED = /\s{0,80}\\?(?:"((?:\\.|[^"\\\n]){1,4096}?)\\?"|'([^'\n]{1,4096})')/y;
 /** The multi-line strings of TOML, and CDATA. */
 const LONG_QUOTED = /\s{0,80}(?:("""|'{3})([^]{1,4096}?)\1|<!\[CDATA\[([^]{1,4096}?)\]\]>)/y;
@@ -36,23 +32,12 @@ const PRIVATE_KEY = /PRIVATE KEY-----([^-]+)/g;
 const NOT_A_VALUE =
   /\$\{|\{\{|^[\^~<>=]*\d+\.[\dx]+\.[\dx]|^null$|^\p{Lu}[\p{L}'’]*(?:[ ,]+[\p{L}'’-]+)+[.!?…:]*$/u;
 
-/** Lists the secrets in a data file that show without its structure. */
+/** Lists the secrets in a data file that a name or a label gives away, without its structure. */
 export function scanText(fileName: string, text: string): string[] {
   const name = fileName.split(/(?<=.)\.(?=\w+$)/).findLast(isSecretName);
   const isSecretFile = name !== undefined;
-  const alike = new Map<string, Set<string>>();
-  const secrets = listUrlPasswords(text);
-  visitGenerated(text, (word, at) => {
-    KEY_BEFORE.lastIndex = at;
-    const key = KEY_BEFORE.exec(text)?.[1];
-    const group = `${key ?? ''} ${word.length}`;
-    const words = alike.get(group) ?? new Set();
-    if (key === undefined ? isSecretFile : isSecretName(key)) secrets.push(word);
-    else if (words.size <= MAX_ALIKE_VALUES) alike.set(group, words.add(word));
-  });
   return [
-    ...secrets,
-    ...[...alike.values()].flatMap((words) => (words.size > MAX_ALIKE_VALUES ? [] : [...words])),
+    ...listUrlPasswords(text),
     ...[...listNamedValues(text), ...listDirectives(text)].flatMap(findInSetting),
     ...[...text.matchAll(PRIVATE_KEY)].flatMap(([, key]) => key!.split(/(?:\s|\\[nr])+/)),
     ...(isSecretFile && isOneValue(name, text.trim()) ? findSecrets(name, text.trim()) : []),

@@ -6,7 +6,7 @@ import { parse } from 'dotenv';
 
 import { decodeLeniently } from '../text/decode-text.ts';
 import { listGenerated } from './generated-text.ts';
-import { addPublicNames, addSecrets, addVariables } from './mask-secrets.ts';
+import { addGenerated, addPublicNames, addSecrets, addVariables } from './mask-secrets.ts';
 import { listNestedValues } from './scan-structure.ts';
 import { findInSetting, scanSource, scanText } from './scan-text.ts';
 
@@ -34,6 +34,7 @@ export function addFileSecrets(file: string, bytes: Uint8Array): void {
       continue;
     }
     addSecrets(scanData(name, text));
+    addGenerated(listGenerated(text));
     // Variables have fingerprints, and their names are labels.
     const isEnvFile = ENV_FILE_NAME.test(name) || FIRST_ASSIGNMENT.test(text);
     if (isEnvFile && bytes.length <= MAX_ENV_FILE_BYTES)
@@ -41,7 +42,7 @@ export function addFileSecrets(file: string, bytes: Uint8Array): void {
   }
 }
 
-/** Lists the secrets in a data file. */
+/** Lists the secrets that a data file names. */
 export function scanData(fileName: string, text: string): string[] {
   return [...scanText(fileName, text), ...listNestedValues(text).flatMap(findInSetting)];
 }

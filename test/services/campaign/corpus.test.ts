@@ -1,4 +1,7 @@
 // A saved failure of services is followed to the planned runs and experiments of the current code.
+import { mkdtempDisposableSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 
 import { describe, expect, it } from 'vitest';
@@ -73,6 +76,21 @@ describe('planned runs', () => {
       expect([verdict.status, verdict.tried.timing + verdict.tried.seed]).toEqual([status, runs]);
     },
   );
+
+  it('do not show a fix if the entry lacks the variables that Compose takes from the shell', async () => {
+    using folder = mkdtempDisposableSync(join(tmpdir(), 'splitbrain-shell-'));
+    const compose = join(folder.path, 'compose.yaml');
+    writeFileSync(compose, 'services: { cache: { image: "redis:${SHOP_REDIS:-7}" } }');
+    const [broken, fixed] = [await defineApi(true), await defineApi(false, { compose })];
+    const entry = await onNextMacrotask(() => recordExpectation(broken, '1', 'holds', '0.1.0'));
+    const verify = (environment) =>
+      onNextMacrotask(() => verifyEntry(fixed, { ...entry, environment }, { effort: 1 / 12 }));
+    expect(await verify({})).toMatchObject({
+      status: 'not checked',
+      sentence: expect.stringContaining('SHOP_REDIS.'),
+    });
+    expect((await verify({ shell: '{}' })).status).toBe('fixed');
+  });
 });
 
 describe('experiments', () => {

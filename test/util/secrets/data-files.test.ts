@@ -14,6 +14,11 @@ it.each([
   ['a.yaml', '- passphrase: >-\n    maple tundra\n    walrus\n  id: 1', 'maple tundra walrus'],
   ['a.yaml', "password: 'Doubl3d''Quote!Tail'", "Doubl3d'Quote!Tail"],
   ['a.yaml', 'data:\n  app.yaml: |\n    secret: |\n      fig-heron\n', 'fig-heron'],
+  ['a.yaml', 'auth:\n  users:\n    ann: plum-otter', 'plum-otter'],
+  ['a.json', '{"auth":{"users":[{"login":"hunter2hunter"}]}}', 'hunter2hunter'],
+  ['a.yaml', 'base: &one plum-otter\ndb:\n  password: *one', 'plum-otter'],
+  ['a.yaml', 'a: 1\n---\nbase: &all {ann: plum-otter, b: *all}\nauth:\n  <<: *all', 'plum-otter'],
+  ['a.yaml', 'password: &one plum-otter', 'plum-otter'],
   ['a.json', '{"keys":["Another$ecret#Phrase"]}', 'Another$ecret#Phrase'],
   ['a.json', '{"keys":["keyboard cat asleep"]}', 'keyboard cat asleep'],
   ['a.json', '{"a":[{}],"passwords":{"b":[],"admin":"hunter-two"}}', 'hunter-two'],
@@ -36,13 +41,13 @@ it.each([
 it.each([
   [
     'a.yaml',
-    'auth:\n  issuer: https://id.test/shop\n  ttl: 15m\n  realm: shop-admin\n  alg: RS256',
+    'auth:\n  issuer: https://id.test/shop\n  ttl: 15m\n  alg: RS256',
   ],
   ['a.yaml', 'auth:\n  roles: [admin, read-only]\n  scope: read write admin\n  type: Auth0Login'],
   ['a.yaml', 'keys:\n  - order-17\n  - USER#123\nroutingKeys:\n  - order.created'],
   ['a.yaml', 'secrets:\n  smtp:\n    file: ./secrets/smtp\nhosts:\n  - shop-db'],
-  ['a.json', '{"authOptions":{"realm":"shop-admin"},"keys":{"open":"orders:pending"}}'],
-  ['a.json', '{"tokens":[{"id":"token-17"}],"passwords":[],"hosts":["shop-db"]}'],
+  ['a.json', '{"authOptions":{"audience":"shop-admin"},"keys":{"open":"orders:pending"}}'],
+  ['a.json', '{"tokens":[{"state":"not-used"}],"passwords":[],"hosts":["shop-db"]}'],
   ['password-reset.txt', 'follow this link'],
   ['auth.yaml', 'mode: basic-login'],
 ])('keeps the settings in %s: %j', (file, text) => {

@@ -134,10 +134,15 @@ describe('files', () => {
     expect(await maskAfterReading('app.js', code)).toBe(code.replace('fake-pw1', '***'));
   });
 
-  it('masks the secret of a large data set, but not its IDs', async () => {
+  it('masks all of a large data set, also in other threads', async () => {
     const ids = listIds(30_000);
-    const json = JSON.stringify([...ids.map((id) => ({ id })), { id: KEY }]);
-    expect(await maskAfterReading('orders.json', json, `${ids[0]} ${KEY}`)).toBe(`${ids[0]} ***`);
+    const json = JSON.stringify([...ids.map((id) => ({ id })), { token: KEY }]);
+    const text = `${ids[0]} ${ids.at(-1)} ${Buffer.from(KEY).toString('hex')}`;
+    expect(await maskAfterReading('orders.json', json, text)).toBe('*** *** ***');
+    const rules = structuredClone(secrets.listMaskingRules());
+    secrets.forgetSecrets();
+    secrets.addMaskingRules(rules);
+    expect(secrets.maskSecrets(text)).toBe('*** *** ***');
   });
 
   it('masks thousands of tokens, and leaves other data as it is', async () => {

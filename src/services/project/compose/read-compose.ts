@@ -52,6 +52,8 @@ export interface ComposeProject {
   readonly hosts: Readonly<Record<string, string>>;
   /** The names of the shell's variables that the files use. */
   readonly hostVariables: readonly string[];
+  /** The variables that the shell could set, except for the options of Compose itself. */
+  readonly shellNames: readonly string[];
   readonly notes: readonly string[];
   /** The same notes, with the service and the option that each is about. */
   readonly serviceNotes: readonly (ComposeNote & { readonly service: string })[];
@@ -124,7 +126,8 @@ export function readCompose(input: ComposeInput): ComposeProject {
     services: Object.fromEntries(services),
     keys,
     hosts,
-    hostVariables: [...fromHost],
+    hostVariables: [...fromHost].flatMap(([name, isSet]) => (isSet ? [name] : [])),
+    shellNames: [...fromHost.keys()].filter((name) => !name.startsWith('COMPOSE_')),
     notes: serviceNotes.map(({ text }) => text),
     serviceNotes,
     unsupported: findings.flatMap(({ problems }) => problems.map(advise)),

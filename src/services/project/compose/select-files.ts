@@ -22,8 +22,8 @@ export interface SelectedFiles {
   /** Absolute paths. Empty if the directory has no Compose file. */
   readonly files: readonly string[];
   readonly variables: Variables;
-  /** The names of the shell's variables that `variables` has returned so far. */
-  readonly fromHost: ReadonlySet<string>;
+  /** The names that `variables` has looked up in the shell so far, and whether each is set. */
+  readonly fromHost: ReadonlyMap<string, boolean>;
 }
 
 const FILE_NAMES = ['compose.yaml', 'compose.yml', 'docker-compose.yml', 'docker-compose.yaml'];
@@ -47,7 +47,7 @@ export function selectFiles({ file = '.', files, env = {}, envFiles }: FileOptio
   const main = resolve(files?.[0] ?? file);
   const isFolder = getKind(main) === 'folder';
   const folder = isFolder ? main : dirname(main);
-  const fromHost = new Set<string>();
+  const fromHost = new Map<string, boolean>();
   const shell = createVariables(env, folder, fromHost);
   const named = envFiles ?? listPaths(shell, 'COMPOSE_ENV_FILES', ',', folder);
   const isDisabled = /^(1|t|true)$/i.test(shell('COMPOSE_DISABLE_ENV_FILE')?.text ?? '');
@@ -98,11 +98,11 @@ function listPaths(
   return paths.length === 0 ? undefined : paths;
 }
 
-/** Adds the names of the variables that come from the shell to `fromHost`. */
+/** Adds the names that it looks up in the shell to `fromHost`. */
 function createVariables(
   env: Readonly<Record<string, string>>,
   folder: string,
-  fromHost: Set<string>,
+  fromHost: Map<string, boolean>,
 ): Variables {
   // `docker compose` is run in the project's directory, wherever splitbrain is.
   const known = new Map<string, string | undefined>([['PWD', folder], ...Object.entries(env)]);
@@ -110,7 +110,7 @@ function createVariables(
     if (!known.has(name)) {
       const [value] = Object.values(readHostVariables([name]));
       known.set(name, value);
-      if (value !== undefined) fromHost.add(name);
+      fromHost.set(name, value !== undefined);
     }
     const text = known.get(name);
     return text === undefined ? undefined : { text };
