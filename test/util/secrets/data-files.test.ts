@@ -3,8 +3,8 @@ import { inspect } from 'node:util';
 
 import { expect, it } from 'vitest';
 
-import { addSecrets, addVariables, maskSecrets } from '../../../src/util/secrets/mask-secrets.ts';
-import { scanData } from '../../../src/util/secrets/secret-files.ts';
+import { addVariables, maskSecrets } from '../../../src/util/secrets/mask-secrets.ts';
+import { addFileSecrets, scanData } from '../../../src/util/secrets/secret-files.ts';
 
 it.each([
   ['a.yaml', 'passwords: [plum-otter-violin-harbour]', 'plum-otter-violin-harbour'],
@@ -68,6 +68,6 @@ it.each(['base64', 'base64url', 'hex'] as const)('masks the bytes of a key in %s
 
 it('masks the decoded values of a Kubernetes Secret', () => {
   const data = `db-password: ${btoa('Kube!Made#Up\n')}\n  url: ${btoa('mysql://app:made-up-pw@db')}`;
-  addSecrets(scanData('secret.yaml', `kind: Secret\ndata:\n  ${data}`));
+  addFileSecrets('secret.yaml', Buffer.from(`kind: Secret\ndata:\n  ${data}`));
   expect(maskSecrets('rejected Kube!Made#Up and made-up-pw')).toBe('rejected *** and ***');
 });
