@@ -4,9 +4,18 @@ import { once } from 'node:events';
 import { cpSync, existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 
-/** No file of either tier takes this long without a bug. */
-const MAX_FILE_SECONDS = 300;
+/** No file takes this long without a bug. */
+const MAX_FILE_SECONDS = { quick: 45, long: 300 };
 const CONFIG = 'benchmarks/power/vitest.config.mjs';
+/** Only the ES modules get the bug. The rest of a build takes four times as long. */
+const BUILD = `
+  import { rmSync } from 'node:fs';
+  import { buildEsModules } from './tools/build/code.mjs';
+  import { hashInputs, recordBuild } from './tools/build/stamp.mjs';
+  const root = process.cwd();
+  rmSync('dist/chunks', { recursive: true, force: true });
+  await buildEsModules(root);
+  recordBuild(root, hashInputs(root), true);`;
 const ROOT = join(import.meta.dirname, '../..');
 
 export class Checkout {
@@ -30,7 +39,7 @@ export class Checkout {
     }
     try {
       return this.#builds()
-        ? await this.#runTests(files)
+        ? await this.#runTests(files, MAX_FILE_SECONDS[tier])
         : { outcome: 'failed', file: 'the build' };
     } finally {
       this.#run('git checkout -- src && git clean -fd src');
@@ -39,14 +48,14 @@ export class Checkout {
 
   #builds() {
     try {
-      this.#run('node tools/build.mjs --no-types');
+      this.#run('node --input-type=module', BUILD);
       return true;
     } catch {
       return false;
     }
   }
 
-  async #runTests(files) {
+  async #runTests(files, maxFileSeconds) {
     const log = join(this.#root, 'node_modules/.cache/power.jsonl');
     writeFileSync(log, '');
     const readLog = () =>
@@ -69,7 +78,7 @@ export class Checkout {
     const timer = setInterval(() => {
       if (readLog().length === endedCount) process.kill(-child.pid, 'SIGKILL');
       endedCount = readLog().length;
-    }, MAX_FILE_SECONDS * 1_000);
+    }, maxFileSeconds * 1_000);
     const [code] = await once(child, 'exit');
     clearInterval(timer);
     if (code === 0) return { outcome: 'survived' };
