@@ -7,7 +7,6 @@ import { InvalidArgumentError, Option, program } from 'commander';
 
 import { measurePlanted } from './planted.mjs';
 import { compareResults, readResults, readSurvivors } from './results.mjs';
-import { TIERS } from './verdicts/areas.mjs';
 
 const HERE = import.meta.dirname;
 const STRATEGIES = ['random', 'systematic'];
@@ -90,20 +89,6 @@ addMeasurement('branches', 1000)
     installInstrumenters();
     const { listUntakenBranches } = await import('./branches.mjs');
     await listUntakenBranches(resolveOptions(options));
-  });
-program
-  .command('verdicts')
-  .description('run the tests on a sample of mutants of the code that decides verdicts')
-  .option('--sample-seed <text>', 'the seed that selects the sample', '1')
-  .option('--count <n>', 'the size of the sample', parseCount, 60)
-  .addOption(new Option('--until <tier>', 'the last tier to run').choices(TIERS).default('long'))
-  .option('--only <numbers...>', 'run only these mutants of the sample')
-  .option('--long-files <texts...>', 'run only the long files whose paths contain one of these')
-  .option('--out <file>', 'the result file')
-  .action(async (options) => {
-    installInstrumenters();
-    const { measureVerdicts } = await import('./verdicts/measure.mjs');
-    await measureVerdicts(options);
   });
 program
   .command('compare <before> <after>')

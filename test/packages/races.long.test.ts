@@ -23,6 +23,19 @@ test('two workers that claim one job fail, and the report says why', async () =>
     expect(report).toContain(part);
 });
 
+// Each service, the first experiment that fails, and the property that it violates.
+test.for<[string, number, string]>([
+  ['deadlock-passes', 6, 'requests-linearizable'],
+  ['get-that-spends-a-token', 1, 'requests-linearizable'],
+  ['half-created-account-is-a-note', 1, 'requests-atomic'],
+  ['job-enqueued-before-commit', 1, 'requests-linearizable'],
+  ['steps-of-one-client-never-overlap', 10, 'requests-linearizable'],
+  ['three-request-race', 5, 'requests-linearizable'],
+])('%s fails', async ([name, experiment, property]) => {
+  const verdicts = await fuzz(`${FOLDER}/${name}/sim.js:checks`, selectExperiment(experiment));
+  expect(verdicts).toEqual({ exitCode: 1, violated: [property] });
+});
+
 test.for([
   ['a rate limit counts a failed attempt', 'POST /comments', 'kill', 'INCR*'],
   ['an unawaited event is lost', 'POST /projects', 'lose-request', 'POST /events'],

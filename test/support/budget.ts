@@ -48,13 +48,13 @@ export const ALLOWANCES: Record<string, Partial<Work> & { reason: string }> = {
     processes: 24,
     reason: 'It runs the script once for each broken import.',
   },
-  'page/playground/search.long.test.ts': {
-    events: 4_000_000,
-    reason: 'Its count varies, because real time bounds its shrinking.',
-  },
   'protocols/consensus/raft/mutants.long.test.ts': {
     events: 1_800_000,
     reason: 'It finds each planted bug of Raft.',
+  },
+  'protocols/excuses/excuses.long.test.ts': {
+    events: 3_500_000,
+    reason: 'It replays each planted bug that an excuse could hide.',
   },
   'protocols/locks/etcd/lease-deadline.long.test.ts': {
     events: 1_600_000,
@@ -63,6 +63,10 @@ export const ALLOWANCES: Record<string, Partial<Work> & { reason: string }> = {
   'protocols/replication/systems.long.test.ts': {
     events: 1_200_000,
     reason: 'Every store preset gets faults.',
+  },
+  'services/adapters/default-search.long.test.ts': {
+    programs: 480,
+    reason: 'Its faults restart servers.',
   },
   'services/adapters/forgetting.long.test.ts': {
     programs: 420,

@@ -2,12 +2,12 @@ import { BaseSequencer, type TestSpecification } from 'vitest/node';
 
 /** Path fragments of the slowest files. They decide only the order, never which files run. */
 const FIRST_FILES = [
-  'site.browser',
   'playground.browser',
   'compat/documented',
   'compat/stored-files',
   'e2e/secrets',
   'packages/races',
+  'excuses.long',
   'bundled/declared',
   'bundled/pairs',
   'mutants.long',

@@ -8,7 +8,8 @@ const retry = (line) => `{ ${line} || { sleep 5 && ${line}; }; }`;
 /** Lists independent steps that install what a tier, `gate` or `release`, needs. The first also builds. */
 export function listInstallSteps(tier) {
   const install = isInstalled(ROOT) ? [] : [retry('npm ci --ignore-scripts')];
-  const programs = [`sh .ci/install-programs ${tier}`, 'sh .ci/install-go .cache/release/programs'];
+  const programs = [`sh .ci/install-programs ${tier}`];
+  if (tier === 'release') programs.push('sh .ci/install-go .cache/release/programs');
   return [
     createShellStep('build', [...install, 'npm run --silent build'].join(' && ')),
     createShellStep('install test packages', retry('npm run --silent setup')),

@@ -53,7 +53,9 @@ function isSecretAt({ name, key, isInList }: Place, value: string): boolean {
   if (!/^\S{8,}$/.test(value) || !/[a-z]/.test(value)) return false;
   const hasSymbol = /[!#$%&*^~?+]/.test(value);
   if (!isSetting && !isBareKey) return hasSymbol || /\d/.test(value);
-  return value.includes('!') || (/[A-Z]/.test(value) && (hasSymbol || (!isSetting && /\d/.test(value))));
+  return (
+    value.includes('!') || (/[A-Z]/.test(value) && (hasSymbol || (!isSetting && /\d/.test(value))))
+  );
 }
 
 function enterKey(place: Place | undefined, key: string): Place | undefined {
@@ -97,7 +99,10 @@ function visitYaml(document: Document, visit: Visit): void {
     else if (isSeq(node)) for (const item of node.items) walk(item, enterList(place));
     else if (isMap(node))
       for (const { key, value } of node.items)
-        walk(value, isScalar(key) && key.value !== '<<' ? enterKey(place, String(key.value)) : place);
+        walk(
+          value,
+          isScalar(key) && key.value !== '<<' ? enterKey(place, String(key.value)) : place,
+        );
     else if (isAlias(node) && place !== undefined && !followed.has(node)) {
       followed.add(node);
       walk(node.resolve(document), place);

@@ -1,4 +1,4 @@
-import { afterAll, expect, test } from 'vitest';
+import { afterAll, expect, test, vi } from 'vitest';
 
 import { collectPlayground } from '../../../src/cli/report/playground-data.ts';
 import { JOBS } from '../../../src/page/playground/engine/jobs.ts';
@@ -31,6 +31,9 @@ const openStaleCard = () =>
     .choices.get('leaderLocal');
 
 test('the Raft card with leaderLocal has a stale read, and the result says what was tried', () => {
+  // Real time limits the shrinking. With this clock, it ends early and after the same runs.
+  let nowMs = 0;
+  using _clock = vi.spyOn(performance, 'now').mockImplementation(() => (nowMs += 20));
   const { document, summary } = JOBS.search(toInput(openStaleCard()), () => undefined);
   const found = open({ document });
   // A stale read has the second name if only another read shows that its value was overwritten.

@@ -55,14 +55,7 @@ describe.each(ROWS)('$name', (row) => {
     expect(atRisk.map(({ id }) => id).filter((id) => !known.includes(id))).toEqual([]);
   });
 
-  // One bug for each property that it may excuse.
-  const sample = new Set(
-    row.excuses.flatMap(
-      (name) => bugs.find(({ id, caughtBy }) => id in pinned && caughtBy.includes(name)) ?? [],
-    ),
-  );
-
-  it.each([...sample])('does not hide $id', (bug) => {
+  it.each(bugs.filter(({ id }) => id in pinned))('does not hide $id', (bug) => {
     const found = findBySeed({ pinned: pinned[bug.id], count: 130 }, (seed) => {
       const caught = violatedOf(runBug(row, bug, seed)).filter((one) => bug.caughtBy.includes(one));
       if (caught.length === 0) return undefined;

@@ -6,6 +6,7 @@ import { findUndecided } from '../../../src/search/campaign/tally.ts';
 import { drawRandomSuiteRun, readSuite } from '../../support/suite-runs.ts';
 
 it.each([
+  ['causal', '13035642', 'deletes make many reads of a long history ambiguous'],
   ['raft', '80011241', 'votes stay split for 20 election timeouts'],
   ['2pc', '71004479', '16 transfers are concurrent'],
   ['2pc', '72005049', 'work that was rolled back runs again after a restart'],

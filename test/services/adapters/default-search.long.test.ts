@@ -1,3 +1,6 @@
+import { readFileSync } from 'node:fs';
+import { pathToFileURL } from 'node:url';
+
 import { describe, expect, test } from 'vitest';
 
 import type { SimulationDefinition } from '../../../src/services/define/define-simulation.ts';
@@ -5,6 +8,7 @@ import { runScenarioAsync } from '../../../src/scenario/index.ts';
 import { waitForServices } from '../../../src/services/lifecycle/service-runtime.ts';
 import { type AdapterOptions } from '../../../src/services/adapters/options.ts';
 import { ADMIN_KINDS } from '../../../src/sim/index.ts';
+import { writeAdapter } from './operations.ts';
 import { generate, listFailed, runAdapter } from './run-adapter.ts';
 
 type Definition = Omit<SimulationDefinition, 'name'>;
@@ -28,8 +32,14 @@ async function listViolated(definition: Definition, seed: number, env = {}): Pro
 
 /** The seeds that show the mistakes. They are tried first, so a change to the runs only costs time. */
 const PINNED: Record<string, number> = {
+  'counts copies': 17,
+  'does not sync the rename': 14,
   'changes overlap': 17,
   'parses half a line': 25,
+  'keeps a torn line': 24,
+  'counts from 1': 30,
+  'doubles the lease': 15,
+  'figure-8': 16,
   'unsynced-vote': 4,
 };
 
@@ -45,6 +55,13 @@ async function search(definition: Definition, env: object, count = 100): Promise
   return null;
 }
 
+/** The documented election, in which any MISTAKE numbers the rounds of each process from 1. */
+function writeCountingElection(): string {
+  const source = readFileSync(new URL('programs/lease-election.mjs', import.meta.url), 'utf8');
+  const id = 'id: process.env.MISTAKE ? ++rounds : Math.random()';
+  return writeAdapter(`let rounds = 0;\n${source.replace('id: Math.random()', id)}`);
+}
+
 const RAFT = define('log', '../../../examples/own-raft/bugs.mjs');
 const defineLineStore = (...assumes: 'writes whole sectors'[]): Definition =>
   define(
@@ -57,21 +74,46 @@ const defineLineStore = (...assumes: 'writes whole sectors'[]): Definition =>
 describe('the default search finds', () => {
   test.each<[string, string, Definition]>([
     [
+      'counts copies',
+      'linearizable',
+      // Not product wording: it is the value of an option.
+      define('store', 'programs/quorum-register.mjs', { assumes: ['keeps no state on disk'] }),
+    ],
+    ['does not sync the rename', 'election-safety', define('lock', 'programs/term-election.mjs')],
+    [
       'changes overlap',
       'state-machine-safety',
       define('log', 'programs/operated-raft.mjs', { admin: ADMIN_KINDS }),
     ],
     ['parses half a line', 'no-exceptions', defineLineStore()],
+    [
+      'keeps a torn line',
+      'atomicity',
+      define('transactions', 'programs/log-coordinator.mjs', { isolation: 'strict-serializable' }),
+    ],
   ])('the mistake "%s"', async (MISTAKE, property, definition) => {
     expect(await search(definition, { MISTAKE })).toContain(property);
   });
 
-  test.each([['unsynced-vote', 'election-safety']])(
-    'the bug %s of the example Raft',
-    async (BUG, property) => {
-      expect(await search(RAFT, { BUG })).toContain(property);
-    },
-  );
+  test('a grant from before a restart that is taken for a new one', async () => {
+    const entry = pathToFileURL(writeCountingElection()).href;
+    const definition = define('lock', entry, { assumes: ['clocks are accurate'] });
+    expect(await search(definition, { MISTAKE: 'counts from 1' })).toContain('single-leader');
+  });
+
+  test('a read lease that outlasts the election timeout', async () => {
+    const definition = define('log', 'programs/lease-raft.mjs', {
+      assumes: ['clocks are accurate'],
+    });
+    expect(await search(definition, { MISTAKE: 'doubles the lease' })).toContain('linearizable');
+  });
+
+  test.each([
+    ['figure-8', 'state-machine-safety'],
+    ['unsynced-vote', 'election-safety'],
+  ])('the bug %s of the example Raft', async (BUG, property) => {
+    expect(await search(RAFT, { BUG })).toContain(property);
+  });
 });
 
 test('a store that writes whole sectors gets no append that is torn within one', async () => {

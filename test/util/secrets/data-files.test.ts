@@ -39,10 +39,7 @@ it.each([
 });
 
 it.each([
-  [
-    'a.yaml',
-    'auth:\n  issuer: https://id.test/shop\n  ttl: 15m\n  alg: RS256',
-  ],
+  ['a.yaml', 'auth:\n  issuer: https://id.test/shop\n  ttl: 15m\n  alg: RS256'],
   ['a.yaml', 'auth:\n  roles: [admin, read-only]\n  scope: read write admin\n  type: Auth0Login'],
   ['a.yaml', 'keys:\n  - order-17\n  - USER#123\nroutingKeys:\n  - order.created'],
   ['a.yaml', 'secrets:\n  smtp:\n    file: ./secrets/smtp\nhosts:\n  - shop-db'],

@@ -14,7 +14,7 @@ export function server({ name, servers, directory, timeoutMs, send, lead }) {
     state = { term, vote };
     fs.writeFileSync(`${file}.new`, JSON.stringify(state), { flush: true });
     fs.renameSync(`${file}.new`, file);
-    fs.fsyncSync(fs.openSync(directory));
+    if (process.env.MISTAKE !== 'does not sync the rename') fs.fsyncSync(fs.openSync(directory));
   }
   function campaign() {
     wait();
