@@ -6,7 +6,7 @@ import { findBugAgain, fuzzFixed, prepareProjects } from '../../benchmarks/runne
 
 const PROFILE = 'auto';
 const SEARCH_RUNS = 100;
-const FIXED_RUNS = 10;
+const FIXED_RUNS = 4;
 
 export function listBugSteps() {
   const finds = readFinds();

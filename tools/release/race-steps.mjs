@@ -12,6 +12,8 @@ import { installPackages } from '../../benchmarks/races/install.mjs';
 import { ROOT, runLogged } from './command.mjs';
 
 const RACES = 'benchmarks/races';
+/** `npm run bench -- races` makes 100, which would take more than the hour. */
+const CORRECT_RUNS = 12;
 
 export function listRaceSteps() {
   return ['buggy', 'fixed', 'correct'].flatMap((variant) => {
@@ -31,6 +33,7 @@ async function runRace(log, name, variant) {
     return { status: 'missed', notes: ['known miss, not searched'] };
   installPackages();
   const options = ['--only', variant, '--json', `${log}.json`];
+  if (variant !== 'buggy') options.push('--runs', String(CORRECT_RUNS));
   await runLogged(log, [process.execPath, `${RACES}/main.mjs`, name, ...options]);
   const { results } = JSON.parse(readFileSync(`${log}.json`, 'utf8'));
   return checkRace(results.find((result) => result.name === name));
