@@ -8,7 +8,7 @@ import { runScenario } from '../../src/scenario/runner/run.ts';
 import { compileDocument, readSubject, withDocument } from '../../src/search/documents/document.ts';
 import { swarmDocument } from '../../src/search/strategies/swarm.ts';
 import { shippedProtocols } from '../protocols/shipped.ts';
-import { listSeeds } from '../support/seeds.ts';
+import { FIRST_SEED, HAS_GATE_SEEDS } from '../support/seeds.ts';
 
 const SCENARIOS = new URL('../../scenarios/', import.meta.url);
 const read = (file) => readSubject(readFileSync(new URL(file, SCENARIOS), 'utf8'), file);
@@ -41,24 +41,11 @@ function listSmallestSizes(protocol, config) {
   return accepted.filter((servers) => servers <= accepted[0] + 1);
 }
 
-/** Faults can make every operation of a run fail. At most one run in twelve may be lost that way. */
+/** With a new seed, faults can make every operation of a run fail. */
 function expectToPass(scenario, label) {
-  const seeds = listSeeds(1).map(String);
-  const unexercised = [];
-  for (const seed of seeds) {
-    const result = runScenario(scenario, { seed });
-    const { outcome } = evaluate(result);
-    if (outcome === 'passed') continue;
-    const properties = result.properties.filter(({ name }) => name !== 'coverage');
-    expect(
-      [outcome, evaluate({ ...result, properties }).outcome],
-      `${label}, seed ${seed}`,
-    ).toEqual(['inconclusive', 'passed']);
-    unexercised.push(seed);
-  }
-  expect(unexercised.length, `${label}, seeds ${unexercised.join()}`).toBeLessThanOrEqual(
-    seeds.length / 12,
-  );
+  const result = runScenario(scenario, { seed: String(FIRST_SEED) });
+  const properties = result.properties.filter(({ name }) => HAS_GATE_SEEDS || name !== 'coverage');
+  expect(evaluate({ ...result, properties }).outcome, label).toBe('passed');
 }
 
 it('has a scenario for every built-in protocol', () => {

@@ -8,7 +8,7 @@ import { join } from 'node:path';
 import { afterAll } from 'vitest';
 
 import { checkBudget, sumWork, type Work } from './budget.ts';
-import { FIRST_SEED } from './seeds.ts';
+import { HAS_GATE_SEEDS } from './seeds.ts';
 
 declare module 'vitest' {
   interface TaskMeta {
@@ -42,5 +42,5 @@ afterAll(({}, file) => {
   rmSync(log);
   Object.assign(file.meta, { cpuSeconds: readCpuSeconds() - startSeconds, work });
   // The release check has a time limit instead, and its new seeds give other counts.
-  if (!file.name.endsWith('.release.test.ts') && FIRST_SEED === 1) checkBudget(file.name, work);
+  if (!file.name.endsWith('.release.test.ts') && HAS_GATE_SEEDS) checkBudget(file.name, work);
 });

@@ -11,3 +11,6 @@ export const FIRST_SEED: number = Number(NEW_SEED ?? 1);
 export function listSeeds(count: number): number[] {
   return Array.from({ length: count }, (_, index) => FIRST_SEED + index);
 }
+
+/** A bound on a rate, such as the share of undecided cases, holds only for the gate's sample. */
+export const HAS_GATE_SEEDS: boolean = NEW_SEED === undefined;

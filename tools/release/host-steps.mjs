@@ -3,10 +3,10 @@ import assert from 'node:assert/strict';
 import { spawnSync } from 'node:child_process';
 import { dirname, join } from 'node:path';
 
-import { installProgram, NoBinaryError } from '../test/node-binaries.mjs';
-import { PROGRAMS } from './command.mjs';
+import { NoBinaryError } from '../test/node-binaries.mjs';
 import { ADAPTER_RUN, createProjectStep, REFERENCE, SERVICE_RUN } from './project.mjs';
 
+const NODE_VERSION = '26.15.0';
 const BIN = 'node_modules/splitbrain/bin/splitbrain.js';
 const FAILING_SCENARIO = `name: votes-twice
 title: A server votes twice in a term
@@ -21,6 +21,12 @@ faults: default
 function requireProgram(program, packages) {
   if (spawnSync(program, ['--version']).status !== 0)
     throw new NoBinaryError(`${program} is missing: run \`apt-get install ${packages}\``);
+}
+
+/** Returns the folder with Node.js for another host. npm has the official builds as packages. */
+async function unpackNode(project, host) {
+  await project.run(`cd .. && tar -xzf "$(npm pack --silent node-${host}@${NODE_VERSION})"`);
+  return join(project.parent, 'package/bin');
 }
 
 async function compareProtocols(project, splitbrain) {
@@ -60,7 +66,7 @@ async function checkCmd(project) {
 
 async function checkWindows(project) {
   requireProgram('wine', 'wine wine64');
-  const node = installProgram(PROGRAMS, 'nodejs=26', 'node', 'win-64');
+  const node = join(await unpackNode(project, 'win-x64'), 'node.exe');
   Object.assign(project.env, {
     npm_config_offline: 'true',
     LANG: 'C.UTF-8',
@@ -83,7 +89,7 @@ async function checkWindows(project) {
 }
 
 async function checkArm64(project) {
-  project.env.ARM_NODE = installProgram(PROGRAMS, 'nodejs=26', 'node', 'linux-aarch64');
+  project.env.ARM_NODE = join(await unpackNode(project, 'linux-arm64'), 'node');
   requireProgram('qemu-aarch64', 'qemu-user libc6-arm64-cross');
   await project.install();
   return compareProtocols(

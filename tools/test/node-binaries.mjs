@@ -12,27 +12,17 @@ export function listOtherReleases() {
   return OTHER_RELEASES.filter((version) => !process.versions.node.startsWith(`${version}.`));
 }
 
-/**
- * Installs a package such as `nodejs=22` from conda-forge, once, and returns the program's path.
- * `platform` selects the build for another host, such as `win-64`.
- */
-export function installProgram(folder, spec, program, platform) {
-  const prefix = join(folder, platform ?? '', spec.replace('=', '-'));
-  const isForWindows = (platform ?? process.platform).startsWith('win');
-  const binary = join(prefix, isForWindows ? `${program}.exe` : `bin/${program}`);
+/** Installs a package such as `nodejs=26.1` from conda-forge, once, and returns the program's path. */
+export function installProgram(folder, spec, program) {
+  const prefix = join(folder, spec.replace('=', '-'));
+  const binary = join(prefix, process.platform === 'win32' ? `${program}.exe` : `bin/${program}`);
   // An interrupted installation may have the program without its libraries.
   const marker = join(prefix, '.installed');
   if (existsSync(marker)) return binary;
   rmSync(prefix, { recursive: true, force: true });
   const channel = ['--channel', 'conda-forge', '--override-channels'];
   const args = ['create', '--yes', '--prefix', prefix, ...channel, spec];
-  if (platform !== undefined) args.push('--platform', platform);
   const { status, error, stderr } = spawnSync('micromamba', args, {
-    // micromamba cannot detect the versions of another host.
-    env: {
-      ...process.env,
-      ...(platform && { CONDA_OVERRIDE_WIN: '10', CONDA_OVERRIDE_GLIBC: '2.36' }),
-    },
     encoding: 'utf8',
     timeout: 300_000,
   });

@@ -3,7 +3,7 @@ import { expect, it } from 'vitest';
 import { checkAll } from '../../../src/checker/consistency/lattice/check-all.ts';
 import type { Consistency } from '../../../src/checker/consistency/lattice/consistency.ts';
 import { parseHistory, writeJsonl } from '../../../src/history/index.ts';
-import { listSeeds } from '../../support/seeds.ts';
+import { HAS_GATE_SEEDS, listSeeds } from '../../support/seeds.ts';
 import {
   hasSnapshots,
   inClient,
@@ -79,6 +79,7 @@ it.each(KINDS)(
       }
     }
     expect(wrong.slice(0, 3)).toEqual([]);
+    if (!HAS_GATE_SEEDS) return;
     // In a history of a few operations, another reading sometimes gives another verdict.
     expect(undecided / total).toBeLessThan(0.03);
     for (const [name, verdicts] of seen)

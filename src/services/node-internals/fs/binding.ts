@@ -343,7 +343,16 @@ export function createFileBindings(calls: SystemCalls): Readonly<Record<string, 
       } catch (error) {
         const { code } = error as { code?: string };
         if (code === 'ENOENT' || code === 'ENOTDIR') return;
-        throw error;
+        if (code !== 'ELOOP') throw error;
+        // The native `rmSync` has no code for this error.
+        const name = pathToString(path);
+        const message = `, Unknown error: Too many levels of symbolic links '${name}'`;
+        throw Object.assign(new Error(message), {
+          errno: -4094,
+          code: '',
+          path: name,
+          syscall: 'rm',
+        });
       }
       remove(pathToString(path), isRecursive);
     },

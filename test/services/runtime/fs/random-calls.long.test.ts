@@ -49,6 +49,11 @@ const call: fc.Arbitrary<Call> = fc.oneof(
   fc.tuple(fc.constant('chmodSync'), path, mode),
 );
 
+const REMOVE_IN_LOOP: Call[] = [
+  ['symlinkSync', 'a', `${root}/a`],
+  ['rmSync', `${root}/a/c`, { recursive: true, force: true }],
+];
+
 /**
  * Recursive `readdir` is not used because it follows symlinks and would loop forever on a cycle.
  */
@@ -80,6 +85,6 @@ test('any sequence of calls has the same results as on the real file system', as
     fc.property(fc.array(call, { minLength: 1, maxLength: 12 }), (calls) => {
       expect(play(captured.fs!, calls)).toEqual(play(realFs, calls));
     }),
-    { numRuns: 500 },
+    { numRuns: 500, examples: [[REMOVE_IN_LOOP]] },
   );
 });

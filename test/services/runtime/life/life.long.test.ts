@@ -11,6 +11,7 @@ import { join } from 'node:path';
 
 import { afterAll, beforeAll, expect, test } from 'vitest';
 
+import { ON_RECENT_NODE } from '../../../support/skip.ts';
 import { runRealUntilEqual, runSimulated } from '../differential/run-program.ts';
 import { endings } from './endings.ts';
 
@@ -35,7 +36,12 @@ afterAll(() => {
  */
 const MAX_ATTEMPTS = 20;
 
-test.each(names)('behaves as in a real process: %s', async (name) => {
+test.for(names)('behaves as in a real process: %s', async (name, { skip }) => {
+  // In 26.1, promise jobs wait for the next timer after a `nextTick` callback has thrown.
+  skip(
+    ON_RECENT_NODE.skip && name.endsWith('an uncaughtException listener'),
+    ON_RECENT_NODE.meta.skipReason,
+  );
   const { result } = await runSimulated(fileOf(name), folder, false);
   expect(result).toEqual(await runRealUntilEqual(fileOf(name), result, MAX_ATTEMPTS));
 });

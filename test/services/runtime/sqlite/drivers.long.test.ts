@@ -1,12 +1,11 @@
 import { execFileSync } from 'node:child_process';
 import { existsSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
-import { isBuiltin } from 'node:module';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 
 import { describe, expect, test } from 'vitest';
 
-import { skipUnless } from '../../../support/skip.ts';
+import { ON_RECENT_NODE, skipUnless } from '../../../support/skip.ts';
 import { runProject } from '../isolation/run-project.ts';
 
 const PACKAGES = join(import.meta.dirname, '../../../packages/node_modules');
@@ -49,10 +48,6 @@ describe.each([
   });
 });
 
-test(
-  'node:sqlite prints the same as the real module',
-  skipUnless(isBuiltin('node:sqlite'), 'needs Node.js 22 or later'),
-  async () => {
-    expect(await runSimulated('node-sqlite')).toBe(runReal('node-sqlite'));
-  },
-);
+test('node:sqlite prints the same as the real module', ON_RECENT_NODE, async () => {
+  expect(await runSimulated('node-sqlite')).toBe(runReal('node-sqlite'));
+});
