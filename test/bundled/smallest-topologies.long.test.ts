@@ -8,7 +8,7 @@ import { runScenario } from '../../src/scenario/runner/run.ts';
 import { compileDocument, readSubject, withDocument } from '../../src/search/documents/document.ts';
 import { swarmDocument } from '../../src/search/strategies/swarm.ts';
 import { shippedProtocols } from '../protocols/shipped.ts';
-import { FIRST_SEED, HAS_GATE_SEEDS } from '../support/seeds.ts';
+import { FIRST_SEED, HAS_GATE_SEEDS, listSeeds } from '../support/seeds.ts';
 
 const SCENARIOS = new URL('../../scenarios/', import.meta.url);
 const read = (file) => readSubject(readFileSync(new URL(file, SCENARIOS), 'utf8'), file);
