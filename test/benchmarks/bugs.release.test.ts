@@ -6,7 +6,7 @@ import { join } from 'node:path';
 
 import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest';
 
-import { BENCHMARKS, readBug, readFinds } from '../../benchmarks/runner/bugs.mjs';
+import { BENCHMARKS, readBug } from '../../benchmarks/runner/bugs.mjs';
 import { readCpuSeconds } from '../../benchmarks/runner/cpu-time.mjs';
 import { findBug, findBugAgain, measureExplanation } from '../../benchmarks/runner/measure.mjs';
 import { prepareProject } from '../../benchmarks/runner/project.mjs';
@@ -85,7 +85,7 @@ describe.skipIf(process.platform !== 'linux')('the bug benchmark', () => {
     const bug = readBug('ioredis-2193');
     const projects = { buggy: await prepareProject(bug, 'buggy', cache), fixed: null };
     const find = (property) => findBugAgain(bug, projects, 'schedule', 1, { property, run: '2' });
-    expect(await find(readFinds()[bug.name].property)).toBe('2');
+    expect(await find('no-hung-requests')).toBe('2');
     expect(await find('another')).toBeNull();
   });
 
