@@ -2,8 +2,12 @@ import { createServer } from 'node:net';
 
 // The ports are below the ephemeral range, in which an outgoing connection could take one before
 // its server has started. Each test process has a range of its own.
-const RANGE_SIZE = 1_000;
-const FIRST_PORT = 10_000 + (Number(process.env['VITEST_POOL_ID'] ?? 0) % 10) * RANGE_SIZE;
+const RANGE_SIZE = 400;
+/** The release check runs each file with its own Vitest, and numbers the files. */
+const RANGE = Number(
+  process.env['SPLITBRAIN_TEST_PORT_RANGE'] ?? process.env['VITEST_POOL_ID'] ?? 0,
+);
+const FIRST_PORT = 10_000 + (RANGE % 55) * RANGE_SIZE;
 let offset = process.pid;
 
 /** Returns ports on the loopback interface that nothing listens on. */

@@ -21,12 +21,13 @@ function findMongod() {
     : installProgram(PROGRAMS, 'mongodb=8.3', 'mongod');
 }
 
-function createFileStep(file) {
+function createFileStep(file, index) {
   return {
     name: file.replace('.release.test.ts', ''),
     runsAlone: file.endsWith('-timing.release.test.ts'),
     run(log) {
-      const env = { SPLITBRAIN_TEST_SEED: SEED };
+      // The first ranges are those of the steps `seeds` and `node`.
+      const env = { SPLITBRAIN_TEST_SEED: SEED, SPLITBRAIN_TEST_PORT_RANGE: String(index + 4) };
       if ([...readWithHelpers(file).values()].some((text) => text.includes("'MONGOD'")))
         env.MONGOD = findMongod();
       return runVitest(log, [file], { env });
