@@ -12,6 +12,7 @@ const ADDRESS =
   /\b([a-z][a-z\d+.-]{0,30}):\/\/(?:([^\s/@:]*)(?::([^\s/]*))?@)?[^\s/?#]*([^\s?#]*)/gi;
 /** A parameter of a query string or a connection string, or a property in JSON. */
 const PARAMETER = /(?<![\w-])([\w-]+)(?:=([^\s&;#]+)|"\s*:\s*"((?:\\.|[^"\\])*)")/g;
+const HEADER = /^([A-Za-z][\w-]*): (.+)$/;
 /** A secret in base64 may start with a slash too, but rarely with the name of a directory. */
 const FILE_PATH = /^(?:\/[a-z\d_./-]+$|\.{1,2}\/|\/[A-Z]?[a-z]{2,12}\/|[A-Z]:\\)/;
 const SWITCH = /^(?:true|false|yes|no|on|off|none)$/i;
@@ -32,11 +33,13 @@ export function findSecrets(name: string, value: string, guesses = true): string
   const inParameters = [...value.matchAll(PARAMETER)].flatMap(([, key, plain, json]) =>
     listEncodings(plain ?? json!).flatMap((text) => findByName(key!, text, guesses)),
   );
+  const [, header, headerValue] = HEADER.exec(value) ?? [];
   const isAddress = addresses[0]?.index === 0 || value.startsWith('jdbc:');
   const secrets = [
     ...(isAddress || /^[[{]\s*["{]/.test(value) ? [] : findByName(name, value, guesses)),
     ...addresses.flatMap(findInAddress).flatMap(listEncodings),
     ...inParameters,
+    ...(header === undefined ? [] : findByName(header, headerValue!, false)),
     ...listGenerated(value),
   ];
   return [...new Set(secrets)].filter((secret) => secret !== '');

@@ -1,6 +1,9 @@
 // Recognizes the output of a key, token or ID generator by its form alone.
 
 const MIN_GENERATED_LENGTH = 12;
+const MIN_COLUMN_SIZE = 5;
+/** A time in milliseconds has 13 digits. */
+const LONG_NUMBER = /^(?:\d{15,}|\d{4}(?:-\d{4}){3,})$/;
 export const UUID: RegExp = /[\da-f]{8}(?:-[\da-f]{4}){3}-[\da-f]{12}/i;
 /** Separates the values in any data format. `=` does, unless it is the padding of base64. */
 const WORD = /[^\s,;:@"'`<>()[\]{}\\|=]{12,}(?:=+(?![\w+/-]))?/g;
@@ -8,6 +11,7 @@ const WORD = /[^\s,;:@"'`<>()[\]{}\\|=]{12,}(?:=+(?![\w+/-]))?/g;
 const IDENTIFIER = /^[A-Za-z][a-z]{1,11}(?:[A-Z][a-z]{1,11})*V?\d{1,4}(?:[A-Z][a-z]{1,11})*$/;
 /** `SCRAM-SHA-256`, `ORDERS_V2` and `INV-2024-0017` */
 const NUMBERED_NAME = /^(?:[A-Z]{1,12}[_-])+V?\d{1,9}(?:[_-]\d{1,9})?$/;
+const LICENCE_KEY = /^(?=.*[A-Z])(?:[A-Z\d]{4}(?:-[A-Z\d]{4}){3,}|[A-Z\d]{5}(?:-[A-Z\d]{5}){3,})$/;
 const PATH = /^(?:[.~]*\/|[A-Za-z][a-z_.-]{2,}\/)/;
 
 export function listGenerated(text: string): string[] {
@@ -27,8 +31,21 @@ export function listGenerated(text: string): string[] {
   return words;
 }
 
+/** Adds long numbers, and the values that chance has left without the signs that most others of their length have. */
+export function listGeneratedData(text: string): string[] {
+  const generated = new Set(listGenerated(text));
+  const byLength = Map.groupBy(new Set(text.match(WORD)), ({ length }) => length);
+  for (const words of byLength.values()) {
+    const count = words.filter((word) => generated.has(word)).length;
+    const isColumn = count >= MIN_COLUMN_SIZE && count * 2 > words.length;
+    for (const word of words) if (isColumn || LONG_NUMBER.test(word)) generated.add(word);
+  }
+  return [...generated];
+}
+
 function isGenerated(word: string): boolean {
   if (word.length < MIN_GENERATED_LENGTH) return false;
+  if (LICENCE_KEY.test(word) || isBase64(word)) return true;
   return hasGeneratedRun(word) || (isCode(word) && !NUMBERED_NAME.test(word)) || isPassword(word);
 }
 
@@ -46,6 +63,11 @@ function isGeneratedRun(run: string): boolean {
 /** Whether a text has capitals and digits, and only the symbols of base64 and its variants. */
 export function isCode(text: string): boolean {
   return /^[\w+/=-]+$/.test(text) && /[A-Z]{2}/.test(text) && /\d/.test(text);
+}
+
+/** Its symbols can split a key into runs that are too short to tell. */
+function isBase64(word: string): boolean {
+  return /^(?=.*[a-z][A-Z])[\w+/-]{20,}=*$/.test(word) && hasShortPieces(word);
 }
 
 /** A password manager mixes all kinds of characters. */

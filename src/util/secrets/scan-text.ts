@@ -6,7 +6,7 @@ import { listGenerated } from './generated-text.ts';
 const NAME = String.raw`[A-Za-z_][\w.-]{0,79}`;
 /** `"key":`, `key: `, `key=`, `<key>`, and `key" value=` in a list of settings. */
 const KEY = new RegExp(
-  String.raw`(?<![\w./@-])(${NAME})(?:["']?\s{1,40}value)?(?:\\?["'][ \t]*[:=]|[ \t]*(?:=|:(?=\s))|(?<=<[\w.:-]{1,80})>)`,
+  String.raw`(?<![\w./@-])(${NAME})(?:["']?[\s,]{1,40}["']?[vV]alue)?(?:\\?["'][ \t]*[:=]|[ \t]*(?:=|:(?=\s))|(?<=<[\w.:-]{1,80})>)`,
   'g',
 );
 const QUOTED = /\s{0,80}\\?(?:"((?:\\.|[^"\\\n]){1,4096}?)\\?"|'([^'\n]{1,4096})')/y;
@@ -18,6 +18,7 @@ const DIRECTIVE = new RegExp(
   String.raw`^[ \t]*(${NAME})[ \t]+("[^"\n]+"|[^\s=:{]\S*)[ \t]*$`,
   'gm',
 );
+const TABLE_HEADING = /^[\w ".-]{0,80}([,;\t])[\w ".,;\t()/-]*\r?\n/;
 const NETRC = /^(?:machine[ \t]+\S|default\s+login\s)/m;
 const NETRC_PASSWORD = /\b(password)\s+("[^"\n]+"|\S+)/g;
 const ENTITIES: Readonly<Record<string, string>> = {
@@ -38,7 +39,9 @@ export function scanText(fileName: string, text: string): string[] {
   const isSecretFile = name !== undefined;
   return [
     ...listUrlPasswords(text),
-    ...[...listNamedValues(text), ...listDirectives(text)].flatMap(findInSetting),
+    ...[...listNamedValues(text), ...listDirectives(text), ...listColumns(text)].flatMap(
+      findInSetting,
+    ),
     ...[...text.matchAll(PRIVATE_KEY)].flatMap(([, key]) => key!.split(/(?:\s|\\[nr])+/)),
     ...(isSecretFile && isOneValue(name, text.trim()) ? findSecrets(name, text.trim()) : []),
   ];
@@ -60,6 +63,28 @@ function listDirectives(text: string): [key: string, value: string][] {
   return [...text.matchAll(NETRC.test(text) ? NETRC_PASSWORD : DIRECTIVE)]
     .filter(([, key]) => isSecretKey(key!))
     .map(([, key, value]) => [key!, value!.replace(/^"(.*)"$/, '$1')]);
+}
+
+/** Lists the cells of a table that have a secret's name as their heading. */
+function listColumns(text: string): [key: string, value: string][] {
+  const separator = TABLE_HEADING.exec(text)?.[1];
+  if (separator === undefined) return [];
+  const cell = new RegExp(`(?:^|${separator}) *(?:"((?:[^"]|"")*)"|([^${separator}]*))`, 'g');
+  const split = (line: string): string[] =>
+    Array.from(
+      ` ${line}`.matchAll(cell),
+      ([, quoted, plain]) => quoted?.replaceAll('""', '"') ?? plain!.trim(),
+    );
+  const names = split(/.*/.exec(text)![0]).map((name) => name.replaceAll(' ', '_'));
+  if (!names.some(isSecretKey)) return [];
+  return text
+    .split(/\r?\n/)
+    .slice(1)
+    .flatMap((line) =>
+      split(line).flatMap((value, at): [string, string][] =>
+        isSecretKey(names[at] ?? '') ? [[names[at]!, value]] : [],
+      ),
+    );
 }
 
 /** In data, a bare `key` is nearly always that of a map. */
@@ -113,6 +138,8 @@ function listNamedValues(text: string, needsQuotes = false): [key: string, value
     const first = value.split(/[\s,;&}]/, 1)[0]!;
     const values =
       quoted !== null ? [unescape(value)] : /["']:$/.test(match) ? [first] : [value, first];
+    // A properties file may escape any character.
+    if (quoted === null && value.includes('\\')) values.push(value.replaceAll(/\\(.)/g, '$1'));
     if (value.includes('&')) values.push(decodeEntities(value));
     for (const one of values) if (!NOT_A_VALUE.test(one)) found.push([key!, one]);
   }

@@ -5,7 +5,7 @@ import { basename, dirname, join, resolve, sep } from 'node:path';
 import { parse } from 'dotenv';
 
 import { decodeLeniently } from '../text/decode-text.ts';
-import { listGenerated } from './generated-text.ts';
+import { listGenerated, listGeneratedData } from './generated-text.ts';
 import { addGenerated, addPublicNames, addSecrets, addVariables } from './mask-secrets.ts';
 import { listNestedValues } from './scan-structure.ts';
 import { findInSetting, scanSource, scanText } from './scan-text.ts';
@@ -34,7 +34,7 @@ export function addFileSecrets(file: string, bytes: Uint8Array): void {
       continue;
     }
     addSecrets(scanData(name, text));
-    addGenerated(listGenerated(text));
+    addGenerated(listGeneratedData(text));
     // Variables have fingerprints, and their names are labels.
     const isEnvFile = ENV_FILE_NAME.test(name) || FIRST_ASSIGNMENT.test(text);
     if (isEnvFile && bytes.length <= MAX_ENV_FILE_BYTES)

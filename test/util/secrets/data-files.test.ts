@@ -3,6 +3,7 @@ import { inspect } from 'node:util';
 
 import { expect, it } from 'vitest';
 
+import { listGenerated } from '../../../src/util/secrets/generated-text.ts';
 import { addVariables, maskSecrets } from '../../../src/util/secrets/mask-secrets.ts';
 import { addFileSecrets, scanData } from '../../../src/util/secrets/secret-files.ts';
 
@@ -27,6 +28,10 @@ it.each([
   ['a.toml', 'password = """\nquiet \\\n  lantern"""', 'quiet lantern'],
   ['a.toml', 'passwords = [\n  "one",\n  "plum=otter",\n]', 'plum=otter'],
   ['a.toml', '[api_keys]\npartner = "plum-otter"\n[db]', 'plum-otter'],
+  ['a.csv', ',User,"Api Key"\r\n,"ann, b","plum,""otter"\r\n', 'plum,"otter'],
+  ['a.csv', 'user;password\nann;plum-otter\n', 'plum-otter'],
+  ['a.json', '[{"name": "DB_PASSWORD", "value": "plum-otter"}]', 'plum-otter'],
+  ['a.properties', 'mail.password=plum\\:otter\\=5', 'plum:otter=5'],
   ['a.xml', '<password>Amp&amp;Xml&#33;Pw10</password>', 'Amp&Xml!Pw10'],
   ['a.xml', '<password><![CDATA[plum<otter]]></password>', 'plum<otter'],
   ['.netrc', 'machine idp login svc password Nautilus#Deep7', 'Nautilus#Deep7'],
@@ -46,6 +51,7 @@ it.each([
   ['a.json', '{"authOptions":{"audience":"shop-admin"},"keys":{"open":"orders:pending"}}'],
   ['a.json', '{"tokens":[{"state":"not-used"}],"passwords":[],"hosts":["shop-db"]}'],
   ['password-reset.txt', 'follow this link'],
+  ['a.csv', 'key,token_ttl\nitem-17,one-hour\n'],
   ['auth.yaml', 'mode: basic-login'],
 ])('keeps the settings in %s: %j', (file, text) => {
   expect(scanData(file, text)).toEqual([]);
@@ -67,4 +73,24 @@ it('masks the decoded values of a Kubernetes Secret', () => {
   const data = `db-password: ${btoa('Kube!Made#Up\n')}\n  url: ${btoa('mysql://app:made-up-pw@db')}`;
   addFileSecrets('secret.yaml', Buffer.from(`kind: Secret\ndata:\n  ${data}`));
   expect(maskSecrets('rejected Kube!Made#Up and made-up-pw')).toBe('rejected *** and ***');
+});
+
+it('masks long numbers, and the code of a column that happens to have no digit', () => {
+  const codes = ['MADEUPABCDEF', ...Array.from({ length: 5 }, (_, index) => `MADEUP${index}BCDEF`)];
+  addFileSecrets(
+    'a.csv',
+    Buffer.from(`code\n${codes.join('\n')}\n1007253881513798\n1799999999999`),
+  );
+  expect(maskSecrets('MADEUPABCDEF 1007253881513798 1799999999999')).toBe('*** *** 1799999999999');
+});
+
+it('masks the value of a header that is an argument', () => {
+  addVariables([['HEADER', 'X-Api-Key: fig-heron']]);
+  expect(maskSecrets('X-Api-Key: fig-heron')).toBe('X-Api-Key: ***');
+});
+
+it('misses at most 1 in 200 keys of 128 bits in base64url', () => {
+  const keys = Array.from({ length: 2_000 }, (_, index) => hash('md5', `${index}`, 'base64url'));
+  expect(keys.filter((key) => !listGenerated(key).includes(key)).length).toBeLessThanOrEqual(10);
+  expect(listGenerated('MADEU-PMADE-UPMAD-EUPMA')).toHaveLength(1);
 });

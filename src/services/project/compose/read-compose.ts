@@ -52,7 +52,7 @@ export interface ComposeProject {
   readonly hosts: Readonly<Record<string, string>>;
   /** The names of the shell's variables that the files use. */
   readonly hostVariables: readonly string[];
-  /** The variables that the shell could set, except for the options of Compose itself. */
+  /** The variables that the shell could set. */
   readonly shellNames: readonly string[];
   readonly notes: readonly string[];
   /** The same notes, with the service and the option that each is about. */
@@ -127,7 +127,7 @@ export function readCompose(input: ComposeInput): ComposeProject {
     keys,
     hosts,
     hostVariables: [...fromHost].flatMap(([name, isSet]) => (isSet ? [name] : [])),
-    shellNames: [...fromHost.keys()].filter((name) => !name.startsWith('COMPOSE_')),
+    shellNames: [...fromHost.keys()],
     notes: serviceNotes.map(({ text }) => text),
     serviceNotes,
     unsupported: findings.flatMap(({ problems }) => problems.map(advise)),
