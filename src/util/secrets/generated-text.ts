@@ -67,7 +67,9 @@ export function isCode(text: string): boolean {
 
 /** Its symbols can split a key into runs that are too short to tell. */
 function isBase64(word: string): boolean {
-  return /^(?=.*[a-z][A-Z])[\w+/-]{20,}=*$/.test(word) && hasShortPieces(word);
+  return (
+    /^(?=.*[a-z][A-Z])[\w+/-]{20,}=*$/.test(word) && hasShortPieces(word.replaceAll(/[-_+/=]/g, ''))
+  );
 }
 
 /** A password manager mixes all kinds of characters. */
