@@ -3,7 +3,6 @@ import { join } from 'node:path';
 import { format } from 'oxfmt';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 
-import { useCliProcess } from '../e2e/cli-process.ts';
 import { cliIn } from '../e2e/cli.ts';
 import { Installed, type Output } from './installed.ts';
 
@@ -64,7 +63,6 @@ type Step = 'run' | 'open' | 'reproduce' | 'fix';
 /** Tests the example that `init` writes, with the given steps in each project. */
 export function testFirstTest(stepsByProject: Readonly<Record<string, readonly Step[]>>): void {
   const traces = new Set<string>();
-  const cli = useCliProcess();
   let installed: Installed;
 
   beforeAll(() => {
@@ -118,12 +116,13 @@ export function testFirstTest(stepsByProject: Readonly<Record<string, readonly S
       });
 
     if (steps.includes('open'))
-      it('the CLI opens the failed run, and fuzz finds it without a file name', async () => {
-        const replay = await cli.unload().run({ folder }, 'replay last-failed');
-        expect(replay.stdout).toContain(FAILURE);
-        expect(replay.stdout).toContain('verified');
-        const fuzz = await cli.run({ folder }, 'fuzz --seeds 1 --workers 0 --no-shrink');
-        expect(fuzz).toMatchObject({ code: 1, stdout: expect.stringContaining(FAILURE) });
+      it('the CLI opens the failed run, and fuzz finds it without a file name', () => {
+        // Only the project's own copy finds the runner's packages.
+        const { text } = run('npx splitbrain replay last-failed');
+        expect(text).toContain(FAILURE);
+        expect(text).toContain('verified');
+        const fuzz = run('npx splitbrain fuzz --seeds 1 --workers 0 --no-shrink');
+        expect(fuzz).toMatchObject({ code: 1, text: expect.stringContaining(FAILURE) });
       });
 
     if (steps.includes('fix'))
