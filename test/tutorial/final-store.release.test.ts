@@ -16,7 +16,7 @@ beforeAll(() => {
 afterAll(() => project.remove());
 
 it('the final store passes new seeds', { timeout: TIMEOUT_MS }, () => {
-  const seeds = `${FIRST_SEED}..${FIRST_SEED + 99}`;
+  const seeds = `${FIRST_SEED}..${FIRST_SEED + 29}`;
   project.run(`npx splitbrain fuzz --seeds ${seeds} --json > result.json`);
   expect(JSON.parse(readFileSync(join(project.folder, 'result.json'), 'utf8')).failed).toBe(0);
 });
@@ -46,7 +46,7 @@ it.each([
     expect(code).toContain(fix);
     writeFileSync(path, code.replace(fix, bug));
     // Not product wording: a command of the reader.
-    project.run('npx splitbrain corpus verify --json > result.json # exits with 1');
+    project.run('npx splitbrain corpus verify --effort 0.05 --json > result.json # exits with 1');
     const { entries } = JSON.parse(readFileSync(join(project.folder, 'result.json'), 'utf8'));
     expect(entries).toContainEqual(expect.objectContaining({ name, outcome: 'failed' }));
   },

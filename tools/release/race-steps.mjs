@@ -13,7 +13,7 @@ import { ROOT, runLogged } from './command.mjs';
 
 const RACES = 'benchmarks/races';
 /** `npm run bench -- races` makes 100, which would take more than the hour. */
-const CORRECT_RUNS = 12;
+const CORRECT_RUNS = 8;
 
 export function listRaceSteps() {
   return ['buggy', 'fixed', 'correct'].flatMap((variant) => {

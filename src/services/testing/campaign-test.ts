@@ -75,7 +75,7 @@ export function createCampaignTest(
       return;
     }
     checkKeys('campaign() of a corpus', options, { timeoutMs: true });
-    for (const test of listCorpusTests(name, corpus, timeoutMs))
+    for (const test of listCorpusTests(name, corpus, options.timeoutMs))
       add(test.name, test.check, test.timeoutMs);
   };
 }

@@ -21,6 +21,9 @@ interface Verification {
   readonly errors: string;
 }
 
+/** Verifying a fix takes many runs. On a busy machine, an entry of the tutorial needs over a minute. */
+const DEFAULT_ENTRY_MS = 180_000;
+
 interface CorpusTest {
   readonly name: string;
   /** The first test that runs waits for all entries. */
@@ -30,7 +33,11 @@ interface CorpusTest {
 }
 
 /** Returns one test for each entry. A corpus without entries has one that fails. */
-export function listCorpusTests(name: string, dir: string, entryMs: number): CorpusTest[] {
+export function listCorpusTests(
+  name: string,
+  dir: string,
+  entryMs: number = DEFAULT_ENTRY_MS,
+): CorpusTest[] {
   const entries = listEntryFiles(dir);
   const timeoutMs = entryMs * Math.max(1, entries.length);
   const fail = (title: string, problem: string): CorpusTest => ({

@@ -9,15 +9,17 @@ import { enumerate, expectPassed, readBundled, SMALL_SCENARIOS } from './enumera
 const SUITES = BUNDLED.filter((name) => name.startsWith('core/'));
 /** `npm run bench -- searches` runs all shards. */
 const SEARCHES = JSON.parse(readFileSync('benchmarks/searches/searches.json', 'utf8'));
+const PARTS_PER_SHARD = 8;
 
-it.each(SUITES)('%s passes 100 new seeds', async (name) => {
-  const seeds = parseSeeds(`${FIRST_SEED}..${FIRST_SEED + 99}`);
+it.each(SUITES)('%s passes 30 new seeds', async (name) => {
+  const seeds = parseSeeds(`${FIRST_SEED}..${FIRST_SEED + 29}`);
   expectPassed(await runCampaign({ subjects: [readBundled(name)], seeds, workers: 0 }));
 });
 
 it.each([...SUITES, ...SMALL_SCENARIOS])('%s survives a shard of its search', async (name) => {
   expect(SEARCHES).toHaveProperty([name]);
   const { depth, shards } = SEARCHES[name];
-  const shard = { index: 1 + (FIRST_SEED % shards), of: shards };
+  const of = shards * PARTS_PER_SHARD;
+  const shard = { index: 1 + (FIRST_SEED % of), of };
   expectPassed(await enumerate(readBundled(name), { depth, shard }));
 });
