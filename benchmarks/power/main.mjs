@@ -17,7 +17,7 @@ const program = new Command('npm run bench -- power')
   .description('Measures which of a fixed sample of bugs the tests of a clone catch.')
   .argument('<clone>', 'a spare clone after `npm ci` and `npm run setup`; its src is overwritten')
   .argument('<results>', 'the file to write, or to resume')
-  .argument('[ids...]', 'bugs, or the beginnings of their ids (default: all)')
+  .argument('[ids...]', 'bugs, or kinds such as `fix` (default: all)')
   .option('--quick', 'run only the quick tests')
   .parse();
 const [clone, out, ...prefixes] = program.args;
@@ -26,7 +26,7 @@ const isCaught = ({ outcome }) => outcome === 'failed' || outcome === 'hang';
 
 const checkout = new Checkout(resolve(clone));
 const bugs = readRows(join(import.meta.dirname, 'bugs.jsonl')).filter(
-  ({ id }) => prefixes.length === 0 || prefixes.some((prefix) => id.startsWith(prefix)),
+  ({ id }) => prefixes.length === 0 || prefixes.some((prefix) => `${id}-`.startsWith(`${prefix}-`)),
 );
 const rows = readRows(out);
 for (const tier of tiers)
