@@ -69,8 +69,6 @@ const PROJECTS = {
 /** Runs the test files of any tier. See "Tests" in CONTRIBUTING.md. */
 export default mergeConfig(shared, {
   test: {
-    // One more than CI has processors, because many of these tests wait for a server or a timer.
-    maxWorkers: 3,
     // Mocking loads `src` in another way. With a shared server, it could get both copies.
     sharedViteServer: false,
     exclude: configDefaults.exclude,
