@@ -62,6 +62,13 @@ describe('on an untested release', () => {
     expect(status).toBe(2);
   });
 
+  test('doctor reports the failed self-test', () => {
+    const broken = { net: "Server.prototype.listen = () => { throw new RangeError('changed'); };" };
+    const { status, text } = runCli(['doctor'], '', imitate(broken, 'v99.0.0'));
+    expect(text).toEqual(matchMessage(BLAME, 'http: RangeError: changed'));
+    expect(status).toBe(2);
+  });
+
   test('the service is blamed if the self-test passes', () => {
     const { status, text } = runCli(RUN, "throw new Error('own bug');", imitate({}, 'v99.0.0'));
     expect(text).toContain('app failed to start');
