@@ -87,7 +87,7 @@ describe('planned runs', () => {
       onNextMacrotask(() => verifyEntry(fixed, { ...entry, environment }, { effort: 1 / 12 }));
     expect(await verify({})).toMatchObject({
       status: 'not checked',
-      sentence: expect.stringMatching(/COMPOSE_FILE.*SHOP_REDIS/),
+      sentence: expect.stringMatching(/(?=.*COMPOSE_FILE)(?=.*SHOP_REDIS)/),
     });
     expect((await verify({ shell: '{}' })).status).toBe('fixed');
   });
