@@ -1,4 +1,4 @@
-import { afterAll, expect, test, vi } from 'vitest';
+import { afterAll, expect, onTestFinished, test, vi } from 'vitest';
 
 import { collectPlayground } from '../../../src/cli/report/playground-data.ts';
 import { JOBS } from '../../../src/page/playground/engine/jobs.ts';
@@ -33,7 +33,8 @@ const openStaleCard = () =>
 test('the Raft card with leaderLocal has a stale read, and the result says what was tried', () => {
   // Real time limits the shrinking. With this clock, it ends early and after the same runs.
   let nowMs = 0;
-  using _clock = vi.spyOn(performance, 'now').mockImplementation(() => (nowMs += 20));
+  const clock = vi.spyOn(performance, 'now').mockImplementation(() => (nowMs += 20));
+  onTestFinished(() => clock.mockRestore());
   const { document, summary } = JOBS.search(toInput(openStaleCard()), () => undefined);
   const found = open({ document });
   // A stale read has the second name if only another read shows that its value was overwritten.
