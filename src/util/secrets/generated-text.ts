@@ -2,6 +2,7 @@
 
 const MIN_GENERATED_LENGTH = 12;
 const MIN_COLUMN_SIZE = 5;
+const NOT_WORDS = /[A-Z]{2}|\d/;
 /** A time in milliseconds has 13 digits. */
 const LONG_NUMBER = /^(?:\d{15,}|\d{4}(?:-\d{4}){3,})$/;
 export const UUID: RegExp = /[\da-f]{8}(?:-[\da-f]{4}){3}-[\da-f]{12}/i;
@@ -38,7 +39,7 @@ export function listGeneratedData(text: string): string[] {
   for (const words of byLength.values()) {
     const count = words.filter((word) => generated.has(word)).length;
     const isColumn = count >= MIN_COLUMN_SIZE && count * 2 > words.length;
-    for (const word of words) if (isColumn || LONG_NUMBER.test(word)) generated.add(word);
+    for (const word of words) if ((isColumn && NOT_WORDS.test(word)) || LONG_NUMBER.test(word)) generated.add(word);
   }
   return [...generated];
 }
