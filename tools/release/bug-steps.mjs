@@ -7,6 +7,8 @@ import { findBugAgain, fuzzFixed, prepareProjects } from '../../benchmarks/runne
 const PROFILE = 'auto';
 const SEARCH_RUNS = 100;
 const FIXED_RUNS = 4;
+/** The first runs may lack the fault that a check needs. */
+const MORE_FIXED_RUNS = 20;
 
 export function listBugSteps() {
   const finds = readFinds();
@@ -21,6 +23,8 @@ export function listBugSteps() {
         failingRun: known && (await findBugAgain(bug, projects, PROFILE, SEARCH_RUNS, known)),
         fixed: await fuzzFixed(bug, projects, PROFILE, FIXED_RUNS),
       };
+      if (result.fixed !== null && !isConclusive(result.fixed))
+        result.fixed = await fuzzFixed(bug, projects, PROFILE, MORE_FIXED_RUNS);
       writeFileSync(log, JSON.stringify(result, null, 2));
       return checkBug(known, result);
     },

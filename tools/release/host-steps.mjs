@@ -67,6 +67,8 @@ async function checkCmd(project) {
 async function checkWindows(project) {
   requireProgram('wine', 'wine wine64');
   const node = join(await unpackNode(project, 'win-x64'), 'node.exe');
+  // Wine 8 has this function without its placeholders. If V8 cannot find it, it uses the older one.
+  await project.run(`sed -i s/VirtualAlloc2/VirtualAllocX/ '${node}'`);
   Object.assign(project.env, {
     npm_config_offline: 'true',
     LANG: 'C.UTF-8',
@@ -90,7 +92,7 @@ async function checkWindows(project) {
 
 async function checkArm64(project) {
   project.env.ARM_NODE = join(await unpackNode(project, 'linux-arm64'), 'node');
-  requireProgram('qemu-aarch64', 'qemu-user libc6-arm64-cross');
+  requireProgram('qemu-aarch64', 'qemu-user libatomic1-arm64-cross libstdc++6-arm64-cross');
   await project.install();
   return compareProtocols(
     project,

@@ -39,7 +39,8 @@ export function listGeneratedData(text: string): string[] {
   for (const words of byLength.values()) {
     const count = words.filter((word) => generated.has(word)).length;
     const isColumn = count >= MIN_COLUMN_SIZE && count * 2 > words.length;
-    for (const word of words) if ((isColumn && NOT_WORDS.test(word)) || LONG_NUMBER.test(word)) generated.add(word);
+    for (const word of words)
+      if ((isColumn && NOT_WORDS.test(word)) || LONG_NUMBER.test(word)) generated.add(word);
   }
   return [...generated];
 }

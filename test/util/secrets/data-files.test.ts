@@ -76,12 +76,18 @@ it('masks the decoded values of a Kubernetes Secret', () => {
 });
 
 it('masks long numbers, and the code of a column that happens to have no digit', () => {
-  const codes = ['not-redeemed', 'MADEUPABCDEF', ...Array.from({ length: 5 }, (_, index) => `MADEUP${index}BCDEF`)];
+  const codes = [
+    'not-redeemed',
+    'MADEUPABCDEF',
+    ...Array.from({ length: 5 }, (_, index) => `MADEUP${index}BCDEF`),
+  ];
   addFileSecrets(
     'a.csv',
     Buffer.from(`code\n${codes.join('\n')}\n1007253881513798\n1799999999999`),
   );
-  expect(maskSecrets('MADEUPABCDEF 1007253881513798 1799999999999 not-redeemed')).toBe('*** *** 1799999999999 not-redeemed');
+  expect(maskSecrets('MADEUPABCDEF 1007253881513798 1799999999999 not-redeemed')).toBe(
+    '*** *** 1799999999999 not-redeemed',
+  );
 });
 
 it('masks the value of a header that is an argument', () => {
