@@ -23,7 +23,7 @@ export function listBugSteps() {
         failingRun: known && (await findBugAgain(bug, projects, PROFILE, SEARCH_RUNS, known)),
         fixed: await fuzzFixed(bug, projects, PROFILE, FIXED_RUNS),
       };
-      if (result.fixed !== null && !isConclusive(result.fixed))
+      if (result.fixed?.inconclusive === FIXED_RUNS)
         result.fixed = await fuzzFixed(bug, projects, PROFILE, MORE_FIXED_RUNS);
       writeFileSync(log, JSON.stringify(result, null, 2));
       return checkBug(known, result);
