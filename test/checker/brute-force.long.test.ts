@@ -4,7 +4,7 @@ import { writeJsonl } from '../../src/history/formats/write-jsonl.ts';
 import { bruteForce } from './oracle/brute-force.ts';
 import { ORACLE_TYPES } from './oracle/data-types.ts';
 import { drawFrom, randomHistory } from './oracle/random-histories.ts';
-import { listSeeds } from '../support/seeds.ts';
+import { expectOfSample, listSeeds } from '../support/seeds.ts';
 
 const SEEDS = listSeeds(300);
 const each = SEEDS.length;
@@ -31,7 +31,7 @@ describe(`the checker agrees with brute force on small random histories (${each}
       if (truth) holding++;
     }
     // Both verdicts must be common, or the comparison proves little.
-    expect(holding).toBeGreaterThan(each / 50);
-    expect(holding).toBeLessThan((each * 49) / 50);
+    expectOfSample(holding).toBeGreaterThan(each / 50);
+    expectOfSample(holding).toBeLessThan((each * 49) / 50);
   });
 });

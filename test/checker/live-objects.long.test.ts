@@ -5,7 +5,7 @@ import { writeJsonl } from '../../src/history/formats/write-jsonl.ts';
 import { bruteForce, inClientOrder } from './oracle/brute-force.ts';
 import { LIVE_OBJECTS, liveHistory, createRole, createStep } from './oracle/live-objects.ts';
 import { drawFrom } from './oracle/random-histories.ts';
-import { FIRST_SEED } from '../support/seeds.ts';
+import { expectOfSample, FIRST_SEED } from '../support/seeds.ts';
 
 /** The total number of histories. */
 const total = 3_000;
@@ -37,7 +37,7 @@ describe(`the checker agrees with brute force on slightly corrupted histories ($
         wrong(`sequential ${sequential}, but brute force says ${ordered}`);
     }
     // Both verdicts must be common, or the comparison proves little.
-    expect(holding).toBeGreaterThan(each / 50);
-    expect(holding).toBeLessThan((each * 49) / 50);
+    expectOfSample(holding).toBeGreaterThan(each / 50);
+    expectOfSample(holding).toBeLessThan((each * 49) / 50);
   });
 });

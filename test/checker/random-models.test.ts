@@ -7,7 +7,7 @@ import type { Call, Model } from '../../src/checker/models/model.ts';
 import { DEFAULT_DIALECT, type History, type Operation } from '../../src/history/history.ts';
 import { bruteForce, inClientOrder, type Precedes } from './oracle/brute-force.ts';
 import { drawFrom, randomHistory, type Draw } from './oracle/random-histories.ts';
-import { listSeeds } from '../support/seeds.ts';
+import { expectOfSample, listSeeds } from '../support/seeds.ts';
 
 const STATES = 3;
 const FIELDS = ['key', 'process', 'input', 'outcome'] as const;
@@ -135,8 +135,8 @@ describe('random user-defined models', () => {
           );
         if (!isLinearizable) violations++;
       }
-      expect(violations).toBeGreaterThan(seeds.length / 5);
-      expect(violations).toBeLessThan((4 * seeds.length) / 5);
+      expectOfSample(violations).toBeGreaterThan(seeds.length / 5);
+      expectOfSample(violations).toBeLessThan((4 * seeds.length) / 5);
     },
     600_000,
   );

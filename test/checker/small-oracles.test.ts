@@ -12,7 +12,7 @@ import { findModel, selectVariant } from '../../src/checker/models/catalogue.ts'
 import { listEventsInOrder } from '../../src/history/formats/write-jsonl.ts';
 import { HistoryBuilder, type History } from '../../src/history/index.ts';
 import { RandomStream } from '../../src/sim/engine/random.ts';
-import { listSeeds } from '../support/seeds.ts';
+import { expectOfSample, listSeeds } from '../support/seeds.ts';
 import { oracle } from './consistency/causal/memory-oracle.ts';
 import { randomMemory } from './consistency/causal/random-memory.ts';
 import { bruteForce, inClientOrder } from './oracle/brute-force.ts';
@@ -46,7 +46,7 @@ function compareSeeds(compare: (seed: number) => boolean, seeds = SEEDS): void {
       throw new Error(`seed ${seed}`, { cause: error });
     }
   });
-  expect(new Set(truths).size).toBe(2);
+  expectOfSample(new Set(truths).size).toBe(2);
 }
 
 function holdsIncrementally(history: History, model: string): boolean {
@@ -228,5 +228,5 @@ it.each([
 it.each(ORACLES)('the workload $model', (workload) => {
   const { holds, violated, differences } = compareWithOracle(workload, 30);
   expect(differences.slice(0, 1)).toEqual([]);
-  expect(Math.min(holds, violated)).toBeGreaterThan(0);
+  expectOfSample(Math.min(holds, violated)).toBeGreaterThan(0);
 });

@@ -6,7 +6,7 @@ import { PROTOCOLS } from '../../src/scenario/model/registry.ts';
 import { runScenario } from '../../src/scenario/runner/run.ts';
 import type { Scenario } from '../../src/scenario/model/scenario.ts';
 import { property } from './run-toy.ts';
-import { listSeeds } from '../support/seeds.ts';
+import { expectOfSample, listSeeds } from '../support/seeds.ts';
 
 const FOLDER = new URL('../../scenarios/raft/', import.meta.url);
 /** With leader-local reads, this seed has a stale read. */
@@ -45,6 +45,6 @@ describe('stopAtViolation', () => {
       } else expect(stopped.hash).toBe(whole.hash);
       expect(stopped.world.follower!.retained).toBeLessThan(400);
     }
-    expect(violated).toBeGreaterThan(0);
+    expectOfSample(violated).toBeGreaterThan(0);
   });
 });

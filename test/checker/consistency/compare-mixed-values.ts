@@ -4,7 +4,7 @@ import { check, checkAll, type Consistency } from '../../../src/checker/index.ts
 import { History, parseHistory } from '../../../src/history/index.ts';
 import { RandomStream } from '../../../src/sim/engine/random.ts';
 import { oracle, type OracleModel } from './causal/memory-oracle.ts';
-import { FIRST_SEED } from '../../support/seeds.ts';
+import { expectOfSample, FIRST_SEED } from '../../support/seeds.ts';
 
 /** Distinct values that a careless comparison would confuse. The first is the initial value. */
 const VALUES: readonly unknown[] = [null, 1, '1', true, [1], 0, '', { a: 1 }, 'null', 1.5];
@@ -119,8 +119,8 @@ export function testMixedValues(histories: number): void {
         expect(verdict, `${level}\n${format(rows)}`).toBe(expected);
       }
     }
-    expect(violations / LEVELS.size / histories).toBeGreaterThan(0.2);
-    expect(violations / LEVELS.size / histories).toBeLessThan(0.8);
+    expectOfSample(violations / LEVELS.size / histories).toBeGreaterThan(0.2);
+    expectOfSample(violations / LEVELS.size / histories).toBeLessThan(0.8);
   });
 }
 
@@ -165,6 +165,6 @@ export function testAppends(histories: number): void {
         );
       }
     }
-    expect(seen.size).toBe(6);
+    expectOfSample(seen.size).toBe(6);
   });
 }

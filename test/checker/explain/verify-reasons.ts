@@ -9,7 +9,7 @@ import { bruteForce } from '../oracle/brute-force.ts';
 import { LIVE_OBJECTS, liveHistory, createRole, createStep } from '../oracle/live-objects.ts';
 import type { LiveObject } from '../oracle/live-objects.ts';
 import { drawFrom } from '../oracle/random-histories.ts';
-import { FIRST_SEED } from '../../support/seeds.ts';
+import { expectOfSample, FIRST_SEED } from '../../support/seeds.ts';
 
 /** Returns a history with only the given operations. */
 function only(history: History, keep: readonly Operation[]): History {
@@ -191,7 +191,7 @@ export function testReasons(total: number): void {
             wrong(`${truth === undefined ? 'unknown' : 'untrue'}: ${factText(reason)}`);
         }
       }
-      expect(violated).toBeGreaterThan(each / 50);
+      expectOfSample(violated).toBeGreaterThan(each / 50);
     });
   });
 }

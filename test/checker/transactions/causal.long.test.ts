@@ -12,7 +12,7 @@ import {
   type Plain,
   type Step,
 } from './causal-oracle.ts';
-import { FIRST_SEED } from '../../support/seeds.ts';
+import { expectOfSample, FIRST_SEED } from '../../support/seeds.ts';
 
 interface Shape {
   readonly name: string;
@@ -148,8 +148,8 @@ describe('causal and sequential consistency, compared with a brute force', () =>
       for (const at of core.keys())
         expect(isCausal(type, restrict(all, core.toSpliced(at, 1))), label).toBe(true);
     }
-    expect(counts.violations).toBeGreaterThan(histories * (repeats ? 0.18 : 0.27));
-    expect(counts.sequential).toBeGreaterThan(histories / 5);
-    expect(counts.onlyCausal).toBeGreaterThan(0);
+    expectOfSample(counts.violations).toBeGreaterThan(histories * (repeats ? 0.18 : 0.27));
+    expectOfSample(counts.sequential).toBeGreaterThan(histories / 5);
+    expectOfSample(counts.onlyCausal).toBeGreaterThan(0);
   });
 });

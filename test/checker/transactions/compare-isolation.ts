@@ -10,7 +10,7 @@ import { RandomStream } from '../../../src/sim/engine/random.ts';
 import { keepCommitted } from '../../../src/checker/transactions/uncommitted.ts';
 import { isolationOracle } from './isolation-oracle.ts';
 import { describeTransactions, randomTransactions } from './random-transactions.ts';
-import { FIRST_SEED, HAS_GATE_SEEDS } from '../../support/seeds.ts';
+import { expectOfSample, FIRST_SEED } from '../../support/seeds.ts';
 
 /** Defines the tests that compare each isolation level with brute force on random histories. */
 export function testIsolationLevels(histories: number): void {
@@ -63,11 +63,15 @@ export function testIsolationLevels(histories: number): void {
           verdicts.set(name, (verdicts.get(name) ?? 0) + 1);
         }
       }
-      if (!HAS_GATE_SEEDS) return;
-      expect(verdicts.get('unexplained') ?? 0).toBeLessThan((verdicts.get('explained') ?? 0) / 100);
+      expectOfSample(verdicts.get('unexplained') ?? 0).toBeLessThan(
+        (verdicts.get('explained') ?? 0) / 100,
+      );
       for (const level of ISOLATION_LEVELS)
         for (const verdict of ['holds', 'violated'])
-          expect(verdicts.get(`${level} ${verdict}`) ?? 0, `${level} ${verdict}`).toBeGreaterThan(
+          expectOfSample(
+            verdicts.get(`${level} ${verdict}`) ?? 0,
+            `${level} ${verdict}`,
+          ).toBeGreaterThan(
             // For registers, only a value that was never written violates read uncommitted, which is
             // rare.
             histories / (level === 'read-uncommitted' ? 200 : 20),

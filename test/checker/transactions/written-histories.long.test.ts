@@ -9,7 +9,7 @@ import { RandomStream } from '../../../src/sim/engine/random.ts';
 import { WRITERS, type GeneratedEvent } from '../../history/formats/written-formats.ts';
 import { isolationOracle } from './isolation-oracle.ts';
 import { describeTransactions, randomTransactions } from './random-transactions.ts';
-import { FIRST_SEED } from '../../support/seeds.ts';
+import { expectOfSample, FIRST_SEED } from '../../support/seeds.ts';
 
 const HISTORIES = 200;
 
@@ -51,6 +51,6 @@ test.each(['list-append', 'rw-register'] as const)(
           );
       }
     }
-    expect(checked).toBeGreaterThan(HISTORIES * 5);
+    expectOfSample(checked).toBeGreaterThan(HISTORIES * 5);
   },
 );

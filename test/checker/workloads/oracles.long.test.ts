@@ -1,6 +1,7 @@
 import { expect, it } from 'vitest';
 
 import { WORKLOADS } from '../../../src/checker/workloads/catalogue.ts';
+import { expectOfSample } from '../../support/seeds.ts';
 import { compareWithOracle, ORACLES } from './oracles/compare.ts';
 
 const HISTORIES = 500;
@@ -14,5 +15,5 @@ it('every workload has an oracle', () => {
 it.each(ORACLES)('$model agrees with a brute-force search for an execution', (oracle) => {
   const { holds, violated, differences } = compareWithOracle(oracle, HISTORIES);
   expect(differences.slice(0, 1)).toEqual([]);
-  expect(Math.min(holds, violated)).toBeGreaterThan(HISTORIES / 10);
+  expectOfSample(Math.min(holds, violated)).toBeGreaterThan(HISTORIES / 10);
 });

@@ -1,8 +1,12 @@
 import { once } from 'node:events';
 import { connect, createServer, type Socket } from 'node:net';
 
+const RETRY_MS = 200;
+
 /** A relay on the loopback interface. While it is cut, nothing passes, and neither side is notified. */
 export class Link {
+  /** The link has accepted the caller, who will not try again after a refusal. So the link can. */
+  retries = 0;
   readonly #sockets = new Set<Socket>();
   readonly #server = createServer({ allowHalfOpen: true, pauseOnConnect: true }, (socket) => {
     this.#accept(socket);
@@ -44,12 +48,22 @@ export class Link {
 
   #accept(near: Socket): void {
     this.#track(near);
-    this.#pass(() => {
-      const far = connect({ ...this.#target, allowHalfOpen: true });
-      this.#track(far);
+    this.#pass(() => this.#connect(near, this.retries));
+  }
+
+  #connect(near: Socket, retries: number): void {
+    const far = connect({ ...this.#target, allowHalfOpen: true });
+    this.#track(far);
+    const relay = (): void => {
       this.#forward(near, far);
       this.#forward(far, near);
       near.resume();
+    };
+    if (retries === 0) return relay();
+    const retry = (): void => void setTimeout(() => this.#connect(near, retries - 1), RETRY_MS);
+    far.once('error', retry).once('connect', () => {
+      far.off('error', retry);
+      relay();
     });
   }
 

@@ -87,6 +87,8 @@ export class Ensemble {
         let ports = [to.quorumPort, to.electionPort];
         if (from !== to) {
           const [quorum, election] = await Promise.all(ports.map((port) => this.openLink(port)));
+          // A follower may call before its new leader listens.
+          quorum.link.retries = 10;
           ports = [quorum.port, election.port];
           // A server with a higher id would connect back past the link, so only it may call.
           election.link.cut();

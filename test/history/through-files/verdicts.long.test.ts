@@ -3,7 +3,7 @@ import { expect, it } from 'vitest';
 import { checkAll } from '../../../src/checker/consistency/lattice/check-all.ts';
 import type { Consistency } from '../../../src/checker/consistency/lattice/consistency.ts';
 import { parseHistory, writeJsonl } from '../../../src/history/index.ts';
-import { HAS_GATE_SEEDS, listSeeds } from '../../support/seeds.ts';
+import { expectOfSample, listSeeds } from '../../support/seeds.ts';
 import {
   hasSnapshots,
   inClient,
@@ -79,11 +79,10 @@ it.each(KINDS)(
       }
     }
     expect(wrong.slice(0, 3)).toEqual([]);
-    if (!HAS_GATE_SEEDS) return;
     // In a history of a few operations, another reading sometimes gives another verdict.
-    expect(undecided / total).toBeLessThan(0.03);
+    expectOfSample(undecided / total).toBeLessThan(0.03);
     for (const [name, verdicts] of seen)
-      expect([...verdicts], name).toEqual(expect.arrayContaining(['holds', 'violated']));
+      expectOfSample([...verdicts], name).toEqual(expect.arrayContaining(['holds', 'violated']));
   },
   600_000,
 );

@@ -6,7 +6,7 @@ import {
 import { RandomStream } from '../../../../src/sim/engine/random.ts';
 import { oracle } from './memory-oracle.ts';
 import { describe as words, randomMemory } from './random-memory.ts';
-import { FIRST_SEED } from '../../../support/seeds.ts';
+import { expectOfSample, FIRST_SEED } from '../../../support/seeds.ts';
 
 export const CHEAP: readonly MemoryModel[] = [
   'PRAM',
@@ -57,8 +57,9 @@ export function agree(
     // Both verdicts must occur for every model.
     for (const model of models)
       for (const verdict of ['holds', 'violated'])
-        expect(verdicts.get(`${model} ${verdict}`) ?? 0, `${model} ${verdict}`).toBeGreaterThan(
-          histories / 100,
-        );
+        expectOfSample(
+          verdicts.get(`${model} ${verdict}`) ?? 0,
+          `${model} ${verdict}`,
+        ).toBeGreaterThan(histories / 100);
   });
 }

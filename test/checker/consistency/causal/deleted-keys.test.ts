@@ -9,7 +9,7 @@ import {
 } from '../../../../src/checker/consistency/sequential/sequential-consistency.ts';
 import { searchWriters } from '../../../../src/checker/consistency/sequential/writer-search.ts';
 import { RandomStream } from '../../../../src/sim/engine/random.ts';
-import { FIRST_SEED } from '../../../support/seeds.ts';
+import { expectOfSample, FIRST_SEED } from '../../../support/seeds.ts';
 import { causalStoreHistory } from './causal-store.ts';
 import { oracle } from './memory-oracle.ts';
 import { describe, randomMemory } from './random-memory.ts';
@@ -50,7 +50,7 @@ it('the causal checks agree with brute force', () => {
       );
       verdicts.add(`${model} ${verdict}`);
     }
-  expect(verdicts.size).toBe(2 * models.length);
+  expectOfSample(verdicts.size).toBe(2 * models.length);
 });
 
 it('the search over writers agrees with the search over interleavings', () => {
@@ -62,7 +62,7 @@ it('the search over writers agrees with the search over interleavings', () => {
     expect(outcome.verdict, describe(memory)).toBe(checkSequentialMemory(memory).verdict);
     decided[outcome.verdict] += 1;
   }
-  expect(Math.min(decided.holds, decided.violated)).toBeGreaterThan(count / 10);
+  expectOfSample(Math.min(decided.holds, decided.violated)).toBeGreaterThan(count / 10);
 });
 
 it.each(['1', '2', '3'])('a causal store with deletes needs no enumeration, seed %s', (seed) => {

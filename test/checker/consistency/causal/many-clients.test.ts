@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { checkAll } from '../../../../src/checker/index.ts';
 import { parseHistory } from '../../../../src/history/index.ts';
 import { RandomStream } from '../../../../src/sim/engine/random.ts';
-import { FIRST_SEED } from '../../../support/seeds.ts';
+import { expectOfSample, FIRST_SEED } from '../../../support/seeds.ts';
 
 interface Row {
   readonly client: number;
@@ -59,5 +59,5 @@ test('causal consistency is exact with more clients than one node of a clock hol
     expect(verdict, `round ${round}`).toBe(isViolated ? 'violated' : 'holds');
     seen.add(verdict);
   }
-  expect(seen.size).toBe(2);
+  expectOfSample(seen.size).toBe(2);
 });

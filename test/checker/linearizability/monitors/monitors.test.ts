@@ -6,7 +6,7 @@ import { compileModelTasks } from '../../../../src/checker/linearizability/compi
 import { DEFAULT_BUDGET } from '../../../../src/checker/linearizability/search/budget.ts';
 import { frontierSearch } from '../../../../src/checker/linearizability/search/frontier-search.ts';
 import { findModel, selectVariant } from '../../../../src/checker/models/catalogue.ts';
-import { listSeeds } from '../../../support/seeds.ts';
+import { expectOfSample, listSeeds } from '../../../support/seeds.ts';
 import { listMarked, parseIntervals } from '../../intervals.ts';
 import { LIVE_OBJECTS, liveHistory } from '../../oracle/live-objects.ts';
 import { drawFrom } from '../../oracle/random-histories.ts';
@@ -32,7 +32,7 @@ it.each(MONITORED)('the monitor of $name agrees with the search', (object) => {
     expect(proveLinearizable(history, model, DEFAULT_BUDGET), `seed ${seed}`).toBe(truth);
     return truth;
   });
-  expect(new Set(truths).size).toBe(2);
+  expectOfSample(new Set(truths).size).toBe(2);
 });
 
 // The marked operations are the counterexample. A history without any is linearizable.

@@ -5,7 +5,7 @@ import { PROTOCOLS } from '../../../../src/scenario/model/registry.ts';
 import { runScenario } from '../../../../src/scenario/runner/run.ts';
 import { violatedOf } from '../../run-text.ts';
 import { readScenario } from './marks.ts';
-import { listSeeds } from '../../../support/seeds.ts';
+import { expectOfSample, listSeeds } from '../../../support/seeds.ts';
 
 const SEEDS = listSeeds(6);
 
@@ -34,7 +34,7 @@ describe('a run that ends during a handover', () => {
     ['zk-faults-impatient', '10ms'],
   ])('reports no lost wakeup or orphan: %s, %s after the faults', (name, liveness) => {
     const found = violations(endsEarly(name, liveness));
-    expect(found['liveness']).toBeGreaterThan(0);
+    expectOfSample(found['liveness']).toBeGreaterThan(0);
     // The bound is also too short for a restarted server to catch up.
     expect(Object.keys(found).filter((name) => name !== 'logs-converge')).toEqual(['liveness']);
   });
