@@ -20,7 +20,7 @@ const ANY_RESULT = new Proxy({}, { get: () => () => undefined });
 
 /**
  * For a statistic of the generated cases, such as the share that has a violation. It shows that the
- * gate's sample tests something. Another sample may miss the bound by chance.
+ * gate's sample tests something. A random sample may miss the bound.
  */
 export const expectOfSample = (actual: unknown, message?: string) =>
   HAS_GATE_SEEDS ? expect(actual, message) : (ANY_RESULT as ReturnType<typeof expect>);
