@@ -193,3 +193,8 @@ it('draws the outages of the JSON result, under the lines of the terminal', asyn
   expect(impact!.outages).toEqual(outages);
   expect(oneLine((await cli(`run ${args}`)).stdout)).toContain(oneLine(impact!.text.join(' ')));
 });
+
+it('the report of a violation has the command that shrinks it', async () => {
+  const { head } = (await report('figure8-bug')).runs[0]!;
+  expect(head.schedule.command).toMatch(/figure8-bug .*--shrink/);
+});

@@ -7,7 +7,7 @@ import { posts } from '../../common/workloads.mjs';
 export default bugSimulation(import.meta.url, {
   services: {
     crm: http({ 'PUT /contacts/:name': { status: 200, body: {} } }),
-    api: { entry: 'api.cjs' },
+    api: { entry: 'api.cjs', succeeded: ({ body }) => body?.isSaved === true },
   },
   ...posts('/contacts'),
   invariants: {

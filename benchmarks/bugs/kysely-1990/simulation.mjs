@@ -7,6 +7,7 @@ import { items } from '../../common/workloads.mjs';
 export default bugSimulation(import.meta.url, {
   services: {
     db: postgres({
+      server: true,
       schema: 'create table items (name text primary key); create table audit (name text);',
     }),
     api: { entry: 'api.cjs' },

@@ -5,7 +5,7 @@ import { items } from '../../common/workloads.mjs';
 
 export default bugSimulation(import.meta.url, {
   services: {
-    db: postgres({ schema: 'create table items (name text primary key);' }),
+    db: postgres({ server: true, schema: 'create table items (name text primary key);' }),
     api: { entry: 'api.cjs', dependsOn: ['db'], restart: 'always' },
   },
   ...items,
