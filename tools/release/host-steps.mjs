@@ -67,7 +67,7 @@ async function checkCmd(project) {
 async function checkWindows(project) {
   requireProgram('wine', 'wine wine64');
   const node = join(await unpackNode(project, 'win-x64'), 'node.exe');
-  // Wine 8 has this function without its placeholders. If V8 cannot find it, it uses the older one.
+  // V8 crashes on Wine 8's incomplete VirtualAlloc2. With the name changed, it uses VirtualAlloc.
   await project.run(`sed -i s/VirtualAlloc2/VirtualAllocX/ '${node}'`);
   Object.assign(project.env, {
     npm_config_offline: 'true',

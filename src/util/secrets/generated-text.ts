@@ -2,7 +2,7 @@
 
 const MIN_GENERATED_LENGTH = 12;
 const MIN_COLUMN_SIZE = 5;
-const NOT_WORDS = /[A-Z]{2}|\d/;
+const DIGIT_OR_CAPITALS = /[A-Z]{2}|\d/;
 /** A time in milliseconds has 13 digits. */
 const LONG_NUMBER = /^(?:\d{15,}|\d{4}(?:-\d{4}){3,})$/;
 export const UUID: RegExp = /[\da-f]{8}(?:-[\da-f]{4}){3}-[\da-f]{12}/i;
@@ -32,7 +32,10 @@ export function listGenerated(text: string): string[] {
   return words;
 }
 
-/** Adds long numbers, and the values that chance has left without the signs that most others of their length have. */
+/**
+ * Like `listGenerated`, with long numbers. If most values of one length look generated, they are
+ * probably one column, so this also lists the others that are not plain words.
+ */
 export function listGeneratedData(text: string): string[] {
   const generated = new Set(listGenerated(text));
   const byLength = Map.groupBy(new Set(text.match(WORD)), ({ length }) => length);
@@ -40,7 +43,7 @@ export function listGeneratedData(text: string): string[] {
     const count = words.filter((word) => generated.has(word)).length;
     const isColumn = count >= MIN_COLUMN_SIZE && count * 2 > words.length;
     for (const word of words)
-      if ((isColumn && NOT_WORDS.test(word)) || LONG_NUMBER.test(word)) generated.add(word);
+      if ((isColumn && DIGIT_OR_CAPITALS.test(word)) || LONG_NUMBER.test(word)) generated.add(word);
   }
   return [...generated];
 }
@@ -67,10 +70,16 @@ export function isCode(text: string): boolean {
   return /^[\w+/=-]+$/.test(text) && /[A-Z]{2}/.test(text) && /\d/.test(text);
 }
 
-/** Its symbols can split a key into runs that are too short to tell. */
+/** The symbols of base64 can split a key into runs that are too short to tell. */
 function isBase64(word: string): boolean {
+  if (!/^(?=.*[a-z])(?=.*[A-Z])[\w+/-]{20,}=*$/.test(word)) return false;
+  const letters = word.replaceAll(/[-_+/=]/g, '');
+  // A name in camel case rarely has two acronyms.
+  const capitalRuns = letters.match(/[A-Z]{2,}/g) ?? [];
   return (
-    /^(?=.*[a-z][A-Z])[\w+/-]{20,}=*$/.test(word) && hasShortPieces(word.replaceAll(/[-_+/=]/g, ''))
+    word.endsWith('==') ||
+    capitalRuns.length >= 2 ||
+    (/[a-z][A-Z]/.test(word) && hasShortPieces(letters))
   );
 }
 

@@ -5,7 +5,7 @@ const RETRY_MS = 200;
 
 /** A relay on the loopback interface. While it is cut, nothing passes, and neither side is notified. */
 export class Link {
-  /** The link has accepted the caller, who will not try again after a refusal. So the link can. */
+  /** How often to call again if the target refuses. The caller cannot, because it sees no refusal. */
   retries = 0;
   readonly #sockets = new Set<Socket>();
   readonly #server = createServer({ allowHalfOpen: true, pauseOnConnect: true }, (socket) => {
