@@ -139,7 +139,8 @@ function syncWithHash(store: Store): void {
       history.replaceState(null, '', lastHash);
     }, HASH_MS);
   });
-  addEventListener('hashchange', () => {
+  // `hashchange` comes a task later, when the timer may have overwritten the new hash.
+  addEventListener('popstate', () => {
     if (location.hash === lastHash) return;
     lastHash = location.hash;
     store.follow(lastHash);
