@@ -13,6 +13,7 @@ const IDENTIFIER = /^[A-Za-z][a-z]{1,11}(?:[A-Z][a-z]{1,11})*V?\d{1,4}(?:[A-Z][a
 /** `SCRAM-SHA-256`, `ORDERS_V2` and `INV-2024-0017` */
 const NUMBERED_NAME = /^(?:[A-Z]{1,12}[_-])+V?\d{1,9}(?:[_-]\d{1,9})?$/;
 const LICENCE_KEY = /^(?=.*[A-Z])(?:[A-Z\d]{4}(?:-[A-Z\d]{4}){3,}|[A-Z\d]{5}(?:-[A-Z\d]{5}){3,})$/;
+const NOT_IN_WORDS = /[^aeiouy]{5}|q[^u]|[jvz][^aeiouyz]|[^aeioun]x/i;
 const PATH = /^(?:[.~]*\/|[A-Za-z][a-z_.-]{2,}\/)/;
 
 export function listGenerated(text: string): string[] {
@@ -20,9 +21,8 @@ export function listGenerated(text: string): string[] {
   for (const { 0: match, index } of text.matchAll(WORD)) {
     const isEscaped = text[index - 1] === '\\' && 'nrt'.includes(match[0]!);
     const word = isEscaped ? match.slice(1) : match;
-    // The rest of a path stays readable. Base64 may start with a slash too.
-    const isPath =
-      PATH.test(word) && !/^\/(?![A-Z]?[a-z]+\/)(?=.*[A-Z])[A-Za-z\d+/]+=*$/.test(word);
+    // The rest of a path stays readable.
+    const isPath = PATH.test(word) && !isKeyWithSlashes(word);
     if (!isPath && !isGenerated(word)) continue;
     if (!isPath) words.push(word);
     // A program may use one part of a host name, of a query string or of a JWT.
@@ -46,6 +46,13 @@ export function listGeneratedData(text: string): string[] {
       if ((isColumn && DIGIT_OR_CAPITALS.test(word)) || LONG_NUMBER.test(word)) generated.add(word);
   }
   return [...generated];
+}
+
+/** A key in base64 may start like a path. */
+function isKeyWithSlashes(word: string): boolean {
+  if (!/^(?=.*[A-Z])[A-Za-z\d+/]+=*$/.test(word)) return false;
+  if (/^\/(?![A-Z]?[a-z]+\/)|[+=]/.test(word)) return true;
+  return !word.startsWith('/') && word.length % 4 === 0 && isBase64(word) && hasShortPieces(word);
 }
 
 function isGenerated(word: string): boolean {
@@ -72,8 +79,10 @@ export function isCode(text: string): boolean {
 
 /** The symbols of base64 can split a key into runs that are too short to tell. */
 function isBase64(word: string): boolean {
-  if (!/^(?=.*[a-z])(?=.*[A-Z])[\w+/-]{20,}=*$/.test(word)) return false;
+  if (!/^(?=.*[a-z])(?=.*[A-Z])[\w+/-]{16,}=*$/.test(word)) return false;
   const letters = word.replaceAll(/[-_+/=]/g, '');
+  if (/[a-z][A-Z]/.test(word) && isUnpronounceable(word)) return true;
+  if (word.length < 20) return false;
   // A name in camel case rarely has two acronyms.
   const capitalRuns = letters.match(/[A-Z]{2,}/g) ?? [];
   return (
@@ -81,6 +90,14 @@ function isBase64(word: string): boolean {
     capitalRuns.length >= 2 ||
     (/[a-z][A-Z]/.test(word) && hasShortPieces(letters))
   );
+}
+
+/** Whether most of the letters are in pieces that are not words. */
+function isUnpronounceable(word: string): boolean {
+  const readable = (word.match(/[A-Z]?[a-z]{2,}|[A-Z]{3,}(?![a-z])/g) ?? []).filter(
+    (piece) => /[aeiouy]/i.test(piece) && !NOT_IN_WORDS.test(piece),
+  );
+  return readable.join('').length * 2 < word.replaceAll(/[-_]/g, '').length;
 }
 
 /** A password manager mixes all kinds of characters. */

@@ -3,6 +3,7 @@
 // that print or write call `maskSecrets`. A run itself always sees the real values, and a stored
 // run has the fingerprints of its variables.
 
+import { EncodedValues } from './encoded-runs.ts';
 import { findSecrets, isOrdinaryText, isPublicName } from './find-secrets.ts';
 import { listGenerated } from './generated-text.ts';
 import { isWrittenInSource } from './scan-text.ts';
@@ -21,7 +22,7 @@ export type MaskingRule =
 
 /** Matching takes time in proportion to a secret's length. A private key is shorter than this. */
 const MAX_SECRET_LENGTH = 16_384;
-/** Each secret has about 20 encoded forms, which take too much memory for a large data set. */
+/** The values of a larger data set are encoded only when an output has their start. */
 const MAX_ENCODED_VALUES = 2_000;
 const MAX_ALIKE_CREDENTIALS = 100;
 const MIN_LABELLED_LENGTH = 3;
@@ -38,6 +39,7 @@ class SecretSet {
   readonly #plain = new Set<string>();
   /** Most secrets never reach any output, so they are indexed on first use. */
   readonly #unindexed: string[] = [];
+  readonly #encoded = new EncodedValues();
   readonly #anywhere = new SecretMatcher(isPublic);
   readonly #labelled = new SecretMatcher(isPublic);
 
@@ -51,12 +53,13 @@ class SecretSet {
     return true;
   }
 
-  /** Adds values without their encoded forms, and returns the new ones. */
+  /** Adds the values of a data set, and returns the new ones. */
   addPlain(values: readonly string[]): string[] {
     const added = [...new Set(values)].filter((value) => !this.#plain.has(value));
     for (const value of added) {
       this.#plain.add(value);
       this.#anywhere.add(value.slice(0, MAX_SECRET_LENGTH));
+      this.#encoded.add(value.slice(0, MAX_SECRET_LENGTH));
     }
     return added;
   }
@@ -67,7 +70,7 @@ class SecretSet {
 
   mask(text: string): string {
     if (this.isEmpty) return text;
-    for (const secret of this.#unindexed.splice(0)) {
+    for (const secret of [...this.#unindexed.splice(0), ...this.#encoded.takeFrom(text)]) {
       this.#index(secret);
       for (const bytes of listDecodings(secret)) this.#indexDecoded(bytes);
     }

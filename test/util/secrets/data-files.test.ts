@@ -95,8 +95,9 @@ it('masks the value of a header that is an argument', () => {
   expect(maskSecrets('X-Api-Key: fig-heron')).toBe('X-Api-Key: ***');
 });
 
-it('misses at most 1 in 200 keys of 128 bits in base64url', () => {
-  const keys = Array.from({ length: 2_000 }, (_, index) => hash('md5', `${index}`, 'base64url'));
-  expect(keys.filter((key) => !listGenerated(key).includes(key)).length).toBeLessThanOrEqual(10);
+it.for(['base64', 'base64url'])('misses at most 1 in 1,000 keys of 128 bits in %s', (encoding) => {
+  const keys = Array.from({ length: 5_000 }, (_, index) => hash('md5', `${index}`, encoding));
+  expect(keys.filter((key) => !listGenerated(key).includes(key)).length).toBeLessThanOrEqual(5);
+  expect(listGenerated('getConstructorName handshakeTimeout src/Models/UserRepo')).toEqual([]);
   expect(listGenerated('MADEU-PMADE-UPMAD-EUPMA x-amz-meta-requestId')).toHaveLength(1);
 });

@@ -156,6 +156,19 @@ describe('files', () => {
     expect(text).toBe(`*** ${rest}`);
   });
 
+  it('masks the encoded forms of each of thousands of tokens', async () => {
+    const tokens = listIds(3_000);
+    const forms = [
+      btoa(`a:${tokens[1]}`),
+      encodeURIComponent(btoa(`ab:${tokens[2]}`)),
+      Buffer.from(tokens[3]).toString('hex'),
+      inspect(Buffer.from(tokens[4])),
+      JSON.stringify(Buffer.from(tokens[5])),
+    ];
+    const text = await maskAfterReading('tokens.txt', tokens.join('\n'), forms.join('\n'));
+    for (const line of text.split('\n')) expect(line).toMatch(/^.{0,25}\*\*\*.{0,9}$/);
+  });
+
   it('gives no fingerprint to a variable because of a file or a call', async () => {
     const { hasSecret } = await import('../../../src/util/secrets/fingerprint.ts');
     secrets.addSecrets(['fake-value']);
