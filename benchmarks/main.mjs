@@ -6,6 +6,7 @@ import { join } from 'node:path';
 const BENCHMARKS = {
   bugs: ['runner/main.mjs', 'how soon fuzz finds public bugs'],
   compare: ['speed/compare.mjs', 'CPU time and memory against a commit'],
+  designs: ['designs/main.mjs', 'the exit codes of safe and unsafe settings'],
   mutants: ['mutants/main.mjs', 'which mutants the standard suites find'],
   power: ['power/main.mjs', "which of a fixed sample of bugs the project's own tests catch"],
   races: ['races/main.mjs', 'which races fuzz finds'],
