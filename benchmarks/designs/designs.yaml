@@ -10,8 +10,8 @@ unsafe:
   - { suite: redlock, config: { fence: none, ttl: 30s, aof: always }, source: 'Kleppmann 2016' }
   - { suite: redlock, config: { aof: everysec, restartDelay: 0s }, source: 'Redis: Distributed Locks, crash recovery' }
   - { suite: redlock, config: { replication: async }, servers: 3, source: 'Redis: Distributed Locks, failover' }
-  - { suite: redlock, config: { fence: quorum-max-writeback, resourceChecks: false, aof: always, checkBelief: false }, source: 'Kleppmann 2016: the storage checks tokens' }
-  - { suite: redlock, config: { fence: single-node-incr, aof: 'no', checkBelief: false }, source: 'Redis: Persistence; Kleppmann 2016' }
+  - { suite: redlock, config: { driftPpm: 0, driftConst: 0s, aof: always }, source: 'Redis: Distributed Locks, clock drift' }
+  - { suite: redlock, config: { fence: quorum-max-writeback, aof: always, checkBelief: false, maxmemory: 2kb, maxmemoryPolicy: allkeys-random, neighbourWrites: 10ms }, source: 'Redis: Key eviction' }
   - { suite: zookeeper, config: { fence: none }, source: 'Curator: Tech Note 10' }
   - { suite: zookeeper, config: { fence: none, checkBelief: false, sessionTimeout: 30s }, source: 'Junqueira 2016: Note on fencing' }
   - { suite: zookeeper, config: { guid: false, fence: czxid, checkBelief: false }, source: 'ZooKeeper: Recipes, recoverable errors' }

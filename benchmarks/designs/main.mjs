@@ -38,7 +38,7 @@ function listCommands({ suite, config, level, servers }) {
   return {
     set: ['fuzz', suite, ...sets.flatMap((change) => ['--set', change]), ...fuzz],
     file: ['fuzz', 'design.yaml', ...fuzz],
-    sweep: ['sweep', 'design.yaml', '--over', changes[0], '--metric', 'throughput'],
+    sweep: ['sweep', 'design.yaml', '--over', 'ties=fifo,shuffled', '--metric', 'throughput'],
   };
 }
 
