@@ -6,6 +6,7 @@ claim: >
   paused, cut off and killed. Each seed chooses its own settings, topology, links and load.
 tags: [swarm-suite]
 protocol: zookeeper
+seed: 2
 topology: { servers: 4, clients: 3 }
 duration: 6s
 workload: { mix: { increment: 2, read: 1 }, keys: 2 }

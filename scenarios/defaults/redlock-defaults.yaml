@@ -10,3 +10,8 @@ topology: { servers: 4, clients: 3 }
 duration: 5s
 workload: { mix: { increment: 2, read: 1 }, keys: 2 }
 faults: default
+assumes:
+  - pauses are shorter than leases
+  - messages arrive in time
+  - servers do not crash
+  - clocks do not jump

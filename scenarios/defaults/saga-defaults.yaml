@@ -10,3 +10,4 @@ topology: { servers: 4, clients: 3 }
 duration: 5s
 workload: { mix: { transfer: 3, order: 1, audit: 1, read: 1 }, keys: 2 }
 faults: default
+properties: { undo-finds-its-image: may-fail, every-saga-ends: may-fail }

@@ -10,3 +10,8 @@ topology: { servers: 4, clients: 3 }
 duration: 5s
 workload: { mix: { transfer: 3, order: 1, audit: 1, read: 1 }, keys: 2 }
 faults: default
+properties:
+  agreement: may-fail
+  conservation: may-fail
+  isolation: may-fail
+  linearizable: may-fail

@@ -10,3 +10,5 @@ topology: { servers: 4, clients: 3 }
 duration: 5s
 workload: { mix: { increment: 2, read: 1 }, keys: 2 }
 faults: default
+assumes: [pauses are shorter than leases, messages arrive in time]
+properties: { mutual-exclusion-belief: may-fail, belief-within-grant: may-fail }

@@ -32,3 +32,4 @@ require:
     read-throughput: { atLeast: 275, atMost: 295 }
     availability: { atLeast: 98 }
     replication-lag-max: { atLeast: 10ms }
+properties: { linearizable: may-fail }

@@ -28,3 +28,4 @@ require:
     availability: { atLeast: 99.9 }
     queued-max: { atLeast: 1250, atMost: 1900 }
     queued-longest: { atLeast: 4s, atMost: 10s }
+properties: { linearizable: may-fail }

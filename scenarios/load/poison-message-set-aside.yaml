@@ -23,3 +23,4 @@ require:
   metrics:
     queued-max: { atMost: 10 }
     dead-lettered: { atLeast: 1 }
+properties: { linearizable: may-fail }

@@ -18,7 +18,7 @@ network: { latency: 500us }
 duration: 10s
 liveness: 5s
 workload: { mix: { write: 1 }, keys: 40, arrivals: { perSecond: 50 } }
-properties: { promises-kept: violated }
+properties: { promises-kept: violated, linearizable: may-fail }
 require:
   metrics:
     queued-max: { atLeast: 50 }

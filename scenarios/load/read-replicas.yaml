@@ -35,3 +35,4 @@ require:
     availability: { atLeast: 55, atMost: 70 }
     db-utilization: { atLeast: 8, atMost: 22 }
     stale-reads: { atLeast: 1 }
+properties: { linearizable: may-fail }

@@ -24,3 +24,4 @@ require:
     replication-lag-max: { atLeast: 10ms }
     replica1-utilization: { atLeast: 95 }
     replica2-utilization: { atLeast: 95 }
+properties: { linearizable: may-fail }

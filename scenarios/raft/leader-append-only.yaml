@@ -13,4 +13,10 @@ network: { latency: [1ms, 10ms] }
 duration: 3s
 workload: { mix: { write: 2, read: 1 }, keys: 2 }
 faults: default
-properties: { leader-append-only: holds, leader-completeness: holds }
+properties:
+  leader-append-only: holds
+  leader-completeness: holds
+  terms-settle: may-fail
+  logs-converge: may-fail
+  leader-within-bound: may-fail
+  liveness: may-fail

@@ -19,3 +19,4 @@ require:
     window-99th: { atMost: 85ms }
     window-max: { atMost: 90ms }
     staleness-max: { atMost: 90ms }
+properties: { linearizable: may-fail }

@@ -24,4 +24,4 @@ script:
 require:
   outcomes:
     total: { ok: 100 }
-properties: { copies-agree: holds }
+properties: { copies-agree: holds, linearizable: may-fail }

@@ -18,3 +18,4 @@ require:
   metrics:
     outage-max: { atMost: 300ms }
     availability: { atLeast: 99 }
+properties: { linearizable: may-fail }

@@ -38,3 +38,4 @@ require:
     later: { ok: paid }
   metrics:
     write-latency-median: { atLeast: 100ms }
+properties: { linearizable: may-fail }

@@ -11,3 +11,4 @@ config: { writes: regions, merge: counters }
 duration: 5s
 workload: { mix: { read: 2, add: 3 }, keys: 2, think: [1ms, 20ms] }
 faults: default
+properties: { linearizable: may-fail }

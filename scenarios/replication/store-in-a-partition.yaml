@@ -14,3 +14,4 @@ faults:
   weights: { halves: 2, isolate-one: 2, isolate-leader: 2 }
   gap: [100ms, 500ms]
   for: [700ms, 1500ms]
+properties: { acknowledged-kept: may-fail, linearizable: may-fail }

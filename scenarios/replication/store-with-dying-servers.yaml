@@ -15,3 +15,4 @@ faults:
   weights: { kill-leader: 3, kill-one: 1, power-loss-one: 1, power-loss-majority: 1 }
   gap: [100ms, 500ms]
   for: [100ms, 1200ms]
+properties: { acknowledged-kept: may-fail, linearizable: may-fail }

@@ -29,4 +29,4 @@ require:
     smaller-side-availability: { atLeast: 99 }
     read-latency-median-fault-free: { atMost: 5ms }
     write-latency-median-fault-free: { atLeast: 40ms, atMost: 100ms }
-properties: { linearizable: violated }
+properties: { linearizable: violated, acknowledged-kept: may-fail }

@@ -13,3 +13,4 @@ duration: 4s
 liveness: 20s
 workload: { mix: { transfer: 5, order: 2, audit: 1, read: 1 }, keys: 4, think: [1ms, 20ms] }
 faults: default
+properties: { undo-finds-its-image: may-fail, every-saga-ends: may-fail }

@@ -14,4 +14,4 @@ script:
   - { id: op77, at: 700ms, client: c1, do: read, key: y }
 faults:
   - { id: f1, at: 350ms, kind: isolate, target: n1, for: 1.2s, mayMiss: true }
-properties: { monotonic-reads: violated }
+properties: { monotonic-reads: violated, acknowledged-kept: may-fail, linearizable: may-fail }

@@ -13,4 +13,4 @@ script:
   - { id: op107, at: 2.5s, client: c3, do: write, key: y, value: 43 }
 faults:
   - { id: f7, at: 2.5s, kind: partition, groups: [[n1], [n2, n3]], for: 600ms, mayMiss: true }
-properties: { acknowledged-kept: violated }
+properties: { acknowledged-kept: violated, linearizable: may-fail }

@@ -11,4 +11,4 @@ workload: { mix: { read: 3, write: 2 }, keys: 1, think: [1ms, 20ms], operations:
 faults:
   - { id: f1, at: 300ms, kind: isolate, target: leader, for: 1s, mayMiss: true }
   - { id: f4, at: 890ms, kind: partition, for: 100ms, mayMiss: true, groups: [[n2], [n1, n3]] }
-properties: { monotonic-reads: violated }
+properties: { monotonic-reads: violated, acknowledged-kept: may-fail }

@@ -13,4 +13,4 @@ script:
   - { id: op120, at: 2.9s, client: c4, do: write, key: x, value: 47 }
 faults:
   - { id: f8, at: 2.8s, kind: isolate, target: n1, for: 700ms, mayMiss: true }
-properties: { acknowledged-kept: violated }
+properties: { acknowledged-kept: violated, linearizable: may-fail }

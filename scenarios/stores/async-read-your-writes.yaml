@@ -13,4 +13,4 @@ faults:
   - { id: f1, at: 300ms, kind: isolate, target: n3, for: 1.2s, mayMiss: true }
   - { id: f3, at: 800ms, kind: partition, for: 600ms, mayMiss: true, groups: [[n2], [n1, n3]] }
   - { id: f5, at: 1.4s, kind: isolate, target: leader, for: 300ms, mayMiss: true }
-properties: { read-your-writes: violated }
+properties: { read-your-writes: violated, acknowledged-kept: may-fail, linearizable: may-fail }

@@ -18,4 +18,4 @@ script:
 faults:
   - { id: f1, at: 200ms, kind: kill, target: leader, for: 900ms, mayMiss: true }
   - { id: f4, at: 1s, kind: power-loss, target: [n1, n3], for: 0us, mayMiss: true }
-properties: { sequential: violated }
+properties: { sequential: violated, acknowledged-kept: may-fail }

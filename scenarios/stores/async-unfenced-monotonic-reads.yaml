@@ -18,4 +18,4 @@ script:
   - { id: op462, at: 3.8s, client: c3, do: read, key: x }
 faults:
   - { id: f8, at: 2.7s, kind: isolate, target: n1, for: 1.4s, mayMiss: true }
-properties: { monotonic-reads: violated, linearizable: violated }
+properties: { monotonic-reads: violated, linearizable: violated, acknowledged-kept: may-fail }

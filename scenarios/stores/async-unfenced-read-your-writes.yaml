@@ -12,4 +12,4 @@ script:
   - { id: op130, at: 1.1s, client: c4, do: write, key: x, value: 62 }
 faults:
   - { id: f4, at: 1.1s, kind: isolate, target: leader, for: 700ms, mayMiss: true }
-properties: { read-your-writes: violated, linearizable: violated }
+properties: { read-your-writes: violated, linearizable: violated, acknowledged-kept: may-fail }

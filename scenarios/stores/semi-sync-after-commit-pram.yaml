@@ -23,4 +23,4 @@ faults:
   - { id: f7, at: 1.7s, kind: power-loss, target: n1, for: 200ms, mayMiss: true }
   - { id: f8, at: 1.7s, kind: power-loss, target: n3, for: 200ms, mayMiss: true }
   - { id: f9, at: 1.9s, kind: kill, target: leader, for: 0us, mayMiss: true }
-properties: { pram: violated }
+properties: { pram: violated, linearizable: may-fail }

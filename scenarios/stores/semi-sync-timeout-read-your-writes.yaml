@@ -15,4 +15,4 @@ script:
   - { id: op44, at: 600ms, client: c1, do: read, key: x }
 faults:
   - { id: f1, at: 300ms, kind: partition, groups: [[n1], [n2, n3]], for: 700ms, mayMiss: true }
-properties: { read-your-writes: violated, linearizable: violated }
+properties: { read-your-writes: violated, linearizable: violated, acknowledged-kept: may-fail }

@@ -15,4 +15,4 @@ script:
   - { id: op43, at: 1.6s, client: c1, do: read, key: x }
 faults:
   - { id: f3, at: 1.1s, kind: power-loss, target: n1, for: 0us, mayMiss: true }
-properties: { monotonic-reads: violated }
+properties: { monotonic-reads: violated, acknowledged-kept: may-fail, linearizable: may-fail }

@@ -12,4 +12,4 @@ script:
   - { id: op13, at: 100ms, client: c2, do: write, key: x, value: 6 }
 faults:
   - { id: f1, at: 200ms, kind: power-loss, target: n1, for: 0us, mayMiss: true }
-properties: { read-your-writes: violated, linearizable: violated }
+properties: { read-your-writes: violated, linearizable: violated, acknowledged-kept: may-fail }

@@ -19,3 +19,8 @@ faults:
     gap: [300ms, 900ms],
     for: [50ms, 2s],
   }
+properties:
+  agreement: may-fail
+  conservation: may-fail
+  isolation: may-fail
+  linearizable: may-fail

@@ -40,3 +40,4 @@ faults:
       power-loss-one: 2,
       slow-disk: 1,
     }
+properties: { mutual-exclusion-belief: may-fail, belief-within-grant: may-fail }

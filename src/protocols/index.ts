@@ -105,6 +105,13 @@ export {
   type ViolationMessage,
   type ViolationSubject,
 } from './kit/violation-subject.ts';
+export {
+  ADAPTER_ASSUMPTIONS,
+  describeUntested,
+  listExcludedFaults,
+  SCENARIO_ASSUMPTIONS,
+  type Assumption,
+} from './kit/assumptions.ts';
 export { describeExemption, type Exemption, type Revision } from './kit/exemption.ts';
-export type { HarmfulTiming } from './kit/definition/checks.ts';
+export type { HarmfulTiming, Risk } from './kit/definition/checks.ts';
 export { validateFlat } from './kit/definition/validate.ts';

@@ -278,3 +278,13 @@ export { confirmMissedBound } from './checks/bound-confirmation.ts';
 export type { FollowUps } from './run/follow-up.ts';
 export { USUAL_TIMEOUT_US } from './compile/system-times.ts';
 export { fitFailover } from './compile/failover-times.ts';
+export {
+  assumesBound,
+  describeWeakenings,
+  listOmittedFaults,
+  listWeakenings,
+  MAY_FAIL,
+} from './model/risks.ts';
+export { ALLOWED_BY_SETTINGS } from './checks/risk-checks.ts';
+export { SETTINGS_TRIED } from './model/property-names.ts';
+export { hasNoSuccess } from './run/run-result.ts';

@@ -192,3 +192,4 @@ export { listEntryFiles, listIncompleteEntries, type CorpusFile } from './corpus
 export { createRuns, getTallies } from './campaign/campaign-subject.ts';
 export { finishRun, type SearchRuns } from './campaign/search-runs.ts';
 export { PROTOCOL_KINDS } from './strategies/swarm-faults.ts';
+export { countScenario } from './campaign/scenario-tally.ts';

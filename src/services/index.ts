@@ -40,7 +40,7 @@ export type { LearnedPart } from './define/learned-parts.ts';
 export { createServerBuilder } from './define/services.ts';
 export { waitForServices } from './lifecycle/service-runtime.ts';
 export { type PlantedNodes } from './define/services-subject.ts';
-export type { Assumption } from './adapters/assumptions.ts';
+export type { Assumption } from '../protocols/index.ts';
 export type { MessageReceiver, ReplicaContext } from './adapters/leaders.ts';
 export type { ElectionServer } from './adapters/lock/election-server.ts';
 export type { LockClient, LockHold } from './adapters/lock/lock-functions.ts';

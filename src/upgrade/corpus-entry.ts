@@ -1,17 +1,18 @@
 import { isMapping } from '../util/index.ts';
 import { withDefaults, type Data } from './data.ts';
 import { renameFailure } from './failure.ts';
+import { writeImpliedWeakenings, type FindWeakenings } from './implied-weakenings.ts';
 import { upgradeScenarioText, type HasClients } from './scenario-text.ts';
 import { readVersion } from './version.ts';
 
-export const CORPUS_FORMAT = 'splitbrain-corpus/2';
+export const CORPUS_FORMAT = 'splitbrain-corpus/3';
 
 /**
  * Upgrades the `.expect.json` of a corpus entry.
  * @throws FormatError
  */
 export function upgradeCorpusEntry(data: unknown): unknown {
-  if (readVersion(data, CORPUS_FORMAT) === 2) return data;
+  if (readVersion(data, CORPUS_FORMAT) >= 2) return { ...(data as Data), format: CORPUS_FORMAT };
   // Releases up to 0.3.0 stored only a signature, from which no identity follows.
   const entry = withDefaults(renameFailure(data as Data), { violations: null });
   return { ...entry, format: CORPUS_FORMAT };
@@ -22,7 +23,10 @@ export function upgradeCorpusScenario(
   text: string,
   entry: unknown,
   hasClients: HasClients,
+  findWeakenings: FindWeakenings,
 ): string {
-  const isOld = isMapping(entry) && entry['format'] === 'splitbrain-corpus/1';
-  return isOld ? upgradeScenarioText(text, hasClients) : text;
+  const format = isMapping(entry) ? entry['format'] : undefined;
+  if (format === 'splitbrain-corpus/2') return writeImpliedWeakenings(text, findWeakenings);
+  if (format !== 'splitbrain-corpus/1') return text;
+  return writeImpliedWeakenings(upgradeScenarioText(text, hasClients), findWeakenings);
 }

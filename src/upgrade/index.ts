@@ -11,3 +11,4 @@ export { upgradeOrigin } from './origin.ts';
 export { RUN_FORMAT, upgradeRunRecord, upgradeSchedule } from './run-folder.ts';
 export { upgradeScenario, type OwnNames } from './scenario.ts';
 export { FormatError } from './version.ts';
+export type { Weakenings } from './implied-weakenings.ts';

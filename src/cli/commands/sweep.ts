@@ -1,7 +1,26 @@
-import { formatCommand, formatSweep, tallyCell, type SweepCell } from '../../report/index.ts';
-import { runScenario, type RunResult, type Scenario } from '../../scenario/index.ts';
-import { listOverrideSets, withChanges } from '../inputs/changed-scenarios.ts';
-import { loadScenario, printWarnings, selectScenarios } from '../inputs/find-scenarios.ts';
+import {
+  findOrigin,
+  formatCommand,
+  formatSweep,
+  tallyCell,
+  type SweepCell,
+} from '../../report/index.ts';
+import {
+  DEFAULT_PLAN,
+  readSubject,
+  SeedRunner,
+  withDocument,
+  type RunReport,
+  type Subject,
+} from '../../search/index.ts';
+import { prepareScenarios } from '../inputs/campaign-scenarios.ts';
+import { listOverrideSets } from '../inputs/changed-scenarios.ts';
+import {
+  loadScenario,
+  printWarnings,
+  readSource,
+  selectScenarios,
+} from '../inputs/find-scenarios.ts';
 import { parseGrid } from '../inputs/grid.ts';
 import { CommandError, EXIT } from '../io/exit-codes.ts';
 import { print, printStderr } from '../io/output.ts';
@@ -17,7 +36,7 @@ export interface SweepOptions {
 }
 
 /** Implements `splitbrain sweep`, which runs a scenario with each combination of some values. */
-export function sweep(name: string, options: SweepOptions): number {
+export async function sweep(name: string, options: SweepOptions): Promise<number> {
   const { metric: metrics, seeds } = options;
   const { keys, cells: grid } = parseGrid(options.over);
   for (const key of keys)
@@ -28,16 +47,21 @@ export function sweep(name: string, options: SweepOptions): number {
     throw new CommandError(`"${name}" matches ${entries.length} scenarios; name one of them`);
   const overrides = listOverrideSets(options);
   // An invalid combination is reported before the first run.
-  const scenarios = overrides.map((set) => loadScenario(withChanges(entries, set)[0]!.file));
+  const rows = [];
+  for (const set of overrides) {
+    const [changed] = await prepareScenarios(entries, [], { set });
+    rows.push({ file: changed!.file, scenario: loadScenario(changed!.file) });
+  }
   const progress = new ProgressPrinter('auto', options.json === true);
-  const cells = scenarios.map((scenario, index): SweepCell => {
+  const cells = rows.map(({ file, scenario }, index): SweepCell => {
     printWarnings(scenario);
     progress.show(`${grid[index]!.join(', ')}: ${index + 1} of ${grid.length}`);
-    const set = overrides[index]!;
+    const set = findOrigin(file)?.overrides ?? overrides[index]!;
+    const subject = readSubject(readSource(file), file);
     return {
       values: Object.fromEntries(keys.map((key, axis) => [key, grid[index]![axis]!])),
       command: formatCommand('run', { target: name, set }),
-      ...tallyCell(scenario, runSeeds(scenario, seeds), metrics),
+      ...tallyCell(subject, scenario, runSeeds(subject, seeds), metrics),
     };
   });
   progress.clear();
@@ -52,16 +76,20 @@ export function sweep(name: string, options: SweepOptions): number {
     const steps = cells.map((cell) => ({ value: cell.values[key], ...cell }));
     print(JSON.stringify({ scenario: name, key, steps }, null, 2));
   } else for (const line of formatSweep({ keys, metrics, seeds, cells })) print(line);
-  return 0;
+  const verdicts = cells.map(({ verdict }) => verdict);
+  if (verdicts.includes('failed')) return EXIT.violated;
+  return verdicts.includes('inconclusive') ? EXIT.inconclusive : 0;
 }
 
-function* runSeeds(scenario: Scenario, seeds: number): Generator<RunResult> {
+function* runSeeds(subject: Subject, seeds: number): Generator<RunReport> {
+  const whole = withDocument(subject, { ...subject.document, runToEnd: true });
+  const runner = new SeedRunner(whole, { ...DEFAULT_PLAN, figures: true });
   for (let seed = 1; seed <= seeds; seed += 1) {
-    const result = runScenario({ ...scenario, runsToEnd: true }, { seed: String(seed) });
+    const report = runner.run(String(seed));
     // Metrics from a run that stopped early would be misleading.
-    const [unsupported] = result.unsupported;
+    const [unsupported] = report.result.unsupported;
     if (unsupported !== undefined)
       throw new CommandError(`seed ${seed}: ${unsupported.message}`, EXIT.inconclusive);
-    yield result;
+    yield report;
   }
 }

@@ -30,6 +30,7 @@ import {
   TextError,
 } from '../../util/index.ts';
 import { upgradeCorpusScenario } from '../../upgrade/index.ts';
+import { findImpliedWeakenings } from './implied-weakenings.ts';
 import { CommandError, EXIT } from '../io/exit-codes.ts';
 import { printStderr } from '../io/output.ts';
 import {
@@ -138,7 +139,9 @@ export function readSource(file: string): ScenarioSource {
   if (fromModule !== null) return fromModule;
   const text = readFile(file);
   const entry = readCorpusEntry(file);
-  return entry === undefined ? text : upgradeCorpusScenario(text, entry, hasClients);
+  return entry === undefined
+    ? text
+    : upgradeCorpusScenario(text, entry, hasClients, findImpliedWeakenings);
 }
 
 /** Returns false for services and nodes that send their own requests. Their code must be loaded. */

@@ -19,6 +19,7 @@ import { adviseOnWriteError, OutputError, readTextFile } from '../../util/index.
 import { FormatError, upgradeRunRecord, upgradeSchedule } from '../../upgrade/index.ts';
 import { MODULE_ARGUMENT } from '../inputs/module-argument.ts';
 import { CommandError, EXIT } from '../io/exit-codes.ts';
+import { findImpliedWeakenings } from '../inputs/implied-weakenings.ts';
 import { hasClients, readText } from '../inputs/find-scenarios.ts';
 import { listScenarioModules } from '../inputs/user-code.ts';
 import { detectResultKind } from '../inputs/result-file.ts';
@@ -99,7 +100,11 @@ export function readRunRecord(folder: string): RunFolder['record'] {
   const file = join(folder, 'run.json');
   let record: RunRecord;
   try {
-    record = upgradeRunRecord(parseJson(file, readText(file)), hasClients) as RunRecord;
+    record = upgradeRunRecord(
+      parseJson(file, readText(file)),
+      hasClients,
+      findImpliedWeakenings,
+    ) as RunRecord;
   } catch (error) {
     if (!(error instanceof FormatError)) throw error;
     throw new CommandError(`${file}: ${error.message}`);

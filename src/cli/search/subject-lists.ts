@@ -9,6 +9,7 @@ import {
   listLinkedNodes,
   listMetricDefinitions,
   omitSetupNodes,
+  listOmittedFaults,
   omitUntolerated,
   type Scenario,
 } from '../../scenario/index.ts';
@@ -35,8 +36,8 @@ export function describeWeight(name: WeightName): string {
     : NEMESIS_GENERATORS.get(entries[0]!)!.description;
 }
 
-/** Lists the faults that can act on the subject, and that its settings and assumptions allow. */
-export function listSubjectFaults({ subject, config, servers, clients }: Scenario): Row[] {
+/** Lists the faults that can act on the subject, and that its assumptions allow. */
+export function listSubjectFaults({ subject, config, servers, clients, assumes }: Scenario): Row[] {
   const nodes = omitSetupNodes(subject, servers);
   const size = {
     servers: nodes.length,
@@ -55,7 +56,7 @@ export function listSubjectFaults({ subject, config, servers, clients }: Scenari
   );
   const allowed = omitUntolerated(
     Object.fromEntries(possible.map((kind) => [kind, 1])),
-    subject.fatalFaults?.(config) ?? [],
+    listOmittedFaults(subject, config, servers.length, assumes),
   );
   return WEIGHT_NAMES.filter((name) => listWeightEntries(name).every((one) => one in allowed)).map(
     (name) => [name, describeWeight(name)],

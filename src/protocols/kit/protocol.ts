@@ -3,6 +3,7 @@
 export type { BugDefinition, BugSetup, PlantedBug, ProtocolBugs } from './definition/bugs.ts';
 export type {
   DelayBound,
+  Risk,
   EndedRun,
   InvariantDefinition,
   InvariantViolation,

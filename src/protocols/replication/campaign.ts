@@ -71,8 +71,9 @@ const sequential: CampaignHints = {
   unevenTimers: ({ failover, failoverAfterUs: [usualUs] }: StoreConfig, servers) =>
     failover === 'automatic' ? [{ timer: 'silence', servers, usualUs, minUs: usualUs }] : [],
   variants: [],
+  variantsAssume: ['acknowledged-kept', 'clocks do not stop'],
   suiteVariants: [
-    // With 1, a failover may lose writes. That is excused, but the session guarantees must hold.
+    // With 1, a failover may lose writes, but the session guarantees must hold.
     [MAJORITY, MAJORITY, MAJORITY, MAJORITY, { acknowledge: 'all' }, { acknowledge: 1 }],
     [{}, { shipEvery: '10ms' }, { shipEvery: '50ms' }],
     [{}, {}, { applyDelay: '30ms' }],
@@ -175,6 +176,7 @@ function createLeaderless(schemes: CampaignHints['variants'][number]): CampaignH
     smallRuns: leaderlessRuns,
     housekeeping: { config: { deletedKept: '240h' }, timers: ['compare', 'collect'] },
     variants: [],
+    variantsAssume: ['linearizable'],
     suiteVariants: [
       [
         {},

@@ -20,6 +20,7 @@ import { CORRECT, createMonitor, createServer } from './node.ts';
 import { chainMessageTypes } from './chain/messages.ts';
 import { replicaMessageTypes } from './primary/messages.ts';
 import { quorumMessageTypes } from './quorum/messages.ts';
+import { listRisks } from './risks.ts';
 import { NO_ANTI_ENTROPY } from './quorum/version-monitor.ts';
 import { regionMessageTypes } from './regions/messages.ts';
 import { getConsistency } from './consistency.ts';
@@ -77,6 +78,8 @@ export const replication: ProtocolDefinition<StoreConfig, StoreMonitor> = define
   checks: {
     model: 'kv',
     consistency: getConsistency,
+    defaultLevel: 'linearizable',
+    listRisks,
     invariants,
     listDelayBounds,
     findExemption: excuseWith(
@@ -126,7 +129,6 @@ export const replication: ProtocolDefinition<StoreConfig, StoreMonitor> = define
         writes === 'quorum' ? (attemptTimeoutUs * 2) / 3 : Infinity,
     },
     goals,
-    fatalFaults: (config) => (servesByLease(config) ? selectFaults(['freezes-clock']) : []),
     monitorState: {
       ignored: [
         'features',
@@ -143,11 +145,6 @@ export const replication: ProtocolDefinition<StoreConfig, StoreMonitor> = define
     },
   },
 });
-
-/** A replaced server stops answering reads when its own clock says that its lease has ended. */
-function servesByLease({ writes, reads, failover }: StoreConfig): boolean {
-  return writes === 'chain' || (writes === 'primary' && reads === 'primary' && failover !== 'none');
-}
 
 function listDelayBounds({ deletedKeptUs }: StoreConfig): readonly DelayBound[] {
   if (deletedKeptUs === 0) return [];

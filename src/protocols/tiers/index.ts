@@ -4,6 +4,7 @@
 // circuit breakers and rate limits. The monitor accounts for every request and collects the load
 // metrics.
 
+import type { Consistency } from '../../checker/index.ts';
 import { BREAKER_PRESETS, EJECTION_PRESETS } from '../../resilience/index.ts';
 import { defineProtocol } from '../kit/define-protocol.ts';
 import { validateStoreValue } from '../kit/operation-values.ts';
@@ -76,14 +77,18 @@ export const tiers: ProtocolDefinition<TiersConfig, TiersMonitor> = defineProtoc
   },
   checks: {
     model: 'kv',
-    consistency: ({ tiers }) => {
-      const all = Object.values(tiers);
-      // A write that a queue or a primary has acknowledged becomes visible to readers only later.
-      if (all.some(({ consumers }) => consumers > 0)) return [];
-      return [
-        all.some(({ replicas }) => replicas !== null) ? 'quiescent-convergence' : 'linearizable',
-      ];
-    },
+    defaultLevel: 'linearizable',
+    consistency: getConsistency,
+    listRisks: (config) =>
+      getConsistency(config).includes('linearizable')
+        ? []
+        : [
+            {
+              settings: ['tiers'],
+              reason: 'a queue or a replica shows a write only later (consumers, replicas)',
+              properties: ['linearizable', 'sequential'],
+            },
+          ],
     invariants,
   },
   liveness: {
@@ -125,4 +130,10 @@ function recovery({ timeoutUs, tiers }: TiersConfig, context: RecoveryContext): 
     ]),
     wait('timeout', timeoutUs, 1 + countFinalReads(context)),
   ];
+}
+
+function getConsistency({ tiers }: TiersConfig): Consistency[] {
+  const all = Object.values(tiers);
+  if (all.some(({ consumers }) => consumers > 0)) return [];
+  return [all.some(({ replicas }) => replicas !== null) ? 'quiescent-convergence' : 'linearizable'];
 }

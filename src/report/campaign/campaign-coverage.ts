@@ -14,8 +14,8 @@ import {
   NO_DUPLICATE_SIDE_EFFECTS,
 } from '../../scenario/index.ts';
 import {
-  compileDocument,
   countRuns,
+  countScenario,
   isSuite,
   listExemptions,
   listGoals,
@@ -42,7 +42,7 @@ interface Row {
 /** Without `isVerbose`, names only the gaps that the user can close, or that concern the user's code. */
 export function formatCampaignCoverage(
   result: CampaignResult,
-  { omissions }: CampaignEvaluation,
+  { omissions, scenarios }: CampaignEvaluation,
   isVerbose: boolean,
   width: number,
 ): string[] {
@@ -60,6 +60,7 @@ export function formatCampaignCoverage(
   );
   const lines: readonly LabelledTexts[] = [
     ...(isVerbose ? listTotals(result) : []),
+    ['assumed', describeAssumed(result, scenarios)],
     ...listLimitsOfSettings(result, isVerbose),
     ...(detailed.length === 0 ? [] : listSkippedChecks(result, detailed, isVerbose)),
     [
@@ -79,10 +80,17 @@ export function formatCampaignCoverage(
 
 type LabelledTexts = readonly [label: string, texts: readonly string[]];
 
-function listRows({ tally }: CampaignResult): Row[] {
+/** A run that has no verdict on a property, such as one without a liveness phase, did not check it. */
+export function listRows({ tally, subjects }: CampaignResult): Row[] {
+  const protocols = subjects.filter(runsBuiltIn).map(({ document }) => document.name);
   return Object.entries(tally.verdicts).map(([key, counts]): Row => {
     const slash = key.indexOf('/');
-    return { scenario: key.slice(0, slash), property: key.slice(slash + 1), counts };
+    const [scenario, property] = [key.slice(0, slash), key.slice(slash + 1)];
+    const { holds = 0, violated = 0, inconclusive = 0, vacuous = 0, notJudged = 0 } = counts;
+    const unchecked =
+      countScenario(tally, scenario).runs - holds - violated - inconclusive - vacuous;
+    const isMissing = protocols.includes(scenario) && holds > 0 && unchecked > notJudged;
+    return { scenario, property, counts: isMissing ? { ...counts, notJudged: unchecked } : counts };
   });
 }
 
@@ -108,14 +116,17 @@ function listLimitsOfSettings(result: CampaignResult, isVerbose: boolean): Label
       runsBuiltIn(subject) && subject.document.pinned?.some((key) => key.startsWith('config')),
   );
   if (changed.length === 0 || result.tally.failed > 0) return [];
-  const statements = changed
-    .map((subject) => compileDocument(subject))
-    .flatMap(({ subject, config }) => subject.listDelayBounds?.(config) ?? [])
-    .flatMap(({ statement, maxUs }) => (maxUs < Infinity ? statement : []));
-  return [
-    ['assumed', [...new Set(statements)]],
-    ['not applicable', isVerbose ? [] : describeInapplicableGoals(result)],
-  ];
+  return [['not applicable', isVerbose ? [] : describeInapplicableGoals(result)]];
+}
+
+function describeAssumed(
+  { tally }: CampaignResult,
+  scenarios: CampaignEvaluation['scenarios'],
+): string[] {
+  if (tally.failed > 0) return [];
+  return scenarios.flatMap(({ name, assumed }) =>
+    assumed === undefined ? [] : `${scenarios.length === 1 ? '' : `${name}: `}${assumed}`,
+  );
 }
 
 function listTotals(result: CampaignResult): LabelledTexts[] {

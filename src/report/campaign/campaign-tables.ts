@@ -8,7 +8,7 @@ import { alignLeft, formatTable } from '../../util/index.ts';
 import { describeTotalEffect } from '../text/describe-fault.ts';
 import { formatCount, formatDuration, formatNumber, paint, type Style } from '../text/format.ts';
 import { formatRoutes } from '../text/route-lines.ts';
-import { isNeverChecked } from './campaign-coverage.ts';
+import { isNeverChecked, listRows } from './campaign-coverage.ts';
 import { formatRequestCounts } from '../../scenario/index.ts';
 
 /** Formats the counts of a campaign, which `--verbose` adds to its summary. */
@@ -74,8 +74,11 @@ export function formatCampaignTables(result: CampaignResult, style: Style): stri
  * Formats one row for each property that was checked but did not pass in every run, and one line
  * for those that did.
  */
-function formatPropertyCounts({ tally, subjects }: CampaignResult): string[] {
-  const rows = Object.entries(tally.verdicts).filter(([, counts]) => !isNeverChecked(counts));
+function formatPropertyCounts(result: CampaignResult): string[] {
+  const { subjects } = result;
+  const rows = listRows(result)
+    .filter(({ counts }) => !isNeverChecked(counts))
+    .map(({ scenario, property, counts }) => [`${scenario}/${property}`, counts] as const);
   if (rows.length === 0) return [];
   const listed = rows.filter(([, counts]) => Object.keys(counts).some((key) => key !== 'holds'));
   const names = listed.map(([name]) =>

@@ -71,7 +71,7 @@ function formatScenario(
   shrunk: readonly SharedFailure[],
 ): string {
   const { tally, header, elapsedMs } = result;
-  const { name, runs, protocol, properties } = scenario;
+  const { name, runs, protocol, properties, assumed } = scenario;
   const buckets = listNewFailures(tally).filter((bucket) => bucket.scenario === name);
   const findShrunk = (bucket: Bucket): SharedFailure | undefined =>
     shrunk.find(({ failure }) => isSameFailure(failure, bucket));
@@ -95,9 +95,12 @@ function formatScenario(
       details: own.map(formatBucket).join('\n\n'),
     };
   });
-  const facts = Object.entries({ seeds: header.seeds, runs: String(runs), protocol }).map(
-    ([key, value]) => `      <property name="${key}" value="${attribute(value)}"/>`,
-  );
+  const facts = Object.entries({
+    seeds: header.seeds,
+    runs: String(runs),
+    protocol,
+    ...(assumed !== undefined && { assumed }),
+  }).map(([key, value]) => `      <property name="${key}" value="${attribute(value)}"/>`);
   // Runs and checks are not timed separately, so the time is divided evenly.
   return formatSuite(name, cases, elapsedMs / header.scenarios.length, {
     before: ['    <properties>', ...facts, '    </properties>'],

@@ -39,6 +39,7 @@ export function formatSweep({ keys, metrics, seeds, cells }: SweepResult): strin
   return [
     ...formatTable([...head, ...rows], { gap: 3 }),
     '',
+    ...new Set(cells.flatMap(({ messages }) => messages)),
     `Each row has ${formatCount(seeds, 'run')}. To see one of them:`,
     `  ${shown.command} --seed ${shown.seeds[0]!}`,
   ];
@@ -53,13 +54,17 @@ function formatSummary(metric: CellMetric | undefined, seeds: number): string[] 
 }
 
 function formatCellVerdict(
-  { verdict, seeds, reasons, properties }: CellTally,
+  { verdict, seeds, reasons, properties, assumed }: CellTally,
   runs: number,
 ): string {
   if (verdict !== 'passed')
-    return `${verdict} in ${seeds.length} of ${runs}, first seed ${seeds[0]!}: ${reasons.join(', ')}`;
+    return reasons.length === 0
+      ? verdict
+      : `${verdict} in ${seeds.length} of ${runs}, first seed ${seeds[0]!}: ${reasons.join(', ')}`;
   const expected = Object.keys(properties).filter((name) => 'violated' in properties[name]!);
-  return expected.length === 0
-    ? verdict
-    : `passed, with ${expected.join(', ')} violated as expected`;
+  return [
+    verdict,
+    ...(expected.length === 0 ? [] : [`with ${expected.join(', ')} violated as expected`]),
+    ...(assumed === undefined ? [] : [`assuming: ${assumed}`]),
+  ].join(', ');
 }

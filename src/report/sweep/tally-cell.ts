@@ -6,9 +6,16 @@ import {
   getVerdictLabel,
   listMetricDefinitions,
   type RunOutcome,
-  type RunResult,
   type Scenario,
 } from '../../scenario/index.ts';
+import {
+  addReport,
+  DEFAULT_PLAN,
+  emptyTally,
+  evaluateCampaign,
+  type RunReport,
+  type Subject,
+} from '../../search/index.ts';
 
 /** Its `value` is the median. */
 export interface CellMetric extends Figure {
@@ -21,12 +28,16 @@ export interface CellMetric extends Figure {
 }
 
 export interface CellTally {
-  /** The worst outcome of its runs. */
+  /** The verdict that `fuzz` gives for the same runs. */
   readonly verdict: RunOutcome;
   /** The seeds that have this verdict. */
   readonly seeds: readonly string[];
   /** The properties that kept those runs from passing. */
   readonly reasons: readonly string[];
+  /** What the runs together did not show or exercise. */
+  readonly messages: readonly string[];
+  /** The assumptions of the runs, and the properties that may fail. */
+  readonly assumed?: string | undefined;
   /** The number of runs that failed or were inconclusive. */
   readonly notPassed: number;
   /** For each property that is declared or was violated, the number of runs with each verdict. */
@@ -37,22 +48,32 @@ export interface CellTally {
 
 type Sample = Figure & { readonly seed: string };
 
-const WORST_FIRST: readonly RunOutcome[] = ['failed', 'inconclusive', 'passed'];
+const OUTCOMES = {
+  passed: 'passed',
+  violated: 'failed',
+  nondeterministic: 'failed',
+  error: 'inconclusive',
+  inconclusive: 'inconclusive',
+} as const;
 
 /** Keeps no run, so the memory does not grow with the seeds. */
 export function tallyCell(
+  tested: Subject,
   scenario: Scenario,
-  runs: Iterable<RunResult>,
+  reports: Iterable<RunReport>,
   names: readonly string[],
 ): CellTally {
   const outcomes: { seed: string; outcome: RunOutcome; reasons: string[] }[] = [];
   const counts: Record<string, Record<string, number>> = {};
   const samples: Sample[] = [];
-  for (const { seed, properties, figures } of runs) {
-    const outcome = getOutcome(properties);
-    const reasons = properties.filter(
-      (one) => outcome !== 'passed' && getOutcome([one]) === outcome,
-    );
+  const tally = emptyTally();
+  for (const report of reports) {
+    addReport(tally, tested.document.name, report);
+    const { seed, properties, figures } = report.result;
+    // An expected violation need not occur in every run.
+    const counted = properties.filter(({ declared }) => declared !== 'violated');
+    const outcome = getOutcome(counted);
+    const reasons = counted.filter((one) => outcome !== 'passed' && getOutcome([one]) === outcome);
     outcomes.push({ seed, outcome, reasons: reasons.map(({ name }) => name) });
     for (const property of properties) {
       const [own, label] = [(counts[property.name] ??= {}), getVerdictLabel(property)];
@@ -61,21 +82,36 @@ export function tallyCell(
     for (const figure of figures)
       if (names.includes(figure.name)) samples.push({ ...figure, seed });
   }
-  const verdict = WORST_FIRST.find((one) => outcomes.some(({ outcome }) => outcome === one))!;
-  const worst = outcomes.filter(({ outcome }) => outcome === verdict);
+  const evaluation = evaluateCampaign(
+    {
+      subjects: [tested],
+      plan: DEFAULT_PLAN,
+      tally,
+      header: { seeds: `1..${tally.runs}`, shard: null },
+      seedsAsked: tally.runs,
+      ended: 'complete',
+      stateError: null,
+    },
+    false,
+  );
+  const verdict = OUTCOMES[evaluation.verdict];
+  const own = outcomes.filter(({ outcome }) => outcome === verdict || verdict === 'passed');
+  const worst = own.length > 0 ? own : outcomes;
   const { subject, servers, workload, declared } = scenario;
   const definitions = listMetricDefinitions(subject, servers, workload?.keyNames);
   const reported = Object.entries(counts).filter(
-    ([name, own]) => name in declared || 'violated' in own,
+    ([name, labels]) => name in declared || 'violated' in labels,
   );
   return {
     verdict,
     seeds: worst.map(({ seed }) => seed),
-    reasons: [...new Set(worst.flatMap(({ reasons }) => reasons))],
-    notPassed: outcomes.filter(({ outcome }) => outcome !== 'passed').length,
+    reasons: verdict === 'passed' ? [] : [...new Set(own.flatMap(({ reasons }) => reasons))],
+    messages: evaluation.campaignReasons,
+    assumed: evaluation.scenarios[0]!.assumed,
+    notPassed: tally.runs - evaluation.counts.passed,
     properties: Object.fromEntries(reported),
-    figures: [...Map.groupBy(samples, ({ name }) => name)].map(([name, own]) =>
-      summarize(own, definitions.find((one) => one.name === name)?.better),
+    figures: [...Map.groupBy(samples, ({ name }) => name)].map(([name, values]) =>
+      summarize(values, definitions.find((one) => one.name === name)?.better),
     ),
   };
 }

@@ -10,6 +10,9 @@ import {
   getOutcome,
   getVerdictLabel,
   isFailure,
+  describeWeakenings,
+  hasNoSuccess,
+  listWeakenings,
   isFaultFreeOutage,
   listMetricDefinitions,
   listMissedFaults,
@@ -200,7 +203,9 @@ function formatRunSummary(
 ): string[] {
   const { properties, notes } = result;
   const isPass = outcome === 'passed';
+  const assumed = isPass ? describeWeakenings(listWeakenings(result.scenario)) : '';
   const lines = [
+    ...(assumed === '' ? [] : wrapAfterLabel('    assumed: ', assumed, getTextWidth(style, WIDTH))),
     ...(isPass
       ? [...formatEvidence(result, style), ...formatKeyEvents(result, style, verbose)]
       : formatResponseLines(result, style)),
@@ -224,7 +229,8 @@ function formatRunSummary(
   ];
   if (verbose) return lines;
   const passed = properties.filter((one) => getVerdictLabel(one) === 'holds' && !isFailure(one));
-  if (!isPass) return [...lines, ...formatOthersPassed(passed, style)];
+  if (!isPass)
+    return hasNoSuccess(result) ? lines : [...lines, ...formatOthersPassed(passed, style)];
   const names = properties.some(({ verdict }) => verdict === 'violated') ? '' : listNames(passed);
   return [
     ...lines,

@@ -35,10 +35,12 @@ import {
   nameAdminProperty,
   NO_EXCEPTIONS,
   QUORUM_COMMITS,
+  SETTINGS_TRIED,
   STATE_BOUNDED,
   TRAFFIC_BOUNDED,
 } from '../model/property-names.ts';
 import { listUnmeasured } from '../monitors/requirement-monitor.ts';
+import { checkSettingsTried, nameCauses } from './risk-checks.ts';
 import { withServerStates } from './server-states.ts';
 import { measureRun } from '../run/run-metrics.ts';
 import type { PropertyResult } from '../run/run-result.ts';
@@ -103,7 +105,8 @@ export function checkRun(
       ? 'expected'
       : null;
   const all: Findings = [
-    ...nameBrokenAssumptions(world, findings),
+    ...nameCauses(world, nameBrokenAssumptions(world, findings)),
+    [SETTINGS_TRIED, violation === null ? checkSettingsTried(scenario) : null],
     [COVERAGE, checkCoverage(world, history, violation, hasRequirements)],
     [EXPECTATIONS_MET, requirements],
   ];
@@ -178,26 +181,16 @@ function hasViolation(findings: Findings): boolean {
 }
 
 function toProperties(world: World, findings: Findings): PropertyResult[] {
-  const { scenario, exemptions } = world;
+  const { scenario } = world;
   const properties: PropertyResult[] = [];
   for (const [name, result] of findings) {
     const declared = scenario.declared[name];
     // A property that does not apply to this run is omitted, unless the scenario declares it.
     if (result === null && declared === undefined) continue;
     const checked = requireChecked(result ?? NOT_APPLICABLE, declared !== undefined);
-    const explained = withExemption(
-      withServerStates(world, name, checked),
-      exemptions.withheld.get(name),
-    );
-    properties.push(createProperty(name, explained, declared));
+    properties.push(createProperty(name, withServerStates(world, name, checked), declared));
   }
   return properties;
-}
-
-/** Adds the reason why correct code can have this violation too. */
-function withExemption(result: CheckResult, reason: string | undefined): CheckResult {
-  if (reason === undefined || result.verdict !== 'violated') return result;
-  return { ...result, sentence: `${result.sentence!} Correct code can do this: ${reason}.` };
 }
 
 /**
@@ -339,7 +332,5 @@ function findSkipReason(
     if (nameAdminProperty(kind) === invariant && !operator!.checked.has(kind))
       return 'the run did not show an effect of the operation';
   const all = subject.listSkipped?.(config, monitor) ?? [];
-  const skipped = all.find(({ property }) => property === invariant);
-  if (skipped?.holdsIfDeclared === true && scenario.declared[invariant] !== undefined) return null;
-  return skipped?.reason ?? null;
+  return all.find(({ property }) => property === invariant)?.reason ?? null;
 }

@@ -2,12 +2,7 @@ import { dependsOnSessions, READS, type Consistency, type Model } from '../../ch
 import { History } from '../../history/index.ts';
 import { getModel } from '../../protocols/index.ts';
 import { listRecordingNodes, withClientNames } from '../run/client-names.ts';
-import {
-  CONVERGENCE,
-  isEventualModel,
-  listCheckedLevels,
-  listGuaranteedLevels,
-} from '../model/consistency-levels.ts';
+import { CONVERGENCE, isEventualModel, listCheckedLevels } from '../model/consistency-levels.ts';
 import { withClientMoves } from './client-moves.ts';
 import { excuseAnomalies } from './excused-anomalies.ts';
 import { findFurtherAnomalies, hasIndependentKeys } from './further-anomalies.ts';
@@ -25,6 +20,7 @@ import {
   type CheckResult,
 } from './check-result.ts';
 import { LINEARIZABLE } from '../model/property-names.ts';
+import { findAcceptedRisk } from '../model/risks.ts';
 import type { Scenario } from '../model/scenario.ts';
 import type { World } from '../run/world.ts';
 
@@ -171,10 +167,14 @@ export function canFaultsExplain({ scenario, faults, drivers }: World, writes: n
 }
 
 function skipUnguaranteed(scenario: Scenario): CheckResult {
-  const guaranteed = listGuaranteedLevels(scenario).join(', ');
+  const checked = listCheckedLevels(scenario).join(', ');
+  const risk = findAcceptedRisk(scenario, LINEARIZABLE);
   return {
     verdict: 'holds',
-    notJudged: `this configuration guarantees ${guaranteed === '' ? 'no consistency level' : `only ${guaranteed}`}`,
+    notJudged:
+      risk === undefined
+        ? `the run checks ${checked === '' ? 'no consistency level' : `only ${checked}`}`
+        : `it may fail, because ${risk.reason}`,
     procedure: 'not asked',
   };
 }

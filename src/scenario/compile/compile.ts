@@ -28,7 +28,9 @@ import type { Names } from './target.ts';
 import { completeDocument, findProtocol, needsProtocol, openDraft } from './complete-document.ts';
 import { checkNodeNames, checkRoleNames, expandNames } from './node-names.ts';
 import { repairDocument } from './repair-document.ts';
-import { PROTOCOLS } from '../model/registry.ts';
+import { listWrittenTimeouts } from './outlasting-faults.ts';
+import { isBasedOnBuiltIn, PROTOCOLS } from '../model/registry.ts';
+import { listOmittedFaults, MAY_FAIL } from '../model/risks.ts';
 import type { Draft } from '../spec/spelling/draft.ts';
 import { suggest, type Path } from '../../util/index.ts';
 import { PARSE_OPTIONS, type Problems } from '../spec/problems.ts';
@@ -335,14 +337,16 @@ class Compilation {
         file.nemesis,
         clients,
         durationUs,
-        config === null ? [] : (subject.fatalFaults?.(config) ?? []),
+        config === null ? [] : listOmittedFaults(subject, config, servers.length, file.assumes),
         this.#problems,
         subject.contract !== undefined,
       ),
       ...compileChecks(file, subject, clients, this.#problems),
       requireOkDuringFaults: this.#compileOkDuringFaults(subject),
       required: compileRequire(file.require ?? {}, known, this.#problems, file.liveness !== 'none'),
-      declared: this.#compileDeclarations(subject),
+      ...this.#compileDeclarations(subject),
+      assumes: this.#compileAssumptions(subject),
+      writtenTimeouts: listWrittenTimeouts(file.config),
       warnings: this.#problems.warnings,
     };
   }
@@ -354,10 +358,22 @@ class Compilation {
     return required;
   }
 
-  #compileDeclarations(subject: RunSubject): Scenario['declared'] {
+  #compileAssumptions({ planner, contract }: RunSubject): Scenario['assumes'] {
+    const { assumes = [] } = this.#file;
+    if (assumes.length > 0 && (planner ?? contract) !== undefined)
+      this.#problems.add(
+        ['assumes'],
+        'only the scenario of a protocol has `assumes`',
+        contract === undefined ? 'choose the faults under `faults`' : 'write `adapter.assumes`',
+      );
+    return assumes;
+  }
+
+  #compileDeclarations(subject: RunSubject): Pick<Scenario, 'declared' | 'mayFail'> {
     const invariants = subject.invariants.map((invariant) => invariant.name);
     const known = [...DECLARABLE_PROPERTIES, ...invariants, ...listCheckNames(this.#file)];
     const declared: Record<string, Declared> = {};
+    const mayFail: string[] = [];
     for (const [written, verdict] of Object.entries(this.#file.properties ?? {})) {
       const name = invariants.includes(written) ? written : resolvePropertyName(written);
       const problem = !known.includes(name)
@@ -365,7 +381,7 @@ class Compilation {
             message: `unknown property "${written}"`,
             fix: suggest(written, known),
           }
-        : Object.hasOwn(declared, name)
+        : Object.hasOwn(declared, name) || mayFail.includes(name)
           ? {
               message: `"${written}" is declared twice`,
               fix: `keep one line for ${name}`,
@@ -373,10 +389,19 @@ class Compilation {
           : null;
       if (problem !== null)
         this.#problems.add(['properties'], problem.message, problem.fix, written);
+      if (verdict === MAY_FAIL && !isBasedOnBuiltIn(subject))
+        this.#problems.add(
+          ['properties'],
+          `\`${MAY_FAIL}\` accepts what the settings of a built-in protocol explain`,
+          'write `violated`, or save the failure with `corpus add` and use `--known`',
+          written,
+        );
       // An edited run expects no violation, but a declaration also switches its check on.
-      declared[name] = this.#file.edited === true ? 'holds' : verdict;
+      const isEdited = this.#file.edited === true;
+      if (verdict !== MAY_FAIL) declared[name] = isEdited ? 'holds' : verdict;
+      else if (!isEdited) mayFail.push(name);
     }
-    return declared;
+    return { declared, mayFail };
   }
 
   #checkIds(stepIds: readonly string[], faults: readonly Fault[]): void {

@@ -30,13 +30,6 @@ export function checkFaultRequirements(
       'write `at: 0s`, or use kind: clock-step to change the date later',
       'kind',
     );
-  if (action.kind === 'extend-duration' && serviceNodes.length === 0)
-    problems.add(
-      path,
-      'only a run of your own services can be extended, and there are none',
-      'increase `duration` instead',
-      'kind',
-    );
   if (action.kind === 'full-disk') {
     const { target } = action;
     const candidates = target.kind === 'nodes' ? target.names : servers;

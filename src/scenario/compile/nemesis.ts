@@ -13,7 +13,7 @@ import type { ScenarioFile } from '../spec/schema.ts';
 import { parseDurationUs, parsePercentPpm } from '../spec/units.ts';
 import { adviseAdding } from './target.ts';
 
-/** Removes the fault kinds that the subject cannot tolerate from the weights. The result can be empty. */
+/** Removes the fault kinds that are ruled out from the weights. The result can be empty. */
 export function omitUntolerated(
   weights: NemesisProfile['weights'],
   untolerated: readonly string[],
@@ -127,9 +127,7 @@ export function compileNemesis(
     );
   const profile = { weights, gapMinUs, gapMaxUs, forMinUs, forMaxUs };
   const hasOwnWeights = entry.weights !== undefined;
-  const omitted = Object.keys(hasOwnWeights ? {} : base.weights).filter(
-    (kind) => !(kind in weights),
-  );
+  const isDefault = !hasOwnWeights && (entry.profile ?? 'default') === 'default';
   const aimed = entry.aimed !== undefined && { aimedPpm: parsePercentPpm(entry.aimed) };
   const outage = entry.profile === 'services' && !hasOwnWeights && { hasReplicaOutage: true };
   return {
@@ -138,7 +136,7 @@ export function compileNemesis(
     ...outage,
     ...aimed,
     hasOwnWeights,
-    ...(omitted.length > 0 && { untolerated: omitted }),
+    ...(isDefault && { isDefault }),
     ...((entry.gap ?? entry.for) !== undefined && { hasOwnTimes: true }),
     fromUs,
     untilUs,

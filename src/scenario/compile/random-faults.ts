@@ -1,3 +1,4 @@
+import { listExcludedFaults } from '../../protocols/index.ts';
 import {
   affectsClients,
   countShare,
@@ -22,11 +23,13 @@ import {
   type Simulation,
   type TargetSelector,
 } from '../../sim/index.ts';
+import { listOpenRisks } from '../model/open-risks.ts';
 import { isBasedOnBuiltIn } from '../model/registry.ts';
 import type { Scenario } from '../model/scenario.ts';
 import { confineDataLoss } from './data-loss.ts';
 import { listFailovers } from './failover-times.ts';
 import { drawHolderOutage } from './holder-outage.ts';
+import { drawOutlastingFaults } from './outlasting-faults.ts';
 import { listProtocolRoles, type ProtocolRoles } from './protocol-roles.ts';
 import { getSystemTimes, USUAL_TIMEOUT_US } from './system-times.ts';
 import { omitSetupNodes, listLinkedNodes } from '../model/subject.ts';
@@ -67,7 +70,7 @@ export function createFaultSchedule(
   // the same trace hash.
   const createStream = (name: string): RandomStream =>
     new RandomStream(simulation.streams.seed, `faults/nemesis/${name}`);
-  const { profile } = nemesis;
+  const profile = withRiskyFaults(scenario, nemesis);
   // Spare clients are the adversary's means to give a victim work.
   const hasEpisodes =
     scenario.workload?.spareClients !== undefined && nemesis.aimedPpm === 1_000_000;
@@ -103,6 +106,7 @@ export function createFaultSchedule(
   );
   const long = generateLongFaults(profile, fromUs, untilUs, times, createStream('long'), omitted);
   if (outage !== null) long.push(outage);
+  long.push(...drawOutlastingFaults(scenario, omitted, createStream('outlasting')));
   const requests = generateAdminRequests(profile, fromUs, untilUs, createStream('admin'));
   const duringWork =
     shortWork === null
@@ -160,6 +164,25 @@ export function createFaultSchedule(
       healsAll: scenario.heal.kind === 'all',
     },
     aimsAtOnDemandMarks: stream.chance(ON_DEMAND_MARKS_PPM),
+  };
+}
+
+/** The default profile also gets the faults that an open risk needs, if it has none of them. */
+function withRiskyFaults(
+  scenario: Scenario,
+  { profile, isDefault }: NonNullable<Scenario['nemesis']>,
+): NemesisProfile {
+  const { weights } = profile;
+  const excluded = listExcludedFaults(scenario.assumes);
+  const added = (isDefault === true ? listOpenRisks(scenario) : [])
+    .flatMap(({ faults = [], isRare }) =>
+      isRare || faults.some((one) => weights[one]) ? [] : faults,
+    )
+    .filter((kind) => !excluded.includes(kind));
+  if (added.length === 0) return profile;
+  return {
+    ...profile,
+    weights: { ...weights, ...Object.fromEntries(added.map((kind) => [kind, 3])) },
   };
 }
 

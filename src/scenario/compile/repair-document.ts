@@ -36,6 +36,7 @@ const SIZE_KEYS = [...NODE_KEYS, 'kind', 'liveness', 'states', 'weights', 'profi
 const PROTOCOL_SECTIONS = [
   'config',
   'bug',
+  'assumes',
   'properties',
   'require',
   'liveness',

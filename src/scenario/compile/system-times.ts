@@ -1,13 +1,17 @@
 import type { SystemTimes } from '../../sim/index.ts';
 import { isMapping } from '../../util/index.ts';
+import { assumesBound } from '../model/risks.ts';
 import type { Scenario } from '../model/scenario.ts';
 
 /** The timeout of a system that declares none. The times of a swarm run are written for it. */
 export const USUAL_TIMEOUT_US = 300_000;
 
 /** Returns the times that the long random faults of a scenario are scaled to. */
-export function getSystemTimes({ subject, config }: Scenario): SystemTimes {
-  const bounds = subject.listDelayBounds?.(config) ?? [];
+export function getSystemTimes(scenario: Scenario): SystemTimes {
+  const { subject, config } = scenario;
+  const bounds = (subject.listDelayBounds?.(config) ?? []).filter((bound) =>
+    assumesBound(scenario, bound),
+  );
   return {
     timeoutsUs: [...new Set(listDurationsUs(config, 2))],
     boundedDelays: bounds.flatMap(({ types, maxUs }) =>

@@ -2,6 +2,7 @@ import {
   CONSISTENCIES,
   findModelEntry,
   impliedBy,
+  isConsistency,
   isConsistencyLevel,
   type Consistency,
   type Model,
@@ -9,6 +10,7 @@ import {
 import { getModel } from '../../protocols/index.ts';
 import type { ContextKey } from '../../sim/index.ts';
 import { LINEARIZABLE } from './property-names.ts';
+import { findAcceptedRisk } from './risks.ts';
 import type { Scenario } from './scenario.ts';
 import type { Agreement } from './subject.ts';
 
@@ -53,18 +55,23 @@ export function listGuaranteedLevels({
 }
 
 /**
- * Returns the levels to check, strongest first: those guaranteed and those that the scenario
- * declares.
+ * Returns the levels to check, strongest first: those that the scenario names, or else the protocol's
+ * default level. The configuration can only add to them.
  */
 export function listCheckedLevels(scenario: Scenario): readonly Consistency[] {
-  const wanted = new Set<string>([
+  const { subject, declared, mayFail, suiteLevel } = scenario;
+  // An invariant may have the name of an isolation level.
+  const isLevel = (name: string): boolean =>
+    isConsistency(name) &&
+    (isConsistencyLevel(name) || subject.invariants.every((own) => own.name !== name));
+  const named = Object.keys(declared).filter(isLevel);
+  const namesLevel = named.length > 0 || suiteLevel !== undefined;
+  const wanted = new Set<string | undefined>([
     ...listGuaranteedLevels(scenario),
-    // An invariant may have the name of an isolation level.
-    ...Object.keys(scenario.declared).filter(
-      (name) =>
-        isConsistencyLevel(name) || scenario.subject.invariants.every((own) => own.name !== name),
-    ),
+    ...named,
+    ...(namesLevel ? [] : [subject.defaultLevel, ...mayFail.filter(isLevel)]),
   ]);
+  for (const level of mayFail) if (findAcceptedRisk(scenario, level)) wanted.delete(level);
   return CONSISTENCIES.filter((level) => wanted.has(level));
 }
 

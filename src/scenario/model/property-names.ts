@@ -11,6 +11,8 @@ export const ENDS = 'ends';
 export const NO_EXCEPTIONS = 'no-exceptions';
 export const FAULTS_TOOK_EFFECT = 'faults-took-effect';
 export const COVERAGE = 'coverage';
+/** Present, and not exercised, only in a run that did not expose a risk of its settings. */
+export const SETTINGS_TRIED = 'settings-tried';
 
 export const NO_HUNG_REQUESTS = 'no-hung-requests';
 export const SERVICE_RECOVERS = 'service-recovers';

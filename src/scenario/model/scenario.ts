@@ -3,6 +3,7 @@
 // which all other folders share. spec/ parses a scenario, compile/ turns it into a `Scenario`,
 // runner/ executes it in a world of run/, and checks/ produces the verdicts.
 
+import type { Assumption } from '../../protocols/index.ts';
 import type { ArrivalPlan } from '../../resilience/index.ts';
 import type { ProtocolDefinition, RecoveryContext } from '../../protocols/index.ts';
 import type {
@@ -197,8 +198,8 @@ export interface Scenario {
     readonly isAuto?: boolean;
     /** True if the scenario lists the fault kinds itself, rather than naming a profile. */
     readonly hasOwnWeights?: boolean;
-    /** The kinds of the named profile that the subject does not tolerate, if there are any. */
-    readonly untolerated?: readonly string[];
+    /** True for the profile `default` with its own weights. */
+    readonly isDefault?: boolean;
     /** True if the scenario sets `gap` or `for`. */
     readonly hasOwnTimes?: boolean;
     /** True if some runs cut a replica of a service off for a long time. */
@@ -226,6 +227,11 @@ export interface Scenario {
   readonly required: Requirements;
   /** The expected verdicts that the scenario lists. All other properties must pass. */
   readonly declared: Readonly<Record<string, Declared>>;
+  /** The properties that are declared `may-fail`. They are not in `declared`. */
+  readonly mayFail: readonly string[];
+  readonly assumes: readonly Assumption[];
+  /** The durations that the scenario has under `config`. @internal */
+  readonly writtenTimeouts: readonly { readonly setting: string; readonly us: number }[];
   /** Problems that do not prevent the scenario from running. */
   readonly warnings?: readonly ScenarioProblem[];
 }

@@ -61,6 +61,11 @@ export class DelayMonitor {
     );
   }
 
+  listBrokenBounds(): DelayBound[] {
+    for (const node of this.#pausedUs.keys()) this.#checkPause(node);
+    return [...this.#broken.keys()];
+  }
+
   #checkPause(client: NodeId): void {
     const simulation = this.#simulation;
     const sinceUs = this.#pausedUs.get(client) ?? simulation.nowUs;

@@ -7,6 +7,8 @@ import {
 } from '../../protocols/index.ts';
 import type { FaultEngine, FaultReport, NodeId, Simulation } from '../../sim/index.ts';
 import { addToGroup } from '../../util/index.ts';
+import { isBasedOnBuiltIn } from '../model/registry.ts';
+import { findAcceptedRisk } from '../model/risks.ts';
 import type { Scenario } from '../model/scenario.ts';
 import { BROKEN_ASSUMPTION } from './delay-monitor.ts';
 
@@ -19,9 +21,10 @@ interface ExemptionContext {
 }
 
 /**
- * Decides for each violation whether correct code may have it, because of a fault or a setting.
- * A property whose violations were all excused neither fails the run nor passes. A
- * property that the scenario declares `violated` is never exempt, nor is one of an edited scenario.
+ * Decides for each violation whether the user has accepted it. That takes a cause, and for a
+ * built-in protocol the declaration `may-fail`. A property whose violations were all excused neither
+ * fails the run nor passes. One that is declared `violated` is never excused, nor is one of an edited
+ * scenario.
  * @internal
  */
 export class Exemptions {
@@ -29,7 +32,7 @@ export class Exemptions {
   readonly reasons = new Map<string, string>();
   /** The causes of the excused violations. A protocol that only returns text does not say. */
   readonly causes = new Set<'setting' | 'fault' | 'unknown'>();
-  /** The reasons for the properties that were not exempted, because the scenario is edited. */
+  /** The cause of the first violation that has one but is not accepted, by property name. */
   readonly withheld = new Map<string, string>();
   /** The first violation of each mechanism check that a changed rule caused, by property name. */
   readonly differences = new Map<string, string>();
@@ -47,13 +50,19 @@ export class Exemptions {
 
   /** Like {@link tryExempt}, but returns the excuse. */
   apply(property: string, evidence: ViolationEvidence): Exemption | null {
-    const { declared, isEdited } = this.#world.scenario;
+    const { scenario } = this.#world;
+    const { declared, mayFail, isEdited, subject } = scenario;
     if (declared[property] === 'violated') return null;
-    const exemption = this.#blameRestore(evidence) ?? this.#askProtocol(property, evidence);
+    const restore = this.#blameRestore(evidence);
+    const exemption =
+      restore ?? this.#askProtocol(property, evidence) ?? blameRisk(scenario, property);
     if (exemption === null) return null;
-    const reasons = isEdited === true ? this.withheld : this.reasons;
+    // The user has written the fault that restores a disk, and the excuses of their own protocol.
+    const isWritten = mayFail.includes(property) || restore !== null || !isBasedOnBuiltIn(subject);
+    const isAccepted = isWritten && isEdited !== true;
+    const reasons = isAccepted ? this.reasons : this.withheld;
     if (!reasons.has(property)) reasons.set(property, describeExemption(exemption));
-    if (isEdited === true) return null;
+    if (!isAccepted) return null;
     const { setting, faults = [] } = exemption;
     this.causes.add(setting !== undefined ? 'setting' : faults.length > 0 ? 'fault' : 'unknown');
     return exemption;
@@ -133,6 +142,11 @@ export class Exemptions {
       .reports()
       .filter(({ kind, effect }) => kind === 'disk-restore' && effect > 0);
   }
+}
+
+function blameRisk(scenario: Scenario, property: string): Exemption | null {
+  const risk = findAcceptedRisk(scenario, property);
+  return risk === undefined ? null : { reason: risk.reason, setting: risk.settings[0]! };
 }
 
 function describeRestore({ targets, id }: FaultReport): string {

@@ -14,6 +14,7 @@ import { omitSetupNodes, listLinkedNodes } from '../model/subject.ts';
 /** The parts of `World` that decide which nodes a fault selects. */
 interface TargetContext extends Pick<FaultWorld, 'simulation' | 'network' | 'disks'> {
   readonly scenario: Scenario;
+  readonly healUs: number;
   readonly roles: NodeRoles;
   readonly supervisor: Supervision | null;
   /** The client that emitted the latest mark. */
@@ -44,7 +45,9 @@ export function createFaultWorld(world: TargetContext): FaultWorld {
     linked: toIds(listLinkedNodes(subject, servers, clients)),
     replicaGroups: subject.replicaGroups?.map(toIds) ?? [],
     clientRole: createClientRole(world, moving),
-    healUs: scenario.durationUs,
+    get healUs() {
+      return world.healUs;
+    },
     roleOf: (node) => roles.roleOf(node),
     rankOf: (node) => roles.rankOf(node),
     countSuccesses: () => world.operations.values().reduce((sum, { ok }) => sum + ok, 0),

@@ -12,6 +12,7 @@ import type {
 } from '../../sim/index.ts';
 import type { Anomaly, Fact } from '../../checker/index.ts';
 import type { QuorumCore } from './healing.ts';
+import { COVERAGE } from '../model/property-names.ts';
 import type { Declared, Scenario } from '../model/scenario.ts';
 import type { ExperimentResult } from '../model/experiment.ts';
 import type { PlannedRun } from '../model/planned-run.ts';
@@ -168,4 +169,13 @@ export function getVerdictLabel({
 
 export function isFailure({ verdict, declared }: PropertyResult): boolean {
   return declared === 'holds' ? verdict === 'violated' : verdict === 'holds';
+}
+
+/** Whether no operation succeeded while faults could act, so that the checks that passed say nothing. */
+export function hasNoSuccess({ operations, properties }: RunResult): boolean {
+  return (
+    operations.size > 0 &&
+    operations.values().every(({ ok }) => ok === 0) &&
+    properties.some(({ name, verdict }) => name === COVERAGE && verdict === 'vacuous')
+  );
 }

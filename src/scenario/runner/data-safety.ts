@@ -2,7 +2,7 @@
 
 import { isConsistency } from '../../checker/index.ts';
 import type { HarmfulTiming, InvariantDefinition } from '../../protocols/index.ts';
-import { isFailure, type PropertyResult, type RunResult } from '../run/run-result.ts';
+import { hasNoSuccess, isFailure, type PropertyResult, type RunResult } from '../run/run-result.ts';
 import { runScenario } from './run.ts';
 
 export interface DataSafety {
@@ -31,6 +31,7 @@ export function assessData(result: RunResult): DataSafety {
   const properties = checks.filter((one) => one.verdict === 'holds' && one.notJudged === undefined);
   const isOpen =
     properties.length === 0 ||
+    hasNoSuccess(result) ||
     checks.some(({ verdict, excused }) => verdict !== 'holds' || excused) ||
     // Unless the protocol tells beliefs from data, any violation may be about the data too.
     (!separatesBeliefs(result) &&

@@ -15,6 +15,7 @@ import {
   weight,
   PLAIN_NAME,
 } from './schema-values.ts';
+import { SCENARIO_ASSUMPTIONS } from '../../protocols/index.ts';
 import { originSchema } from './origin-schema.ts';
 import {
   endpoints,
@@ -231,7 +232,7 @@ const required = z
   })
   .describe('expectations that show that the run exercised what the scenario claims');
 
-const DECLARATIONS = ['holds', 'violated'] as const;
+const DECLARATIONS = ['holds', 'violated', 'may-fail'] as const;
 
 /**
  * The schema of a scenario file. compile.ts checks the references between its parts, such as node
@@ -332,11 +333,15 @@ export const scenarioSchema = z
       .optional(),
     script: z.array(step).describe('scripted client operations').optional(),
     require: required.optional(),
+    assumes: z
+      .array(z.enum(SCENARIO_ASSUMPTIONS))
+      .describe('what the system relies on; no random fault breaks it')
+      .optional(),
     properties: z
       .record(z.string(), z.enum(DECLARATIONS))
       .meta({
         description:
-          'expected verdict by property name: holds (default) or violated; see `splitbrain list --properties`',
+          'expected verdict by property name: holds (default), violated, or may-fail if a setting explains the violation; see `splitbrain list --properties`',
         // Editors complete these names. Each protocol adds its own invariants.
         properties: Object.fromEntries(
           DECLARABLE_PROPERTIES.flatMap((known) => {

@@ -1,8 +1,8 @@
 // The default search of `fuzz` in one thread, without files. The playground runs it in a browser.
 
 import type { ConfigInput } from '../../protocols/index.ts';
-import type { Scenario } from '../../scenario/index.ts';
-import { fact, omit, phrase, type Fact } from '../../util/index.ts';
+import { describeWeakenings, listWeakenings, type Scenario } from '../../scenario/index.ts';
+import { fact, omit, type Fact } from '../../util/index.ts';
 import {
   compileDocument,
   getRunSubject,
@@ -41,7 +41,7 @@ export function findFailure(
   const subject = createSearchSubject(input);
   const { name, workload, script = [] } = subject.document;
   const operations = workload ? Object.keys(workload.mix) : script.map((step) => step.do);
-  const tried = fact`Tried ${name} with your settings, the operations ${[...new Set(operations)]}, and random faults within the protocol's assumptions.`;
+  const tried = fact`Tried ${name} with your settings, the operations ${[...new Set(operations)]}, and random faults.`;
   const runs = runDefaultSearch(subject);
   const deadlineMs = performance.now() + MAX_SEARCH_MS;
   const scenarios: Scenario[] = [];
@@ -68,19 +68,10 @@ export function findFailure(
   }
 }
 
-/** Adds the bounds on delay that every run assumed, because a pass says nothing beyond them. */
+/** Adds what the runs assumed or accepted, because a pass says nothing beyond that. */
 export function addAssumptions(text: Fact, scenarios: readonly Scenario[]): Fact {
-  const bounds = scenarios.flatMap(({ subject, config, durationUs }) =>
-    (subject.listDelayBounds?.(config) ?? []).map((bound) => ({ ...bound, durationUs })),
-  );
-  return [...Map.groupBy(bounds, ({ statement }) => statement)]
-    .filter(([, own]) => own.length === scenarios.length && own[0]!.maxUs < Infinity)
-    .reduce((earlier, [statement, own]) => {
-      const assumed = fact`${earlier} Assumed: ${phrase(statement)}`;
-      return own.some(({ durationUs, maxUs }) => durationUs > maxUs)
-        ? assumed
-        : fact`${assumed} No run outlasted ${own[0]!.setting}, so its expiry was not tested.`;
-    }, text);
+  const assumed = [...new Set(scenarios.flatMap(listWeakenings))];
+  return assumed.length === 0 ? text : fact`${text} Assumed: ${describeWeakenings(assumed)}`;
 }
 
 /**
@@ -103,19 +94,30 @@ export function createSearchSubject({ document, bundled, fixed }: SearchInput): 
     listTimerLimits(compileDocument(subject)).length > 0 ? ['electionTimeout', 'heartbeat'] : [];
   const own = omit(document.config ?? {}, 'logs', ...timeouts, ...(protocol.clientKeys ?? []));
   const checks = Object.keys(document.properties ?? {}).map((name) => [name, 'holds'] as const);
-  const properties = { ...base?.properties, ...Object.fromEntries(checks) };
+  // What a bundled scenario accepts was written for its own settings.
+  const properties = {
+    ...(base && isSuite(base) && base.properties),
+    ...Object.fromEntries(checks),
+  };
   if (base === undefined) {
     const rest = omit(document, 'faults', 'require', 'idle', 'baseline', 'edited');
     return withDocument(subject, { ...rest, config: own, properties, nemesis: 'default' });
   }
   const config = { ...(isSuite(base) && fixed), ...own };
   const changed: ScenarioDocument = {
-    ...base,
+    ...omit(base, 'assumes'),
+    ...(document.assumes && { assumes: document.assumes }),
     topology: { ...base.topology, servers: document.topology.servers },
     config,
     properties,
     ...(document.bug !== undefined && { bug: document.bug }),
-    ...(isSuite(base) && { pinned: ['topology.servers'] }),
+    ...(isSuite(base) && {
+      pinned: [
+        'topology.servers',
+        ...Object.keys(config).map((key) => `config.${key}`),
+        ...checks.map(([name]) => `properties.${name}`),
+      ],
+    }),
   };
   return withDocument(subject, fitSetup(changed, config, protocol));
 }

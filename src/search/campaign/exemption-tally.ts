@@ -1,4 +1,9 @@
-import { resolvePropertyName, type RunResult } from '../../scenario/index.ts';
+import {
+  describeWeakenings,
+  listWeakenings,
+  resolvePropertyName,
+  type RunResult,
+} from '../../scenario/index.ts';
 import { compareText } from '../../util/index.ts';
 import type { Subject } from '../documents/document.ts';
 import { isSuite } from '../documents/suite.ts';
@@ -18,6 +23,8 @@ export interface ExemptionCount {
 export interface ExemptionTally {
   /** Keyed by `scenario/property`. Missing if no run had an exemption. */
   exemptions?: Record<string, ExemptionCount>;
+  /** The number of runs with each assumption and each `may-fail`, by scenario. */
+  assumed?: Record<string, Record<string, number>>;
 }
 
 export function addExemptions(
@@ -26,6 +33,7 @@ export function addExemptions(
   seed: string,
   { world }: RunResult,
 ): void {
+  for (const text of listWeakenings(world.scenario)) addAssumed(tally, scenario, text, 1);
   for (const [property, reason] of world.exemptions.reasons)
     addCount(tally, { scenario, property, runs: 1, seed, reason });
 }
@@ -42,6 +50,24 @@ export function countExcused({ world }: RunResult): Omit<ScenarioCounts, 'runs'>
 
 export function mergeExemptions(total: ExemptionTally, part: ExemptionTally): void {
   for (const count of Object.values(part.exemptions ?? {})) addCount(total, count);
+  for (const [scenario, counts] of Object.entries(part.assumed ?? {}))
+    for (const [text, runs] of Object.entries(counts)) addAssumed(total, scenario, text, runs);
+}
+
+function addAssumed(tally: ExemptionTally, scenario: string, text: string, runs: number): void {
+  const counts = ((tally.assumed ??= {})[scenario] ??= {});
+  counts[text] = (counts[text] ?? 0) + runs;
+}
+
+/** Says what the runs of a scenario assumed or accepted. It is empty if they did neither. */
+export function describeAssumed(
+  { assumed = {} }: ExemptionTally,
+  scenario: string,
+  total: number,
+): string {
+  const counts = Object.hasOwn(assumed, scenario) ? assumed[scenario]! : {};
+  const text = describeWeakenings(Object.keys(counts).sort(compareText));
+  return Object.values(counts).every((runs) => runs === total) ? text : `in some runs, ${text}`;
 }
 
 /** Lists the exemptions by scenario and property. */

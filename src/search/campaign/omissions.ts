@@ -2,13 +2,11 @@
 
 import { getStrategy } from '../strategies/catalogue.ts';
 import {
-  isBasedOnBuiltIn,
   listEnabledChecks,
   listExperimentChecks,
   resolvePropertyName,
 } from '../../scenario/index.ts';
-import { compileDocument, findRunSubject, type Subject } from '../documents/document.ts';
-import { isSuite } from '../documents/suite.ts';
+import { type Subject } from '../documents/document.ts';
 import type { Omission } from '../documents/omission.ts';
 import { WORKER_KILLED } from '../pool/isolated-worker.ts';
 import type { StalledRun } from '../pool/tasks.ts';
@@ -27,11 +25,7 @@ export function listOmissions(result: CampaignOutcome): Omission[] {
     ...subjects.flatMap((subject) =>
       countScenario(tally, subject.document.name).runs === 0
         ? omitScenario(result, subject)
-        : [
-            ...listOmittedChecks(result, subject),
-            ...listBlockedChecks(result, subject),
-            ...listOmittedFaults(subject),
-          ],
+        : [...listOmittedChecks(result, subject), ...listBlockedChecks(result, subject)],
     ),
     ...listUnfinishedPlans(result),
     ...listUnfinishedSearches(result),
@@ -132,25 +126,6 @@ function listBlockedChecks({ tally }: CampaignOutcome, { document }: Subject): O
       scenario,
       reason: `${scenario}/${name} was not decided in any run, because a known or expected failure cut it short`,
     }));
-}
-
-/** Names the kinds of a named profile that the settings of a built-in protocol do not tolerate. */
-function listOmittedFaults(subject: Subject): Omission[] {
-  const { document } = subject;
-  const protocol = findRunSubject(subject);
-  // Each seed of a suite has other settings.
-  if (protocol === undefined || !isBasedOnBuiltIn(protocol) || isSuite(document)) return [];
-  const kinds = compileDocument(subject).nemesis?.untolerated?.join(', ');
-  if (kinds === undefined) return [];
-  return [
-    {
-      kind: 'fault',
-      name: kinds,
-      scenario: document.name,
-      reason: `${kinds}: the settings of ${document.name} cannot tolerate these faults, so they were left out. To inject them, list them in \`faults.weights\``,
-      isIntended: true,
-    },
-  ];
 }
 
 function listUnfinishedPlans({ tally, selection }: CampaignOutcome): Omission[] {

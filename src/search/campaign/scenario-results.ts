@@ -1,4 +1,5 @@
 import type { CampaignOutcome } from './campaign.ts';
+import { describeAssumed } from './exemption-tally.ts';
 import { countScenario, type ScenarioCounts } from './scenario-tally.ts';
 import { listBuckets, type Bucket } from './bucket.ts';
 import { listNewFailures, type Tally, type VerdictCounts } from './tally.ts';
@@ -16,6 +17,8 @@ export interface ScenarioResult extends Readonly<ScenarioCounts> {
   readonly name: string;
   readonly protocol: string;
   readonly properties: readonly PropertyOutcome[];
+  /** Its assumptions, and the properties that may fail. Missing if it has none. */
+  readonly assumed?: string;
 }
 
 /** The findings about all runs together, each as `scenario/property`. */
@@ -43,7 +46,8 @@ export function listScenarioResults(
         name: key.slice(name.length + 1),
         ...decideProperty(tally, key, findings),
       }));
-    return { name, protocol, ...counts, properties };
+    const assumed = describeAssumed(tally, name, counts.runs);
+    return { name, protocol, ...counts, properties, ...(assumed !== '' && { assumed }) };
   });
 }
 
@@ -65,6 +69,12 @@ function decideProperty(
       outcome: 'inconclusive',
       reason:
         tally.exemptions?.[key] === undefined ? 'not exercised in any run' : 'violated and excused',
+    };
+  const excused = tally.exemptions?.[key];
+  if (excused !== undefined)
+    return {
+      outcome: 'skipped',
+      reason: `violated and excused in ${excused.runs} of the runs: ${excused.reason}`,
     };
   return decideByCounts(tally.verdicts[key]!, tally.inconclusive);
 }

@@ -1,5 +1,6 @@
 import type { Figure } from '../../protocols/index.ts';
 import {
+  assumesBound,
   getOutcome,
   isExperiment,
   PLAN_SEED,
@@ -159,7 +160,7 @@ export class SeedRunner implements SubjectPlans {
 
   /**
    * Runs a trial of that search. One that fails or is verified runs again from its scenario, as a
-   * replay would. Returns null if it failed after a longer delay than the protocol assumes.
+   * replay would. Returns null if it failed after a longer delay than the scenario assumes.
    * @internal
    */
   *runTrial(trial: Trial): Generator<unknown, RunReport | null> {
@@ -178,7 +179,10 @@ export class SeedRunner implements SubjectPlans {
     );
     const failures = listFailures(result);
     const hasFailed = failures.some(({ violated }) => violated);
-    const isBeyondBounds = hasFailed && (result.world.delays?.listBroken().length ?? 0) > 0;
+    const isBeyondBounds =
+      hasFailed &&
+      result.world.delays?.listBrokenBounds().some((one) => assumesBound(base.scenario, one)) ===
+        true;
     const isDisturbed = faults.length + base.noise.length > 0;
     if (isBeyondBounds && isDisturbed) return null;
     if (!hasFailed && !figures && isDisturbed && !this.#isSampled(base.scenario, seed)) {

@@ -5,6 +5,7 @@ import {
   isCheckName,
   isExperimentCheck,
   resolvePropertyName,
+  SETTINGS_TRIED,
   listUncalledRoutes,
 } from '../../scenario/index.ts';
 import { type Subject, findRunSubject } from '../documents/document.ts';
@@ -177,12 +178,18 @@ function listMissingViolations({
     isExperimentCheck(property)
       ? tally.experiments?.[scenario] !== undefined || `${scenario}/${property}` in tally.verdicts
       : countOrdinaryRuns(tally) > 0;
+  // A property that no run checked is not exercised instead.
+  const isUnchecked = (key: string): boolean => {
+    const { holds, vacuous } = tally.verdicts[key] ?? {};
+    return holds === undefined && vacuous !== undefined;
+  };
   return complete.flatMap(({ document: { name, properties } }) =>
     Object.entries(properties ?? {})
       .filter(
         ([property, declared]) =>
           declared === 'violated' &&
           isSearched(name, property) &&
+          !isUnchecked(`${name}/${resolvePropertyName(property)}`) &&
           // A run that stopped at a simulator limit might have shown the violation.
           tally.verdicts[`${name}/${FULLY_SIMULATED}`] === undefined &&
           [property, resolvePropertyName(property)].every(
@@ -315,7 +322,7 @@ function describeUnexercised(result: CampaignOutcome): string[] {
     const own = gaps.filter((gap) => gap.name === name);
     if (own.length === 0) return [describe(name, runs)];
     return own.map((gap) =>
-      gap.isForRoutes === true
+      gap.isForRoutes === true || name.endsWith(`/${SETTINGS_TRIED}`)
         ? `${name.slice(0, name.lastIndexOf('/'))}: ${gap.reason}`
         : `${describe(name, gap.runs)}. Seed ${gap.seed}: ${gap.reason}`,
     );

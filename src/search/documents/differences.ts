@@ -19,6 +19,7 @@ export const DESCRIPTIVE_KEYS: readonly string[] = [
   'edited',
   'origin',
   'require',
+  'assumes',
   'properties',
   'checks',
   'acceptedDifferences',

@@ -60,6 +60,7 @@ const KEY_ORDER: readonly string[] = [
   'acceptedDifferences',
   'skippedRoutes',
   'require',
+  'assumes',
   'properties',
   'origin',
 ];

@@ -239,6 +239,12 @@ function selectSetups(
 
 /** Plants the bug and removes all expected violations, so that any violation counts. */
 function plantBug(document: ScenarioDocument, bug: string | null): ScenarioDocument {
-  const rest = omit(withPortableRequire(document), 'bug', 'properties');
+  const accepted = Object.entries(document.properties ?? {}).filter(
+    ([, one]) => one === 'may-fail',
+  );
+  const rest = {
+    ...omit(withPortableRequire(document), 'bug', 'properties'),
+    ...(accepted.length > 0 && { properties: Object.fromEntries(accepted) }),
+  };
   return bug === null ? rest : { ...rest, bug };
 }

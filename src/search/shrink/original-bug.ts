@@ -95,10 +95,14 @@ export class OriginalBug {
 
   /** Whether no changed setting has made a kind of fault fatal. */
   #toleratesAsMuch({ scenario }: RunResult): boolean {
-    const before = this.#subject.fatalFaults?.(this.#original.result.scenario.config) ?? [];
-    return (this.#subject.fatalFaults?.(scenario.config) ?? []).every((kind) =>
-      before.includes(kind),
-    );
+    const listFatal = ({ config, servers }: RunResult['scenario']): string[] => [
+      ...(this.#subject.fatalFaults?.(config) ?? []),
+      ...(this.#subject.listRisks?.(config, servers.length) ?? []).flatMap(
+        ({ faults }) => faults ?? [],
+      ),
+    ];
+    const before = listFatal(this.#original.result.scenario);
+    return listFatal(scenario).every((kind) => before.includes(kind));
   }
 
   /** The correct code gets well past the point at which the bug stopped the run. */

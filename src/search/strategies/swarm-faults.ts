@@ -1,7 +1,12 @@
 // The faults of a swarm run: which kinds it draws, how often, and whether it aims them.
 
 import type { CampaignHints } from '../../protocols/index.ts';
-import { expandNames, omitUntolerated, type RunSubject } from '../../scenario/index.ts';
+import {
+  expandNames,
+  listOmittedFaults,
+  omitUntolerated,
+  type RunSubject,
+} from '../../scenario/index.ts';
 import {
   affectsClients,
   findMissingTopology,
@@ -128,7 +133,7 @@ export function losesData({ nemesis }: ScenarioDocument): boolean {
 }
 
 /**
- * Returns the kinds of the profile that can act and that the configuration is designed to tolerate.
+ * Returns the kinds of the profile that can act and that no assumption rules out.
  * In a suite, the profile `default` stands for every kind.
  */
 export function listAllowed(
@@ -142,7 +147,7 @@ export function listAllowed(
   if (protocol === undefined) return weights;
   const names = expandNames(document.topology.servers, 'n');
   const config = protocol.parseConfig(document.config ?? {}, names.length);
-  const fatal = protocol.fatalFaults?.(config) ?? [];
+  const fatal = listOmittedFaults(protocol, config, names.length, document.assumes);
   if (protocol.selfDriven) return omitUntolerated(weights, fatal);
   const isIndependent = protocol.hasIndependentServers?.(config) ?? false;
   const servers = names.length - protocol.setupNodes.length;

@@ -1,5 +1,6 @@
 import {
   expandNames,
+  listOmittedFaults,
   parseDurationUs,
   writeDuration,
   type RunSubject,
@@ -19,7 +20,7 @@ const OPERATIONS_PER_CLIENT = 70;
  * because they end too soon, or stop the clients that would see it.
  */
 export function drawLag(
-  { config = {}, topology, workload, nemesis, duration, suiteLevel }: ScenarioDocument,
+  { config = {}, topology, workload, nemesis, duration, suiteLevel, assumes }: ScenarioDocument,
   protocol: RunSubject | undefined,
   stream: RandomStream,
 ): Partial<ScenarioDocument> {
@@ -30,7 +31,15 @@ export function drawLag(
     typeof nemesis !== 'object'
   )
     return {};
-  const fatal = protocol?.fatalFaults?.(protocol.parseConfig(config, servers.length)) ?? [];
+  const fatal =
+    protocol === undefined
+      ? []
+      : listOmittedFaults(
+          protocol,
+          protocol.parseConfig(config, servers.length),
+          servers.length,
+          assumes,
+        );
   if (selectFaults(['holds-messages', 'hits-servers']).every((kind) => fatal.includes(kind)))
     return {};
   const lagUs = Math.ceil(parseDurationUs(duration) / 3);

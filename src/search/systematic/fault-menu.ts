@@ -1,6 +1,6 @@
 // The kinds of fault that the search tries, and which of them a scenario allows.
 
-import { omitUntolerated, type Scenario } from '../../scenario/index.ts';
+import { listOmittedFaults, omitUntolerated, type Scenario } from '../../scenario/index.ts';
 import { NEMESIS_KINDS, selectFaults, type FaultSelector } from '../../sim/index.ts';
 import { PROTOCOL_KINDS } from '../strategies/swarm-faults.ts';
 import { listCuts, type Cut } from './cuts.ts';
@@ -100,7 +100,7 @@ export function createFaultMenu(
   const topology = readTopology(scenario);
   const { clients, expendable } = topology;
   const tolerated = omitUntolerated(EVERY_KIND, [
-    ...(subject.fatalFaults?.(config) ?? []),
+    ...listOmittedFaults(subject, config, scenario.servers.length, scenario.assumes),
     ...(expendable === undefined ? selectFaults(['loses-synced-data']) : []),
     ...(expendable?.length === 0 ? selectFaults(['empties-disk']) : []),
   ]);

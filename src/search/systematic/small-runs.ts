@@ -28,6 +28,7 @@ import { listOfferedFaults } from '../strategies/swarm-admin.ts';
 import { PROTOCOL_KINDS } from '../strategies/swarm-faults.ts';
 import { adjustLivenessBound, drawLiveness } from '../strategies/swarm-liveness.ts';
 import { findAcceptedSize } from '../strategies/swarm.ts';
+import { addsRisk, withVariantAssumptions } from '../strategies/variant-assumptions.ts';
 import { createFaultMenu, type FaultMenu, type FaultWishes } from './fault-menu.ts';
 import { drawNoise } from './noise.ts';
 import { coverPairs, type Row } from './pairwise.ts';
@@ -181,7 +182,8 @@ export class SmallRuns {
     const isSupported = ((script ?? document).script ?? []).every(
       (step) => (this.#protocol.validateOperation?.(parsed, step['do'] as string) ?? null) === null,
     );
-    return isSupported ? { config, servers } : null;
+    const isUnsafe = addsRisk({ ...own, ...needed }, config, servers, document, this.#protocol);
+    return isSupported && !isUnsafe ? { config, servers } : null;
   }
 
   #canResize(side: 'servers' | 'clients'): boolean {
@@ -224,6 +226,7 @@ export class SmallRuns {
     if (this.#isVaried) {
       const wantsCore = script !== null && stream?.chance(QUORUM_CORE_PPM) === true;
       document = omit(restorePins(document, original), 'nemesis');
+      document = withVariantAssumptions(document, original, this.#protocol);
       document = { ...document, ...drawLiveness(document, this.#protocol, wantsCore) };
       document = { ...document, ...adjustLivenessBound(document, this.#protocol) };
     }

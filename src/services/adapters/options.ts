@@ -3,7 +3,7 @@ import type { RestartPolicy } from '../project/index.ts';
 import type { ProtocolWorkload } from '../../protocols/index.ts';
 import type { HttpClient } from '../../services/runtime/index.ts';
 import type { AdminKind } from '../../sim/index.ts';
-import type { Assumption } from './assumptions.ts';
+import type { Assumption } from '../../protocols/index.ts';
 
 /** The kind of system that an adapter presents. */
 export type ContractName = 'log' | 'store' | 'lock' | 'transactions';

@@ -2,7 +2,7 @@ import { existsSync } from 'node:fs';
 import { z } from 'zod';
 
 import { ADMIN_KINDS, MIN_VOTERS } from '../../sim/index.ts';
-import { ASSUMPTION_NAMES } from '../adapters/assumptions.ts';
+import { ADAPTER_ASSUMPTIONS } from '../../protocols/index.ts';
 import { CONTRACTS } from '../adapters/catalogue.ts';
 import { GO_BUILD } from '../adapters/maelstrom/program-file.ts';
 import { WORKLOADS } from '../adapters/maelstrom/protocol.ts';
@@ -33,7 +33,7 @@ const schema = z.object({
       (text) => parseFloat(text) > 0,
       'expected a time above 0, such as 300ms',
     ),
-    assumes: z.array(z.enum(ASSUMPTION_NAMES)).optional(),
+    assumes: z.array(z.enum(ADAPTER_ASSUMPTIONS)).optional(),
     servers: count.max(64).optional(),
     quorum: z.enum(['majority', 'all']).optional(),
     admin: z.array(z.enum(ADMIN_KINDS)).optional(),

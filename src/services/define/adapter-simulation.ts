@@ -13,7 +13,7 @@ import {
 import { addPublicNames, omit, omitUndefined } from '../../util/index.ts';
 import { AdapterNode, throwAdapterMistake } from '../adapters/adapter-node.ts';
 import { withAdminChecks } from '../adapters/admin.ts';
-import { describeUntested, listExcludedFaults } from '../adapters/assumptions.ts';
+import { describeUntested, listExcludedFaults } from '../../protocols/index.ts';
 import { CONTRACTS } from '../adapters/catalogue.ts';
 import type { AdapterConfig, AdapterOperation, Contract } from '../adapters/contract.ts';
 import { AdapterExits } from '../adapters/exits.ts';

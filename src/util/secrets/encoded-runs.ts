@@ -1,5 +1,6 @@
 // Finds the values of a large data set that a text contains in an encoding.
 
+import { addToGroup } from '../maps.ts';
 import { listDecodings } from './secret-matcher.ts';
 
 /** How many leading bytes identify a value. The first is the fewest that a key has. */
@@ -25,9 +26,7 @@ export class EncodedValues {
       for (const bytes of [new TextEncoder().encode(value), ...listDecodings(value)]) {
         const length = START_LENGTHS.findLast((one) => one <= bytes.length);
         if (length === undefined) continue;
-        this.#byStart
-          .getOrInsert(String.fromCharCode(...bytes.subarray(0, length)), [])
-          .push(value);
+        addToGroup(this.#byStart, String.fromCharCode(...bytes.subarray(0, length)), value);
       }
     const found: string[][] = [];
     for (const bytes of decodeRuns(text))

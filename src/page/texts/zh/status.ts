@@ -47,11 +47,9 @@ export const STATUS: Readonly<Record<string, string>> = {
     '运行在 {time} 后被终止。请缩短场景，或改用命令行。',
   "This run exceeds the playground's limit of {0} events. Shorten it, or use the report command.":
     '本次运行超出了演练场 {0} 个事件的上限。请缩短场景，或改用 report 命令。',
-  "Tried {0} with your settings, the operations {1}, and random faults within the protocol's assumptions.":
-    '搜索范围：采用当前设置的 {0}，执行 {1} 操作，并在协议的假设之内随机注入故障。',
+  'Tried {0} with your settings, the operations {1}, and random faults.':
+    '搜索范围：采用当前设置的 {0}，执行 {1} 操作，并随机注入故障。',
   '{0} Assumed: {1}': '{0}假设：{1}',
-  '{0} No run outlasted {1}, so its expiry was not tested.':
-    '{0}没有一次运行长于 {1}，因此未测试它到期的情况。',
   'No failure up to seed {0}… {1}': '已尝试 {0} 个种子，尚未发现反例。{1}',
   'No failure in {0} seeds. {1}': '{0} 个种子均未发现反例。{1}',
   'Seed {0} failed. {1}': '种子 {0} 发现了反例。{1}',

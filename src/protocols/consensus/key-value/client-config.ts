@@ -1,3 +1,5 @@
+import { CONSISTENCIES } from '../../../checker/index.ts';
+import type { Risk } from '../../kit/definition/checks.ts';
 import { selectFaults } from '../../../sim/index.ts';
 import { choice, delay, duration, flag } from '../../kit/config/config-rows.ts';
 import type { ConfigOf } from '../../kit/config/config-table.ts';
@@ -60,13 +62,31 @@ export function validateClientConfig({
     );
 }
 
-/** Without sessions, a copy of a request is executed again, also if a server forwarded it. */
-export function listFatalCopies({
-  sessions,
-  requests,
-}: Pick<ConfigOf<typeof clientOptions>, 'sessions' | 'requests'>): readonly string[] {
-  if (sessions) return [];
-  return requests === 'forward'
-    ? selectFaults(['duplicates-messages'])
-    : selectFaults(['duplicates-messages', 'hits-clients']);
+export const STALE_READ_PROPERTIES: readonly string[] = [
+  'linearizable',
+  'sequential',
+  'reads-are-fresh',
+  'answers-follow-the-log',
+];
+
+export function listClientRisks(
+  { sessions, requests, reads }: ConfigOf<typeof clientOptions> & { readonly reads: string },
+  hasLocalReads: boolean,
+): Risk[] {
+  const copies: Risk = {
+    settings: ['sessions'],
+    reason: 'a copy of a request is executed again (sessions: false)',
+    properties: ['linearizable', 'sequential', 'failures-have-no-effect', 'answers-follow-the-log'],
+    assumption: 'requests are not duplicated',
+    // A server that forwards a request may copy it too.
+    faults: selectFaults(
+      requests === 'forward' ? ['duplicates-messages'] : ['duplicates-messages', 'hits-clients'],
+    ),
+  };
+  const stale: Risk = {
+    settings: ['reads'],
+    reason: `a server answers reads without asking the others (reads: ${reads})`,
+    properties: [...new Set(['linearizable', ...CONSISTENCIES])],
+  };
+  return [...(sessions ? [] : [copies]), ...(hasLocalReads ? [stale] : [])];
 }

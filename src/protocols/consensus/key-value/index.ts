@@ -9,7 +9,12 @@ export { responseInvariants, STALE_READS_SKIPPED } from './invariants.ts';
 export type { ClientReply, ClientRequest, ForwardReply, ForwardRequest } from './messages.ts';
 export { ReadQueue } from './reads.ts';
 export type { Caller, PendingRead } from './reads.ts';
-export { clientOptions, listFatalCopies, validateClientConfig } from './client-config.ts';
+export {
+  clientOptions,
+  listClientRisks,
+  STALE_READ_PROPERTIES,
+  validateClientConfig,
+} from './client-config.ts';
 export { describeCommand, KeyValueMachine } from './state-machine.ts';
 export type { ApplyResult, Command, StateMachine } from './state-machine.ts';
 export { CONSENSUS_METRICS, ConsensusStatistics } from './statistics.ts';

@@ -24,5 +24,4 @@ export const responseInvariants: readonly InvariantDefinition[] = [
 export const STALE_READS_SKIPPED: SkippedCheck = {
   property: 'reads-are-fresh',
   reason: 'the configuration allows stale reads (reads)',
-  holdsIfDeclared: true,
 };

@@ -18,7 +18,7 @@ import { wait } from '../../kit/waits.ts';
 import {
   CONSENSUS_METRICS,
   FOCUS_FAULTS,
-  listFatalCopies,
+  listClientRisks,
   STALE_READS_SKIPPED,
 } from '../key-value/index.ts';
 import { bugs, CORRECT } from './bugs.ts';
@@ -129,6 +129,7 @@ export const multiPaxos: ProtocolDefinition<PaxosConfig, PaxosMonitor> = defineP
     model: 'kv',
     invariants,
     witness: (monitor) => monitor.witness.verdict(),
+    listRisks: (config) => listClientRisks(config, config.reads === 'leaderLocal'),
     listSkipped: ({ reads }) => (reads === 'leaderLocal' ? [STALE_READS_SKIPPED] : []),
   },
   liveness: {
@@ -149,7 +150,6 @@ export const multiPaxos: ProtocolDefinition<PaxosConfig, PaxosMonitor> = defineP
   report: { view, createLaneReader: lane, markTexts },
   search: {
     campaign,
-    fatalFaults: listFatalCopies,
     monitorState: {
       ignored: ['#config', '#recovery', 'statistics'],
       learned: (monitor) => monitor.acknowledgedSlot(),

@@ -37,6 +37,7 @@ export const campaign: CampaignHints = {
   smallRuns,
   smallRunVariants,
   small: { sessions: false },
+  variantsAssume: ['clocks do not stop', 'requests are not duplicated', 'terms-settle'],
   elections: { mark: 'leader', timer: 'election', config: { reads: 'readIndex' } },
   unevenTimers: (config: RaftConfig, servers, roundTripUs) => [
     {

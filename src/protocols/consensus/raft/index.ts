@@ -12,10 +12,11 @@ import { validateStoreValue } from '../../kit/operation-values.ts';
 import { defineProtocol } from '../../kit/define-protocol.ts';
 import type { CommitRule, ProtocolDefinition, RecoveryContext, Wait } from '../../kit/protocol.ts';
 import { wait } from '../../kit/waits.ts';
-import { CONSENSUS_METRICS, listFatalCopies, STALE_READS_SKIPPED } from '../key-value/index.ts';
+import { CONSENSUS_METRICS, STALE_READS_SKIPPED } from '../key-value/index.ts';
 import { bugs } from './bugs.ts';
 import { combine, findConflict } from './bugs/combine.ts';
 import { campaign } from './campaign.ts';
+import { listRisks } from './risks.ts';
 import { allowsStaleReads, configTable, type RaftConfig } from './config.ts';
 import { RaftMonitor } from './ghost/monitor.ts';
 import { goals } from './ghost/feature-use.ts';
@@ -128,6 +129,7 @@ export const raft: ProtocolDefinition<RaftConfig, RaftMonitor> = defineProtocol(
     model: 'kv',
     invariants: [...invariants, noNeedlessWait, ...exercisedInvariants],
     witness: (monitor) => monitor.witness.verdict(),
+    listRisks,
     findExemption: excuseWith((monitor, property) => monitor.findExemption(property)),
     listSkipped: (config, { exercise }) => [
       ...(allowsStaleReads(config) ? [STALE_READS_SKIPPED] : []),
@@ -176,10 +178,6 @@ export const raft: ProtocolDefinition<RaftConfig, RaftMonitor> = defineProtocol(
   search: {
     campaign,
     // A lease assumes that the leader's clock drifts by at most `clockDriftPpm` (Raft thesis §6.4.1).
-    fatalFaults: (config) => [
-      ...listFatalCopies(config),
-      ...(config.reads === 'lease' ? selectFaults(['freezes-clock']) : []),
-    ],
     goals,
     states: {
       server: asRaft,

@@ -2,12 +2,14 @@ import type { Anomaly, Consistency, Fact, Model, ModelName } from '../../../chec
 import type { History, Operation } from '../../../history/index.ts';
 import type {
   FaultReport,
+  NemesisKind,
   NodeFailure,
   NodeId,
   RunNote,
   Trace,
   UnsupportedFeature,
 } from '../../../sim/index.ts';
+import type { Assumption } from '../assumptions.ts';
 import type { ViolationSubject } from '../violation-subject.ts';
 import type { RunPhase } from './monitor.ts';
 import type { OperationRequest } from './workload.ts';
@@ -41,6 +43,10 @@ export interface ProtocolChecks<Config = unknown, Monitor = unknown> {
    * @defaultValue `['linearizable']`
    */
   consistency?(config: Config): readonly Consistency[];
+  /** The level that is checked whatever the configuration, unless a scenario names one. @internal */
+  readonly defaultLevel?: Consistency;
+  /** Lists what this configuration of a built-in protocol is known to give up. @internal */
+  listRisks?(config: Config, serverCount: number): readonly Risk[];
   /** Without a model: `infer` one from the recorded operations, or `note` that none was checked. */
   withoutModel?(monitor: Monitor | null): 'infer' | 'note';
   /**
@@ -54,6 +60,7 @@ export interface ProtocolChecks<Config = unknown, Monitor = unknown> {
   witness?(monitor: Monitor): WitnessVerdict;
   /**
    * Called for each violation. Returns why correct code may have this one, or null to report it.
+   * A built-in protocol's excuse counts only for a property that is declared `may-fail`.
    * An excused violation does not end the run, and the next one is decided separately.
    * `faults` lists the kinds of fault that have taken effect, and
    * includes `messages` if the links are lossy.
@@ -76,6 +83,27 @@ export interface ProtocolChecks<Config = unknown, Monitor = unknown> {
    * @defaultValue The protocol is safe under any delay.
    */
   listDelayBounds?(config: Config): readonly DelayBound[];
+}
+
+/** A guarantee that a configuration gives up. It never weakens a test by itself. @internal */
+export interface Risk {
+  /** The `config:` keys that cause it. Without any, it belongs to the design. */
+  readonly settings: readonly string[];
+  /** A lowercase clause that names the setting. */
+  readonly reason: string;
+  /** The properties that it can violate. The first is the one that a search should show. */
+  readonly properties: readonly string[];
+  /** The assumption that rules it out, and the faults that this assumption leaves out. */
+  readonly assumption?: Assumption;
+  readonly faults?: readonly NemesisKind[];
+  /** Faults that expose it, and that the assumption only bounds. */
+  readonly alsoExposedBy?: readonly NemesisKind[];
+  /** The time that one of the faults must outlast. */
+  readonly timeoutUs?: number;
+  /** Set if `findExemption` tells its violations from those of a bug. */
+  readonly isTraced?: boolean;
+  /** Set if the default faults need not expose it. */
+  readonly isRare?: boolean;
 }
 
 /** The evidence for one violation. */
@@ -192,8 +220,6 @@ export interface SkippedCheck {
   readonly property: string;
   /** A lowercase clause that explains why. */
   readonly reason: string;
-  /** The invariant's statement exempts this configuration, so a scenario may still declare it. */
-  readonly holdsIfDeclared?: true;
 }
 
 /** The verdict of a monitor that knows the order in which operations took effect. */

@@ -32,6 +32,8 @@ export const COPIED_MEMBERS = {
   checks: [
     'initial',
     'consistency',
+    'defaultLevel',
+    'listRisks',
     'withoutModel',
     'invariants',
     'checkRun',

@@ -138,10 +138,10 @@ export interface CampaignHints {
    */
   readonly suiteVariants?: CampaignHints['variants'];
   /**
-   * Whether the durations of a variant are sound without its other settings. They then still apply
-   * if the scenario's own settings rule the variant out. @internal
+   * What the variants that need it may assume, and the properties that they may fail. A setting that
+   * the user wrote gets neither. @internal
    */
-  readonly hasIndependentDurations?: boolean;
+  readonly variantsAssume?: readonly string[];
   /** Returns other settings, focuses and small runs, if the protocol has several suites. @internal */
   readonly select?: (scenario: SuiteTraits) => CampaignHints | undefined;
   /** The `config:` keys that a suite never varies and the faults that it never draws, with reasons. */

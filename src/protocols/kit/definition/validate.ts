@@ -58,6 +58,8 @@ const GROUPS: { readonly [Name in GroupName]: Shape<NonNullable<AnyProtocolOptio
     model: 'string or object?',
     initial: 'function?',
     consistency: 'function?',
+    defaultLevel: 'string?',
+    listRisks: 'function?',
     withoutModel: 'function?',
     invariants: 'array?',
     checkRun: 'function?',

@@ -4,7 +4,13 @@
 // lock) and of effect (which writes the resource applies). Each protocol checks its service's
 // grants itself.
 
-export { listFatalDelays, listLockDelayBounds, reliesOnLeases } from './delay-bounds.ts';
+export {
+  BELIEF_PROPERTIES,
+  DATA_PROPERTIES,
+  listDelayRisks,
+  listLockDelayBounds,
+  reliesOnLeases,
+} from './risks.ts';
 export {
   createRaftSection,
   ensembleRows,

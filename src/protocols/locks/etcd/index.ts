@@ -11,7 +11,7 @@ import {
   enterLockPhase,
   findUntriedTiming,
   getLockTimeline,
-  listFatalDelays,
+  listDelayRisks,
   listLockDelayBounds,
   listSkipped,
   LOCK_METRICS,
@@ -95,6 +95,7 @@ export const etcd: ProtocolDefinition<EtcdConfig, EtcdMonitor> = defineProtocol(
       ...listSkipped(config),
       ...(checksKey(config) ? [] : [{ property: 'grant-has-key', reason: 'checkBelief is false' }]),
     ],
+    listRisks: (config) => listDelayRisks(config, config.ttlUs),
     listDelayBounds: (config) =>
       listLockDelayBounds(config, { setting: 'ttl', maxUs: config.ttlUs }),
   },
@@ -127,7 +128,6 @@ export const etcd: ProtocolDefinition<EtcdConfig, EtcdMonitor> = defineProtocol(
       // two fsyncs.
       answersWithinUs: ({ requestTimeoutUs }: EtcdConfig) => Math.floor(requestTimeoutUs / 3),
     },
-    fatalFaults: (config) => listFatalDelays(config, config.ttlUs),
     monitorState: { ignored: ['#config', 'usage'] },
   },
 });

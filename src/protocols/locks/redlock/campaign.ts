@@ -34,6 +34,14 @@ export const campaign: CampaignHints = {
   smallRuns,
   smallRunVariants,
   variants: [],
+  variantsAssume: [
+    'pauses are shorter than leases',
+    'messages arrive in time',
+    'servers do not crash',
+    'clocks do not jump',
+    'validity-at-return',
+    'liveness',
+  ],
   suiteVariants: [
     [{}, {}, { retryCount: 2, driftConst: '10ms' }, { retryCount: -1, activeExpiry: '300ms' }],
     [{}, { nodeTimeout: '120ms' }],

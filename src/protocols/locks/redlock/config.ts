@@ -114,8 +114,6 @@ export interface RedlockConfig extends ConfigOf<typeof configTable> {
   /** True with asynchronous replication, where the primary and the replica count as one node. */
   readonly failover: boolean;
   readonly redis: Omit<RedisOptions, 'replication'>;
-  /** Whether the scenario configures persistence. Otherwise the Redis defaults apply. */
-  readonly persistenceChosen: boolean;
   /** Infinity if the client retries forever. */
   readonly retryCount: number;
 }

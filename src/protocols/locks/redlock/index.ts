@@ -13,20 +13,19 @@ import {
   findUntriedTiming,
   getLockTimeline,
   hasLockQuorum,
-  listFatalDelays,
   listLockDelayBounds,
   listSkipped,
   LOCK_METRICS,
   lockWorkload,
   measureLocks,
-  reliesOnLeases,
   resourceMessageTypes,
   sectionWaits,
 } from '../common/index.ts';
+import { listRisks } from './risks.ts';
 import { defineProtocol } from '../../kit/define-protocol.ts';
 import type { ProtocolDefinition, RecoveryContext, Wait } from '../../kit/protocol.ts';
 import { redisMessageTypes } from '../../../redis/index.ts';
-import { MAX_STEP_US, selectFaults } from '../../../sim/index.ts';
+import { selectFaults } from '../../../sim/index.ts';
 import { bugs, findObstacle } from './bugs.ts';
 import { RedlockClient } from './client/client.ts';
 import { campaign } from './campaign.ts';
@@ -44,17 +43,10 @@ import { markTexts } from './mark-texts.ts';
 /** Concurrent attempts may split the votes. The clients then retry after different delays. */
 const ATTEMPTS = 3;
 
-/**
- * With the default Redis persistence, these faults make a server lose its locks and grant them
- * again. They are injected only if the scenario configures persistence.
- */
-const RESTARTS = selectFaults(['restarts', 'hits-servers', '!fails-fsync']);
 /** A server forgets its locks and its token counters, unless it detects the loss and stays down. */
 const SILENT_DATA_LOSS = selectFaults(['loses-synced-data']).filter(
   (kind) => kind !== 'disk-damage',
 );
-const CLOCK_JUMPS = selectFaults(['jumps-clock', 'hits-servers']);
-const CLOCK_STEPS = selectFaults(['steps-clock', 'hits-servers']);
 
 const METRICS = {
   ...LOCK_METRICS,
@@ -131,6 +123,7 @@ export const redlock: ProtocolDefinition<RedlockConfig, RedlockMonitor> = define
     model: 'counter',
     invariants,
     findUntriedTiming,
+    listRisks,
     findExemption: excuseWith((monitor, _property, { missedBound, violation }) =>
       missedBound === undefined
         ? (violation?.exemption ?? null)
@@ -178,21 +171,10 @@ export const redlock: ProtocolDefinition<RedlockConfig, RedlockMonitor> = define
   search: {
     campaign,
     goals: createGoals<keyof typeof GOALS, RedlockMonitor>(GOALS),
-    fatalFaults: (config) => [
-      ...(config.persistenceChosen ? [] : RESTARTS),
-      ...listFatalClockFaults(config),
-      ...SILENT_DATA_LOSS,
-      ...listFatalDelays(config, config.ttlUs),
-    ],
+    fatalFaults: () => SILENT_DATA_LOSS,
     hasIndependentServers: (config) => !config.failover,
   },
 });
-
-/** A jump ends a lease early. Fencing protects the resource, but not the holder's belief. */
-function listFatalClockFaults(config: RedlockConfig): readonly string[] {
-  if (config.serverClock !== 'wall' || !reliesOnLeases(config)) return [];
-  return config.ttlUs - config.holdUs[1] > MAX_STEP_US ? CLOCK_JUMPS : CLOCK_STEPS;
-}
 
 /** Returns why a bare majority may never grant a lock under this configuration, or null. */
 function explainNeedForSpares({

@@ -15,7 +15,6 @@ export function resolveConfig(
     nodes: failover ? 1 : serverCount - 1,
     failover,
     redis: redisOptions(section),
-    persistenceChosen: input['aof'] !== undefined || input['save'] !== undefined,
     retryCount: section.retryCount === -1 ? Infinity : section.retryCount,
   });
   validateConfig(config, serverCount, input['aof'] !== undefined);

@@ -17,8 +17,11 @@ export const campaign: CampaignHints = {
   smallRuns,
   smallRunVariants,
   variants: [],
-  // Sessions must also expire under a user's own `fence` and `onSuspended`.
-  hasIndependentDurations: true,
+  variantsAssume: [
+    'pauses are shorter than leases',
+    'messages arrive in time',
+    'mutual-exclusion-belief',
+  ],
   suiteVariants: [
     [
       {},

@@ -12,7 +12,6 @@ import {
   findUntriedTiming,
   getLockTimeline,
   hasLockQuorum,
-  listFatalDelays,
   listLockDelayBounds,
   listSkipped,
   LOCK_METRICS,
@@ -22,6 +21,7 @@ import {
   ResourceNode,
   sectionWaits,
 } from '../common/index.ts';
+import { listRisks } from './risks.ts';
 import { defineProtocol } from '../../kit/define-protocol.ts';
 import type { ProtocolDefinition, RecoveryContext, Wait } from '../../kit/protocol.ts';
 import { electionWait, raft } from '../../consensus/raft/index.ts';
@@ -109,6 +109,7 @@ export const zookeeper: ProtocolDefinition<ZookeeperConfig, ZookeeperMonitor> = 
     findUntriedTiming,
     findExemption: excuseWith(),
     listSkipped: (config, { features }) => [...listSkipped(config), ...features.listUnexercised()],
+    listRisks,
     listDelayBounds: (config) =>
       listLockDelayBounds(config, { setting: 'sessionTimeout', maxUs: config.sessionTimeoutUs }),
   },
@@ -158,7 +159,6 @@ export const zookeeper: ProtocolDefinition<ZookeeperConfig, ZookeeperMonitor> = 
   search: {
     campaign,
     goals: createGoals<keyof typeof GOALS, ZookeeperMonitor>(GOALS),
-    fatalFaults: (config) => listFatalDelays(config, config.sessionTimeoutUs),
     monitorState: {
       ignored: [
         '#config',

@@ -3,6 +3,7 @@
 // The notifier calls service B (receiver.ts) on a backoff schedule and raises an alert if it gives
 // up. B applies each version once and can reconcile with A.
 
+import type { Risk } from '../../kit/definition/checks.ts';
 import { wait } from '../../kit/waits.ts';
 import { excuseWith } from '../../kit/exemption.ts';
 import { validateTwoLedgerValue } from '../../transactions/common/bank-workload.ts';
@@ -57,6 +58,7 @@ export const notification: ProtocolDefinition<NotificationConfig, NotificationMo
       model: null,
       invariants,
       // Unless the links are lossy, only a fault loses a fact.
+      listRisks,
       findExemption: excuseWith((_monitor, _property, { violation }, isUnreliable, faults) => {
         const { exemption = null } = violation ?? {};
         const isLossy = isUnreliable && faults.includes('messages');
@@ -89,4 +91,17 @@ function recovery(config: NotificationConfig): readonly Wait[] {
     wait('reconcileEvery', config.reconcileEveryUs, 2),
     wait('attemptTimeout', config.attemptTimeoutUs),
   ];
+}
+
+function listRisks({ publish, storage, reconcileEveryUs }: NotificationConfig): Risk[] {
+  const losses = [
+    ...(publish === 'afterCommit' ? [['publish', publish] as const] : []),
+    ...(storage === 'memory' ? [['storage', storage] as const] : []),
+  ];
+  return (reconcileEveryUs > 0 ? [] : losses).map(([setting, value]) => ({
+    settings: [setting],
+    reason: `a notification may be lost before it is stored (${setting}: ${value})`,
+    properties: ['converges'],
+    isTraced: true,
+  }));
 }

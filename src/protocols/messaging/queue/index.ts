@@ -77,6 +77,17 @@ export const messaging: ProtocolDefinition<MessagingConfig, MessagingMonitor> = 
     model: null,
     invariants,
     listDelayBounds,
+    listRisks: ({ flush }) =>
+      flush === 'sync'
+        ? []
+        : [
+            {
+              settings: ['flush'],
+              reason: 'the broker may lose a message before its fsync (flush: async)',
+              properties: ['no-loss'],
+              isTraced: true,
+            },
+          ],
     findExemption: excuseWith(),
     ...historyChecks,
   },

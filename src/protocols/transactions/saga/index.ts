@@ -38,6 +38,19 @@ export const saga: ProtocolDefinition<SagaConfig, SagaMonitor> = defineProtocol(
     ...bankChecks,
     consistency: () => [],
     invariants,
+    listRisks: ({ globalLocks }) =>
+      globalLocks
+        ? []
+        : [
+            {
+              settings: ['globalLocks'],
+              reason:
+                'another transaction may overwrite a row before its undo (globalLocks: false)',
+              properties: ['undo-finds-its-image', 'every-saga-ends'],
+              isTraced: true,
+              isRare: true,
+            },
+          ],
     findExemption: excuseWith(),
     checkRun: (_monitor, run) => checkHistory(run),
   },

@@ -1,5 +1,5 @@
 import { selectFaults } from '../../../sim/index.ts';
-import type { CampaignHints } from '../../kit/protocol.ts';
+import type { CampaignHints, Risk } from '../../kit/protocol.ts';
 import { CONFLICTING_TRANSFERS, SUCCESSIVE_TRANSFERS, TRANSFER } from '../common/bank-scripts.ts';
 import type { TccConfig } from './config.ts';
 
@@ -30,6 +30,7 @@ export const campaign: CampaignHints = {
     [{}, { attemptTimeout: '150ms', operationTimeout: '400ms' }],
   ],
   variants: [],
+  variantsAssume: ['messages arrive in time'],
   suiteVariants: [
     // With the short retention, fence rows are deleted during a run.
     [{}, { fenceRetention: '1800ms', messageLifetime: '1500ms' }],
@@ -57,10 +58,31 @@ export const campaign: CampaignHints = {
 
 /** Clogs and pauses that follow each other can hold a message back for almost this long. */
 const MAX_HOLD_US = 10_000_000;
+/** TCP gives a segment a lifetime of two minutes (RFC 9293). */
+const MAX_RISKY_RETENTION_US = 120_000_000;
 
-/** Lists the random faults that could keep a Try in transit for longer than `messageLifetime`. */
-export function listFatalFaults({ messageLifetimeUs }: TccConfig): readonly string[] {
-  return messageLifetimeUs < MAX_HOLD_US
-    ? selectFaults(['holds-messages', 'hits-servers'], ['pauses', 'hits-servers'])
-    : [];
+export function listRisks({ messageLifetimeUs, fenceRetentionUs }: TccConfig): Risk[] {
+  const late: Risk = {
+    settings: ['fenceRetention', 'messageLifetime'],
+    reason: 'a Try that arrives after its fence row is deleted reserves again (fenceRetention)',
+    properties: [
+      'no-suspension',
+      'one-outcome',
+      'idempotence',
+      'conservation',
+      'balances-explained',
+      'every-transaction-ends',
+    ],
+    assumption: 'messages arrive in time',
+    faults:
+      messageLifetimeUs < MAX_HOLD_US
+        ? selectFaults(['holds-messages', 'hits-servers'], ['pauses', 'hits-servers'])
+        : [],
+    alsoExposedBy: selectFaults(
+      ['reorders-messages', 'hits-servers', 'long'],
+      ['duplicates-messages', 'hits-servers', 'long'],
+    ),
+    timeoutUs: fenceRetentionUs,
+  };
+  return fenceRetentionUs <= MAX_RISKY_RETENTION_US ? [late] : [];
 }

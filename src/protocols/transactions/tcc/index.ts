@@ -17,7 +17,7 @@ import type {
   Wait,
 } from '../../kit/protocol.ts';
 import { bugs } from './bugs.ts';
-import { campaign, listFatalFaults } from './campaign.ts';
+import { campaign, listRisks } from './campaign.ts';
 import { configTable, resolveConfig, type TccConfig } from './config.ts';
 import { GOALS } from './features.ts';
 import { idleState } from './idle-state.ts';
@@ -67,6 +67,7 @@ export const tcc: ProtocolDefinition<TccConfig, TccMonitor> = defineProtocol({
     ...bankChecks,
     consistency: () => [],
     invariants,
+    listRisks,
     listDelayBounds,
     checkRun: (_monitor, run) => checkHistory(run),
   },
@@ -82,7 +83,6 @@ export const tcc: ProtocolDefinition<TccConfig, TccMonitor> = defineProtocol({
   search: {
     campaign,
     goals: createFeatureGoals<keyof typeof GOALS, TccMonitor>(GOALS),
-    fatalFaults: listFatalFaults,
     monitorState: { ignored: ['features', 'waits', 'messages', '#reserved'] },
   },
 });

@@ -55,6 +55,14 @@ export const threePhase: ProtocolDefinition<ThreePhaseConfig, ThreePhaseMonitor>
   checks: {
     ...bankChecks,
     invariants,
+    listRisks: () => [
+      {
+        settings: [],
+        reason: 'three-phase commit takes a slow server for a crashed one',
+        properties: ['agreement', 'conservation', 'isolation', 'linearizable', 'sequential'],
+        isTraced: true,
+      },
+    ],
     findExemption: excuseWith((monitor, property, evidence, isUnreliable) =>
       property === 'agreement'
         ? monitor.explainDisagreement(isUnreliable)

@@ -1,5 +1,5 @@
 import { PLAIN_KILL, PLAIN_POWER_LOSS, selectFaults } from '../../../sim/index.ts';
-import type { CampaignHints } from '../../kit/protocol.ts';
+import type { CampaignHints, Risk } from '../../kit/protocol.ts';
 import {
   CONFLICTING_TRANSFERS,
   SUCCESSIVE_TRANSFERS,
@@ -102,6 +102,7 @@ export const campaign: CampaignHints = {
     [{}, PATIENT],
   ],
   variants: [],
+  variantsAssume: ['no-heuristic-damage'],
   suiteVariants: [
     [{}, { presume: 'commit' }, { presume: 'nothing' }],
     [{}, {}, { readOnlyVote: false }],
@@ -168,3 +169,42 @@ export const campaign: CampaignHints = {
     },
   ],
 };
+
+const FORGOTTEN_BRANCH: Risk = {
+  settings: ['verifyUnknown'],
+  reason: 'the coordinator may forget a branch that is still prepared (verifyUnknown: false)',
+  properties: ['forget-safely', 'presumption-true', 'agreement', 'conservation'],
+};
+
+export function listRisks(config: CommitConfig): Risk[] {
+  const { heuristic, heuristicTimeoutUs, reads } = config;
+  const damage: Risk = {
+    settings: ['heuristic', 'heuristicTimeout'],
+    reason: `a participant that waits for heuristicTimeout decides alone (heuristic: ${heuristic})`,
+    properties: [
+      'no-heuristic-damage',
+      'agreement',
+      'conservation',
+      'isolation',
+      'linearizable',
+      'sequential',
+    ],
+    alsoExposedBy: selectFaults(['restarts', 'hits-leader', 'long']),
+    timeoutUs: heuristicTimeoutUs,
+    isTraced: true,
+  };
+  const plain = {
+    settings: ['reads'],
+    reason: 'a read may see one branch of a transfer without the other (reads: plain)',
+  };
+  return [
+    ...(heuristic === 'none' ? [] : [damage]),
+    ...(config.preparedOwner === 'connection' && !config.verifyUnknown ? [FORGOTTEN_BRANCH] : []),
+    ...(reads === 'locking'
+      ? []
+      : [
+          { ...plain, properties: ['linearizable', 'sequential'] },
+          { ...plain, properties: ['isolation'], isTraced: true, isRare: true },
+        ]),
+  ];
+}

@@ -20,7 +20,7 @@ import { bankModel } from '../common/bank-model.ts';
 import { bankWorkload, createFinalTransfer } from '../common/bank-workload.ts';
 import { createFeatureGoals } from '../common/feature-use.ts';
 import { bugs } from './bugs.ts';
-import { campaign } from './campaign.ts';
+import { campaign, listRisks } from './campaign.ts';
 import { type CommitConfig, configTable, getLockWaitUs, resolveConfig } from './config.ts';
 import { METRICS } from './cost-meter.ts';
 import { GOALS } from './features.ts';
@@ -86,6 +86,8 @@ export const commit: ProtocolDefinition<CommitConfig, CommitMonitor> = definePro
     // A heuristic decision may apply only one side of a transfer, and a plain read may see only one.
     consistency: ({ heuristic, reads }) =>
       heuristic === 'none' && reads === 'locking' ? ['linearizable'] : [],
+    defaultLevel: 'linearizable',
+    listRisks,
     invariants: [...invariants, noNeedlessWait],
     witness: (monitor) => monitor.order.toWitness(),
     findExemption: excuseWith((monitor, _property, evidence) => monitor.explainDamage(evidence)),

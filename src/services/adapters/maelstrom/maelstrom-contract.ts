@@ -5,7 +5,7 @@ import { NEMESIS_KINDS, selectFaults, type NemesisKind } from '../../../sim/inde
 import { omit } from '../../../util/index.ts';
 import { getKernel } from '../../lifecycle/service-runtime.ts';
 import type { AdapterNode } from '../adapter-node.ts';
-import { listExcludedFaults } from '../assumptions.ts';
+import { listExcludedFaults } from '../../../protocols/index.ts';
 import type { Contract } from '../contract.ts';
 import { startReplica, type ReplicaContext } from '../leaders.ts';
 import type { AdapterSettings, MaelstromOptions } from '../options.ts';

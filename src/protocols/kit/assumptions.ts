@@ -6,7 +6,7 @@ interface AssumptionEntry {
   readonly kinds: readonly NemesisKind[];
 }
 
-/** Something that the code under test relies on. A suite injects no fault that breaks it. */
+/** Something that the code under test relies on. No random fault breaks it. */
 export type Assumption =
   | 'keeps no state on disk'
   | 'servers do not crash'
@@ -17,7 +17,13 @@ export type Assumption =
   | 'processes do not pause'
   | 'clients do not crash'
   | 'a process has one caller'
-  | 'messages arrive in order and once';
+  | 'messages arrive in order and once'
+  | 'messages arrive in time'
+  | 'requests are not duplicated'
+  | 'pauses are shorter than leases'
+  | 'clocks do not jump'
+  | 'clocks do not stop'
+  | 'no fault outlasts the run';
 
 const ASSUMPTIONS: Readonly<Record<Assumption, AssumptionEntry>> = {
   'keeps no state on disk': {
@@ -51,9 +57,42 @@ const ASSUMPTIONS: Readonly<Record<Assumption, AssumptionEntry>> = {
     untested: 'reordered and duplicated messages',
     kinds: selectFaults(['duplicates-messages'], ['reorders-messages']),
   },
+  'messages arrive in time': { untested: 'delays beyond the bounds of the settings', kinds: [] },
+  'requests are not duplicated': {
+    untested: 'duplicated requests',
+    kinds: selectFaults(['duplicates-messages', 'hits-clients']),
+  },
+  'pauses are shorter than leases': {
+    untested: 'pauses of clients that outlast a lease',
+    kinds: selectFaults(['pauses', 'hits-clients', 'long']),
+  },
+  'clocks do not jump': {
+    untested: 'jumps of the clocks of servers',
+    kinds: selectFaults(['jumps-clock', 'hits-servers']),
+  },
+  'clocks do not stop': { untested: 'clocks that stop', kinds: selectFaults(['freezes-clock']) },
+  'no fault outlasts the run': { untested: 'timeouts that are longer than the run', kinds: [] },
 };
 
-export const ASSUMPTION_NAMES = Object.keys(ASSUMPTIONS) as Assumption[];
+/** These change the clients, links or disks of an adapter, besides its faults. */
+const ONLY_FOR_ADAPTERS: readonly Assumption[] = [
+  'writes whole sectors',
+  'a process has one caller',
+  'messages arrive in order and once',
+];
+/** These refer to the durations under `config`. */
+const ONLY_FOR_SCENARIOS: readonly Assumption[] = [
+  'messages arrive in time',
+  'no fault outlasts the run',
+];
+const NAMES = Object.keys(ASSUMPTIONS) as Assumption[];
+
+export const ADAPTER_ASSUMPTIONS: Assumption[] = NAMES.filter(
+  (name) => !ONLY_FOR_SCENARIOS.includes(name),
+);
+export const SCENARIO_ASSUMPTIONS: Assumption[] = NAMES.filter(
+  (name) => !ONLY_FOR_ADAPTERS.includes(name),
+);
 
 export function listExcludedFaults(assumptions: readonly Assumption[]): NemesisKind[] {
   return assumptions.flatMap((assumption) => ASSUMPTIONS[assumption].kinds);
