@@ -154,8 +154,8 @@ safe:
     }
   - {
       suite: zookeeper,
-      config: { fence: czxid, checkBelief: false, lock: read-write },
-      source: 'ZooKeeper: Recipes, shared locks',
+      config: { fence: czxid, checkBelief: false, watchWith: exists },
+      source: 'ZooKeeper: Recipes, locks',
     }
   - { suite: 2pc, config: { presume: commit }, source: 'Mohan and others 1986' }
   - { suite: 2pc, config: { termination: cooperative }, source: 'Bernstein and others 1987, §7.4' }

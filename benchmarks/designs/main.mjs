@@ -6,6 +6,9 @@ import { parseArgs } from 'node:util';
 
 import { parse, stringify } from 'yaml';
 
+/** 0.6.0 needs a metric for a sweep. */
+const METRICS = { redlock: 'grants', zookeeper: 'grants', '2pc': 'messages', tcc: 'messages' };
+
 const root = join(import.meta.dirname, '../..');
 const { values } = parseArgs({
   options: {
@@ -38,7 +41,7 @@ function listCommands({ suite, config, level, servers }) {
   return {
     set: ['fuzz', suite, ...sets.flatMap((change) => ['--set', change]), ...fuzz],
     file: ['fuzz', 'design.yaml', ...fuzz],
-    sweep: ['sweep', 'design.yaml', '--over', 'ties=fifo,shuffled', '--metric', 'throughput'],
+    sweep: ['sweep', 'design.yaml', '--over', 'ties=fifo,shuffled', '--metric', METRICS[suite] ?? 'requests'],
   };
 }
 

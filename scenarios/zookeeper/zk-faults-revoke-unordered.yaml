@@ -66,3 +66,4 @@ faults:
     - { id: gc-1, at: 3s, kind: pause, target: c1, for: 300ms, mayMiss: true }
     - { id: cut-2, at: 4s, kind: isolate, target: c2, for: 2s, mayMiss: true }
     - { id: dies-3, at: 6s, kind: kill, target: c3, for: 500ms, mayMiss: true }
+assumes: [pauses are shorter than leases, messages arrive in time]

@@ -345,7 +345,7 @@ function addSweep(program: Command, setExit: SetExit): void {
       'a key and its values, such as network.latency=1ms,10ms,100ms (repeatable)',
       (axis: string, others: readonly string[] | undefined) => [...(others ?? []), axis],
     )
-    .requiredOption('--metric <name...>', 'metrics to compare (see `splitbrain list --metrics`)')
+    .option('--metric <name...>', 'metrics to compare (see `splitbrain list --metrics`)')
     .option('--seeds <n>', 'runs for each combination', parsePositiveNumber, 5)
     .addOption(setOption())
     .addOption(jsonOption())

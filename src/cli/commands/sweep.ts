@@ -29,7 +29,7 @@ import { ProgressPrinter } from '../io/progress.ts';
 export interface SweepOptions {
   /** Each key with its values, such as `network.latency=1ms,10ms,100ms`. */
   readonly over: readonly string[];
-  readonly metric: readonly string[];
+  readonly metric?: readonly string[];
   readonly seeds: number;
   readonly set?: readonly string[];
   readonly json?: boolean;
@@ -37,7 +37,7 @@ export interface SweepOptions {
 
 /** Implements `splitbrain sweep`, which runs a scenario with each combination of some values. */
 export async function sweep(name: string, options: SweepOptions): Promise<number> {
-  const { metric: metrics, seeds } = options;
+  const { metric: metrics = [], seeds } = options;
   const { keys, cells: grid } = parseGrid(options.over);
   for (const key of keys)
     if (options.set?.some((change) => change.startsWith(`${key}=`)) === true)

@@ -37,7 +37,7 @@ export function formatSweep({ keys, metrics, seeds, cells }: SweepResult): strin
     cells.filter((cell) => cell.verdict === verdict),
   );
   return [
-    ...formatTable([...head, ...rows], { gap: 3 }),
+    ...formatTable([...head.slice(metrics.length === 0 ? 1 : 0), ...rows], { gap: 3 }),
     '',
     ...new Set(cells.flatMap(({ messages }) => messages)),
     `Each row has ${formatCount(seeds, 'run')}. To see one of them:`,
