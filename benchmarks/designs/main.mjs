@@ -41,7 +41,14 @@ function listCommands({ suite, config, level, servers }) {
   return {
     set: ['fuzz', suite, ...sets.flatMap((change) => ['--set', change]), ...fuzz],
     file: ['fuzz', 'design.yaml', ...fuzz],
-    sweep: ['sweep', 'design.yaml', '--over', 'ties=fifo,shuffled', '--metric', METRICS[suite] ?? 'requests'],
+    sweep: [
+      'sweep',
+      'design.yaml',
+      '--over',
+      'ties=fifo,shuffled',
+      '--metric',
+      METRICS[suite] ?? 'requests',
+    ],
   };
 }
 

@@ -288,3 +288,4 @@ export {
 export { ALLOWED_BY_SETTINGS } from './checks/risk-checks.ts';
 export { SETTINGS_TRIED } from './model/property-names.ts';
 export { hasNoSuccess } from './run/run-result.ts';
+export { grantNeeds, isAcceptedBySuite, listNeeds } from './model/variant-risks.ts';

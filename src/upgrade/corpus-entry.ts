@@ -12,7 +12,9 @@ export const CORPUS_FORMAT = 'splitbrain-corpus/3';
  * @throws FormatError
  */
 export function upgradeCorpusEntry(data: unknown): unknown {
-  if (readVersion(data, CORPUS_FORMAT) >= 2) return { ...(data as Data), format: CORPUS_FORMAT };
+  const version = readVersion(data, CORPUS_FORMAT);
+  if (version === 3) return data;
+  if (version === 2) return { ...(data as Data), format: CORPUS_FORMAT };
   // Releases up to 0.3.0 stored only a signature, from which no identity follows.
   const entry = withDefaults(renameFailure(data as Data), { violations: null });
   return { ...entry, format: CORPUS_FORMAT };

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { stringify } from 'yaml';
 import { PROTOCOLS } from '../../src/scenario/model/registry.ts';
-import { runText } from './run-text.ts';
+import { acceptRisks, runText } from './run-text.ts';
 
 const leaders = (atLeast: number) => ({ mark: 'leader', atLeast });
 const HANDOVER = ['c1', 'c2'].map((node) => ({ mark: 'acquired', node }));
@@ -97,7 +97,7 @@ describe.each(['raft', 'multi-paxos', 'replication', 'redlock', 'zookeeper', 'et
         { aliasDuplicateObjects: false },
       );
       for (const seed of ['1', '2']) {
-        const unmet = runText(text, seed).properties.filter(
+        const unmet = runText(acceptRisks(text), seed).properties.filter(
           ({ verdict, declared }) => verdict !== 'holds' && verdict !== declared,
         );
         expect(unmet.map(({ sentence }) => sentence)).toEqual([]);

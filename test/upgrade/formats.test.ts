@@ -2,6 +2,7 @@
 import { describe, expect, it } from 'vitest';
 import { parse } from 'yaml';
 
+import { findImpliedWeakenings } from '../../src/cli/inputs/implied-weakenings.ts';
 import { listGoals } from '../../src/search/campaign/goal-tally.ts';
 import { countScenario } from '../../src/search/campaign/scenario-tally.ts';
 import { emptyTally, mergeTally } from '../../src/search/campaign/tally.ts';
@@ -16,7 +17,8 @@ import {
 } from '../../src/upgrade/index.ts';
 
 const upgradeState = (rows) => upgradeCampaignState([rows])[0];
-const upgradeRun = (record) => upgradeRunRecord(record, (protocol) => protocol !== 'shop');
+const upgradeRun = (record) =>
+  upgradeRunRecord(record, (protocol) => protocol !== 'shop', findImpliedWeakenings);
 const upgradeTally = (fields) =>
   upgradeFuzzResult({ format: 'splitbrain-fuzz/1', tally: { ...emptyTally(), ...fields } }).tally;
 
@@ -29,7 +31,10 @@ describe.each([
   ['run', upgradeRun],
 ])('the format %s', (name, upgrade) => {
   it('is left alone in its current version', () => {
-    const data = { format: `splitbrain-${name}/2`, property: 'done-once' };
+    const data = {
+      format: `splitbrain-${name}/${['corpus', 'run'].includes(name) ? 3 : 2}`,
+      property: 'done-once',
+    };
     expect(upgrade(data)).toBe(data);
   });
 
@@ -39,6 +44,21 @@ describe.each([
   ])('is not %s', (format, isNewer) => {
     expect(() => upgrade({ format })).toThrow(expect.objectContaining({ isNewer }));
   });
+});
+
+it.each([
+  ['protocol: raft', {}],
+  [
+    'protocol: replication',
+    { properties: { 'acknowledged-kept': 'may-fail', linearizable: 'may-fail' } },
+  ],
+  [
+    'protocol: raft\nconfig: { sessions: false }\nfaults: default',
+    { assumes: ['requests are not duplicated'] },
+  ],
+])('a run of version 2 gets what its settings implied: %s', (scenarioText, added) => {
+  const upgraded = upgradeRun({ format: 'splitbrain-run/2', scenarioText });
+  expect(parse(upgraded.scenarioText)).toEqual({ ...parse(scenarioText), ...added });
 });
 
 describe('an old tally', () => {

@@ -2,12 +2,11 @@
 
 import { because, fact, renderViolation, type Fact } from '../../checker/index.ts';
 import { listExcludedFaults, type Risk } from '../../protocols/index.ts';
-import { NEMESIS_GENERATORS, type NemesisKind } from '../../sim/index.ts';
 import { MAX_OUTLASTED_US, mayOutlast } from '../compile/outlasting-faults.ts';
 import { listCheckedLevels } from '../model/consistency-levels.ts';
 import { LIVENESS } from '../model/property-names.ts';
 import { listOpenRisks } from '../model/open-risks.ts';
-import { listUnassumedRisks, writeAcceptance } from '../model/risks.ts';
+import { listTriggers, listUnassumedRisks, writeAcceptance } from '../model/risks.ts';
 import type { Scenario } from '../model/scenario.ts';
 import type { World } from '../run/world.ts';
 import { formatDuration } from '../spec/units.ts';
@@ -45,11 +44,8 @@ interface Cause {
   readonly risks: readonly Risk[];
 }
 
-function findCause({ scenario, exemptions, faults }: World, property: string): Cause {
+function findCause({ scenario, exemptions }: World, property: string): Cause {
   const traced = exemptions.withheld.get(property);
-  const effective: readonly string[] = faults.listEffectiveKinds();
-  const hasActed = (kind: NemesisKind): boolean =>
-    effective.includes(NEMESIS_GENERATORS.get(kind)!.faultKind);
   const risks = listUnassumedRisks(scenario).filter(({ properties }) =>
     properties.includes(property),
   );
@@ -57,8 +53,7 @@ function findCause({ scenario, exemptions, faults }: World, property: string): C
     return { reasons: [traced], risks: risks.filter(({ isTraced }) => isTraced) };
   // A planted bug is the likelier cause of whatever the protocol cannot trace.
   const likely = (scenario.bug === null ? risks : []).filter(
-    (risk) =>
-      risk.isTraced !== true && (risk.faults === undefined || listTriggers(risk).some(hasActed)),
+    (risk) => risk.isTraced !== true && exemptions.hasOccurred(risk),
   );
   return { reasons: likely.map(({ reason }) => reason), risks: likely };
 }
@@ -95,10 +90,6 @@ function listChecked(scenario: Scenario, risks: readonly Risk[]): string[] {
 
 function isUnchanged({ subject, bug }: Scenario): boolean {
   return subject.isBuiltIn && bug === null;
-}
-
-function listTriggers({ faults = [], alsoExposedBy = [] }: Risk): NemesisKind[] {
-  return [...faults, ...alsoExposedBy];
 }
 
 /**

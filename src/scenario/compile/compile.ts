@@ -30,6 +30,7 @@ import { checkNodeNames, checkRoleNames, expandNames } from './node-names.ts';
 import { repairDocument } from './repair-document.ts';
 import { listWrittenTimeouts } from './outlasting-faults.ts';
 import { isBasedOnBuiltIn, PROTOCOLS } from '../model/registry.ts';
+import { grantNeeds, isAcceptedBySuite } from '../model/variant-risks.ts';
 import { listOmittedFaults, MAY_FAIL } from '../model/risks.ts';
 import type { Draft } from '../spec/spelling/draft.ts';
 import { suggest, type Path } from '../../util/index.ts';
@@ -38,6 +39,7 @@ import { DECLARABLE_PROPERTIES, resolvePropertyName } from '../model/property-na
 import { computeRecoveryBound, createRecoveryContext } from './recovery-bound.ts';
 import {
   MAX_DURATION_FACTOR,
+  SUITE_TAG,
   type Declared,
   type Scenario,
   type ScriptStep,
@@ -208,6 +210,8 @@ class Compilation {
     const loaded = file.capacity === undefined ? [] : servers;
     const keyNames = getKeyNames(file.workload);
     const config = compileConfig(file, subject, { servers: targets, clients }, this.#problems);
+    const granted = this.#grantSuite(config, servers.length);
+    const assumes = [...this.#compileAssumptions(subject), ...granted.assumes];
     const roles = listProtocolRoles(subject, config, targets);
     checkRoleNames(targets, roles, this.#problems);
     const regions = compileRegions(file.network ?? {}, { servers, clients }, roles, this.#problems);
@@ -337,15 +341,15 @@ class Compilation {
         file.nemesis,
         clients,
         durationUs,
-        config === null ? [] : listOmittedFaults(subject, config, servers.length, file.assumes),
+        config === null ? [] : listOmittedFaults(subject, config, servers.length, assumes),
         this.#problems,
         subject.contract !== undefined,
       ),
       ...compileChecks(file, subject, clients, this.#problems),
       requireOkDuringFaults: this.#compileOkDuringFaults(subject),
       required: compileRequire(file.require ?? {}, known, this.#problems, file.liveness !== 'none'),
-      ...this.#compileDeclarations(subject),
-      assumes: this.#compileAssumptions(subject),
+      ...this.#compileDeclarations(subject, granted.mayFail),
+      assumes,
       writtenTimeouts: listWrittenTimeouts(file.config),
       warnings: this.#problems.warnings,
     };
@@ -356,6 +360,18 @@ class Compilation {
     for (const [index, f] of required.entries())
       this.#checkOperation(f, ['require', 'okDuringFaults', index], subject);
     return required;
+  }
+
+  /** A suite that runs as it is written has the default settings as its variant. */
+  #grantSuite(config: unknown, serverCount: number): ReturnType<typeof grantNeeds> {
+    const { tags = [], pinned, suiteLevel, config: written = {} } = this.#file;
+    const { campaign } = this.#subject;
+    const isSuite = tags.includes(SUITE_TAG) && pinned === undefined && config !== null;
+    const risks = isSuite ? (this.#subject.listRisks?.(config, serverCount) ?? []) : [];
+    const hints = campaign?.select?.({ isSuite, suiteLevel, config: written, operations: [] });
+    return grantNeeds(risks, (risk) =>
+      isAcceptedBySuite(risk, hints ?? campaign, (key) => Object.hasOwn(written, key)),
+    );
   }
 
   #compileAssumptions({ planner, contract }: RunSubject): Scenario['assumes'] {
@@ -369,7 +385,10 @@ class Compilation {
     return assumes;
   }
 
-  #compileDeclarations(subject: RunSubject): Pick<Scenario, 'declared' | 'mayFail'> {
+  #compileDeclarations(
+    subject: RunSubject,
+    granted: readonly string[],
+  ): Pick<Scenario, 'declared' | 'mayFail'> {
     const invariants = subject.invariants.map((invariant) => invariant.name);
     const known = [...DECLARABLE_PROPERTIES, ...invariants, ...listCheckNames(this.#file)];
     const declared: Record<string, Declared> = {};
@@ -401,7 +420,7 @@ class Compilation {
       if (verdict !== MAY_FAIL) declared[name] = isEdited ? 'holds' : verdict;
       else if (!isEdited) mayFail.push(name);
     }
-    return { declared, mayFail };
+    return { declared, mayFail: [...mayFail, ...granted.filter((name) => !(name in declared))] };
   }
 
   #checkIds(stepIds: readonly string[], faults: readonly Fault[]): void {

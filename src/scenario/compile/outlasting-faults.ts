@@ -13,6 +13,7 @@ import {
 import { isMapping } from '../../util/index.ts';
 import { listOpenRisks } from '../model/open-risks.ts';
 import { isBasedOnBuiltIn } from '../model/registry.ts';
+import { listTriggers } from '../model/risks.ts';
 import type { Scenario } from '../model/scenario.ts';
 import { parseDurationUs } from '../spec/units.ts';
 
@@ -51,8 +52,8 @@ export function drawOutlastingFaults(
   const spanUs = durationUs - fromUs;
   const bag = fillBag(profile, LONG_KINDS).filter((kind) => !omitted.includes(kind));
   const targets = [
-    ...listOpenRisks(scenario).flatMap(({ timeoutUs: us, faults = [], alsoExposedBy = [] }) =>
-      us === undefined ? [] : [{ us, kinds: [...faults, ...alsoExposedBy] }],
+    ...listOpenRisks(scenario).flatMap((risk) =>
+      risk.timeoutUs === undefined ? [] : [{ us: risk.timeoutUs, kinds: listTriggers(risk) }],
     ),
     ...writtenTimeouts.map(({ us }) => ({ us, kinds: LONG_KINDS })),
   ]

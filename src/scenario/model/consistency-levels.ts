@@ -69,7 +69,7 @@ export function listCheckedLevels(scenario: Scenario): readonly Consistency[] {
   const wanted = new Set<string | undefined>([
     ...listGuaranteedLevels(scenario),
     ...named,
-    ...(namesLevel ? [] : [subject.defaultLevel, ...mayFail.filter(isLevel)]),
+    ...(namesLevel ? [] : [subject.defaultLevel]),
   ]);
   for (const level of mayFail) if (findAcceptedRisk(scenario, level)) wanted.delete(level);
   return CONSISTENCIES.filter((level) => wanted.has(level));

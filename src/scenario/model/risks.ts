@@ -8,6 +8,7 @@ import {
   type Assumption,
   type Risk,
 } from '../../protocols/index.ts';
+import type { NemesisKind } from '../../sim/index.ts';
 import { isBasedOnBuiltIn } from './registry.ts';
 import type { Scenario } from './scenario.ts';
 import type { RunSubject } from './subject.ts';
@@ -41,13 +42,23 @@ function isAssumed({ assumption }: Risk, assumes: readonly Assumption[]): boolea
   return assumption !== undefined && assumes.includes(assumption);
 }
 
-/** Returns the risk that allows every violation of a property, if the scenario accepts those. */
-export function findAcceptedRisk(scenario: Scenario, property: string): Risk | undefined {
+/**
+ * Returns the risk that allows every violation of a property, if the scenario accepts those.
+ * @param hasOccurred Before a run, only a risk that needs no fault counts.
+ */
+export function findAcceptedRisk(
+  scenario: Scenario,
+  property: string,
+  hasOccurred = ({ faults }: Risk): boolean => faults === undefined,
+): Risk | undefined {
   if (!scenario.mayFail.includes(property)) return undefined;
   return listUnassumedRisks(scenario).find(
-    ({ properties, isTraced, isRare }) =>
-      properties.includes(property) && isTraced !== true && isRare !== true,
+    (risk) => risk.properties.includes(property) && risk.isTraced !== true && hasOccurred(risk),
   );
+}
+
+export function listTriggers({ faults = [], alsoExposedBy = [] }: Risk): NemesisKind[] {
+  return [...faults, ...alsoExposedBy];
 }
 
 /** Whether random faults stay within a bound on delay. A user's protocol states its own bounds. */

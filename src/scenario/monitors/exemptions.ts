@@ -3,19 +3,27 @@ import {
   describeExemption,
   type Exemption,
   type InvariantViolation,
+  type Risk,
   type ViolationEvidence,
 } from '../../protocols/index.ts';
-import type { FaultEngine, FaultReport, NodeId, Simulation } from '../../sim/index.ts';
+import {
+  NEMESIS_GENERATORS,
+  type FaultEngine,
+  type FaultReport,
+  type NodeId,
+  type Simulation,
+} from '../../sim/index.ts';
 import { addToGroup } from '../../util/index.ts';
 import { isBasedOnBuiltIn } from '../model/registry.ts';
-import { findAcceptedRisk } from '../model/risks.ts';
+import { findAcceptedRisk, listTriggers } from '../model/risks.ts';
 import type { Scenario } from '../model/scenario.ts';
-import { BROKEN_ASSUMPTION } from './delay-monitor.ts';
+import { BROKEN_ASSUMPTION, type DelayMonitor } from './delay-monitor.ts';
 
 /** The parts of `World` that decide whether a violation is exempt. */
 interface ExemptionContext {
   readonly scenario: Scenario;
   readonly monitor: unknown;
+  readonly delays: Pick<DelayMonitor, 'listBrokenBounds'> | null;
   readonly simulation: Pick<Simulation, 'nameOf' | 'hosts' | 'trace'>;
   readonly faults: Pick<FaultEngine, 'reports' | 'listEffectiveKinds'>;
 }
@@ -54,8 +62,7 @@ export class Exemptions {
     const { declared, mayFail, isEdited, subject } = scenario;
     if (declared[property] === 'violated') return null;
     const restore = this.#blameRestore(evidence);
-    const exemption =
-      restore ?? this.#askProtocol(property, evidence) ?? blameRisk(scenario, property);
+    const exemption = restore ?? this.#askProtocol(property, evidence) ?? this.#blameRisk(property);
     if (exemption === null) return null;
     // The user has written the fault that restores a disk, and the excuses of their own protocol.
     const isWritten = mayFail.includes(property) || restore !== null || !isBasedOnBuiltIn(subject);
@@ -66,6 +73,25 @@ export class Exemptions {
     const { setting, faults = [] } = exemption;
     this.causes.add(setting !== undefined ? 'setting' : faults.length > 0 ? 'fault' : 'unknown');
     return exemption;
+  }
+
+  /** Whether the run has had what a risk needs: one of its faults, or a delay beyond its bound. */
+  hasOccurred(risk: Risk): boolean {
+    const { faults, delays } = this.#world;
+    if (risk.faults === undefined) return true;
+    const isLate = delays?.listBrokenBounds().some(({ types }) => types !== undefined) === true;
+    const effective: readonly string[] = faults.listEffectiveKinds();
+    return (
+      (isLate && risk.assumption === 'messages arrive in time') ||
+      listTriggers(risk).some((kind) => effective.includes(NEMESIS_GENERATORS.get(kind)!.faultKind))
+    );
+  }
+
+  /** Such a risk cannot say which operations it explains, so it explains all. */
+  #blameRisk(property: string): Exemption | null {
+    const risk = findAcceptedRisk(this.#world.scenario, property, (one) => this.hasOccurred(one));
+    if (risk === undefined) return null;
+    return { reason: risk.reason, setting: risk.settings[0] ?? '', revise: () => 'void' };
   }
 
   #askProtocol(property: string, evidence: ViolationEvidence): Exemption | null {
@@ -142,11 +168,6 @@ export class Exemptions {
       .reports()
       .filter(({ kind, effect }) => kind === 'disk-restore' && effect > 0);
   }
-}
-
-function blameRisk(scenario: Scenario, property: string): Exemption | null {
-  const risk = findAcceptedRisk(scenario, property);
-  return risk === undefined ? null : { reason: risk.reason, setting: risk.settings[0]! };
 }
 
 function describeRestore({ targets, id }: FaultReport): string {

@@ -1,8 +1,14 @@
-// A suite may draw settings that are safe only under an assumption. It writes that assumption into
-// the run, but only if its hints list it, and never for a setting that the user wrote.
+// Writes what the settings of a variant need into its run.
 
 import { ConfigError, type ConfigInput, type Risk } from '../../protocols/index.ts';
-import { expandNames, MAY_FAIL, type RunSubject } from '../../scenario/index.ts';
+import {
+  expandNames,
+  grantNeeds,
+  isAcceptedBySuite,
+  listNeeds,
+  MAY_FAIL,
+  type RunSubject,
+} from '../../scenario/index.ts';
 import type { ScenarioDocument } from '../documents/document.ts';
 import { isSuite, selectHints } from '../documents/suite.ts';
 import { isPinned } from './pins.ts';
@@ -23,16 +29,9 @@ export function withVariantAssumptions(
 ): ScenarioDocument {
   const servers = expandNames(drawn.topology.servers, 'n').length;
   const risks = listRisks(protocol, drawn.config ?? {}, servers);
-  const [granted, refused] = [true, false].map((wanted) =>
-    risks.filter((risk) => isGranted(risk, original, protocol) === wanted).flatMap(listNeeds),
-  );
-  const isUsable = (need: string): boolean => granted!.includes(need) && !refused!.includes(need);
-  const assumes = risks.flatMap(({ assumption }) =>
-    assumption !== undefined && isUsable(assumption) ? [assumption] : [],
-  );
-  const properties = risks
-    .flatMap((risk) => (risk.assumption === undefined ? listNeeds(risk) : []))
-    .filter((name) => isUsable(name) && !isDeclaredByUser(drawn, original, name))
+  const { assumes, mayFail } = grantNeeds(risks, (risk) => isGranted(risk, original, protocol));
+  const properties = mayFail
+    .filter((name) => !isDeclaredByUser(drawn, original, name))
     .map((name) => [name, MAY_FAIL] as const);
   return {
     ...drawn,
@@ -55,11 +54,12 @@ export function addsRisk(
   protocol: RunSubject | undefined,
 ): boolean {
   if (original.pinned === undefined) return false;
-  const getKey = (risk: Risk): string => listNeeds(risk)[0]!;
-  const known = listRisks(protocol, before, servers).map(getKey);
-  return listRisks(protocol, after, servers).some(
-    (risk) => !known.includes(getKey(risk)) && !isGranted(risk, original, protocol),
-  );
+  const listOpen = (config: ConfigInput): string[] =>
+    listRisks(protocol, config, servers)
+      .filter((risk) => !isGranted(risk, original, protocol))
+      .map((risk) => listNeeds(risk)[0]!);
+  const known = listOpen(before);
+  return listOpen(after).some((need) => !known.includes(need));
 }
 
 function listRisks(
@@ -73,11 +73,6 @@ function listRisks(
     if (error instanceof ConfigError) return [];
     throw error;
   }
-}
-
-/** A level that is not traced would not be checked at all, so only the strongest one is given up. */
-function listNeeds({ assumption, properties, isTraced }: Risk): readonly string[] {
-  return assumption === undefined ? properties.slice(0, isTraced ? Infinity : 1) : [assumption];
 }
 
 function isGranted(
@@ -94,11 +89,13 @@ function isGranted(
         ({ reason }) => reason !== risk.reason,
       )
     );
-  const { variantsAssume = [] } = selectHints(original, protocol) ?? {};
-  if (!variantsAssume.includes(listNeeds(risk)[0]!)) return false;
   // A preset may be the source of any setting.
   const hasPreset = isPinned(original, 'config', 'system');
-  return !risk.settings.some((key) => hasPreset || keepsSetting(original, key));
+  return isAcceptedBySuite(
+    risk,
+    selectHints(original, protocol),
+    (key) => hasPreset || keepsSetting(original, key),
+  );
 }
 
 /** A suite declares its levels only to have them checked. */

@@ -226,11 +226,11 @@ export class SmallRuns {
     if (this.#isVaried) {
       const wantsCore = script !== null && stream?.chance(QUORUM_CORE_PPM) === true;
       document = omit(restorePins(document, original), 'nemesis');
-      document = withVariantAssumptions(document, original, this.#protocol);
       document = { ...document, ...drawLiveness(document, this.#protocol, wantsCore) };
       document = { ...document, ...adjustLivenessBound(document, this.#protocol) };
     }
-    document = withoutSuiteTag(restorePins(document, original));
+    document = withVariantAssumptions(restorePins(document, original), original, this.#protocol);
+    document = withoutSuiteTag(document);
     const scene = (script?.faults ?? []).map((one, index) => ({ id: `scene${index + 1}`, ...one }));
     return {
       ...omit(document, 'nemesis', 'workload', 'pinned', 'claim'),

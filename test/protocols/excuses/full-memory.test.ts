@@ -13,6 +13,7 @@ function run(config: object, faults: readonly object[], keys = {}) {
     duration: '1200ms',
     script: [{ at: '1ms', client: 'c1', do: 'increment' }],
     faults,
+    properties: { liveness: 'may-fail' },
     ...keys,
   };
   const compiled = compileScenario(JSON.stringify(scenario), 'full.yaml', PROTOCOLS);

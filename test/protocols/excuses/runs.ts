@@ -6,6 +6,7 @@ import { PROTOCOLS } from '../../../src/scenario/model/registry.ts';
 import type { RunResult } from '../../../src/scenario/run/run-result.ts';
 import { runScenario } from '../../../src/scenario/runner/run.ts';
 import { parseScenario, withSetup, type Document } from '../bug-setup.ts';
+import { acceptRisks } from '../run-text.ts';
 import type { Row } from './table.ts';
 
 /** From this seed on, the cause comes three seconds later, so that it cannot disturb a bug's own faults. */
@@ -66,6 +67,7 @@ function run(row: Row, document: Document, seed: number, delayMs: number): RunRe
     ...document,
     // A declared violation is never excused.
     properties: undefined,
+    assumes: undefined,
     require: undefined,
     baseline: undefined,
     // Impatient contenders that leave their znodes behind make a long bound very slow.
@@ -80,7 +82,11 @@ function run(row: Row, document: Document, seed: number, delayMs: number): RunRe
       })),
     ],
   };
-  const scenario = compileScenario(JSON.stringify(withCause), 'excuse.yaml', PROTOCOLS);
+  const scenario = compileScenario(
+    acceptRisks(JSON.stringify(withCause)),
+    'excuse.yaml',
+    PROTOCOLS,
+  );
   const isScripted = seed === 1 && document.script !== undefined;
   return runScenario(scenario, { seed: isScripted ? String(document.seed ?? 1) : `zoo-${seed}` });
 }

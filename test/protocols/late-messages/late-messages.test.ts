@@ -38,7 +38,9 @@ faults: [{ at: 0s, kind: late, types: [Try], reorder: 100%, delay: ${delay} }]`;
   it('for a Try that outlives its fence row', () => {
     expect(listBroken(lateTry('400ms'))).toEqual([]);
     expect(listBroken(lateTry('4s'))).toEqual([['no-suspension', 1]]);
-    expect(run(lateTry('4s')).violated[0].because[0]).toMatch(/Try .*4\.0.*messageLifetime.*500/);
+    expect(run(lateTry('4s')).violated[0].because.join(' ')).toMatch(
+      /Try .*4\.0.*messageLifetime.*500/,
+    );
   });
 
   it('but not for a bug that needs no such delay', () => {

@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 
 import { RedLock } from '../../../src/protocols/locks/redlock/client/redlock.ts';
 import { ZookeeperServer } from '../../../src/protocols/locks/zookeeper/index.ts';
-import { excusedOf, runText, violatedOf } from '../run-text.ts';
+import { acceptRisks, excusedOf, runText, violatedOf } from '../run-text.ts';
 import { runChanged } from './run-changed.ts';
 
 describe('RedLock under clock faults', () => {
@@ -59,7 +59,7 @@ faults:
 
   it('never excuses a token that was issued twice', () => {
     const run = runText(
-      RACE.replace(/^properties.*/m, 'bug: token-accepted-twice\nrunToEnd: false'),
+      acceptRisks(RACE.replace(/^properties.*/m, 'bug: token-accepted-twice\nrunToEnd: false')),
     );
     expect([violatedOf(run), excusedOf(run)]).toEqual([
       ['token-monotone'],

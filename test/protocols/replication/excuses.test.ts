@@ -8,10 +8,12 @@ import {
   readSubject,
 } from '../../../src/search/index.ts';
 import { readScenarioText } from '../../bundled/bundled.ts';
-import { excusedOf, runText, violatedOf } from '../run-text.ts';
+import { acceptRisks, excusedOf, runText, violatedOf } from '../run-text.ts';
+
+const runAccepting = (text: string, seed?: string) => runText(acceptRisks(text), seed);
 
 const failover = (config: string, more: string) =>
-  runText(`protocol: replication
+  runAccepting(`protocol: replication
 config: { ${config} }
 topology: { servers: 3, clients: 2 }
 duration: 6s
@@ -79,7 +81,7 @@ const PINNED = 'reads: pinned, flush: never, copiesShow: acknowledged';
 
 /** The client c1 reads from n2 before and just after the fault. */
 function runOutage(config: string, kind: string, more = '') {
-  return runText(`protocol: replication
+  return runAccepting(`protocol: replication
 topology: { servers: 3, clients: [c0, c1] }
 config: { ${config} }
 network: { latency: 1ms }
@@ -115,7 +117,7 @@ it.each([
   ['0s', ['copies-agree']],
   ['500ms', []],
 ])('a missed write with antiEntropy: %s excuses %j', (interval, excused) => {
-  const result = runText(`protocol: replication
+  const result = runAccepting(`protocol: replication
 topology: { servers: 3, clients: 1 }
 config: { writes: quorum, repair: never, hintsKept: 0s, antiEntropy: ${interval} }
 duration: 1s
@@ -125,7 +127,7 @@ faults: [{ at: 0s, kind: isolate, target: n3 }]`);
 });
 
 it('a fault that ended before a write does not explain that a replica misses it', () => {
-  const result = runText(`protocol: replication
+  const result = runAccepting(`protocol: replication
 topology: { servers: 3, clients: 1 }
 config: { writes: quorum, repair: never, hintsKept: 0s, antiEntropy: 0s }
 duration: 2s

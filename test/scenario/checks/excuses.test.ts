@@ -166,6 +166,7 @@ network: { latency: 5ms }
 duration: 6s
 idle: 3s
 liveness: { check: reads }
+properties: { terms-settle: may-fail }
 workload: { mix: { write: 1 }, think: 500ms }
 faults:
   - { at: 10ms, kind: fire-timer, target: n1, timer: election }

@@ -38,17 +38,13 @@ it.each([
 });
 
 it.each([
-  [true, {}, 'skipped'],
-  [true, { first: 'holds' }, 'holds'],
-  [false, { first: 'holds' }, 'vacuous'],
-])(
-  'a check that the protocol skips (holdsIfDeclared: %s), with %j, is %s',
-  (holdsIfDeclared, properties, verdict) => {
-    const listSkipped = () => [{ property: 'first', reason: 'off', holdsIfDeclared }];
-    const result = runStore({ checks: { listSkipped } }, { ...SHORT, properties });
-    expect(listVerdicts(result)).toMatchObject({ first: verdict, second: 'holds' });
-  },
-);
+  [{}, 'skipped'],
+  [{ first: 'holds' }, 'vacuous'],
+])('a check that the protocol skips, with %j, is %s', (properties, verdict) => {
+  const listSkipped = () => [{ property: 'first', reason: 'off' }];
+  const result = runStore({ checks: { listSkipped } }, { ...SHORT, properties });
+  expect(listVerdicts(result)).toMatchObject({ first: verdict, second: 'holds' });
+});
 
 it.each([
   ['heal', { liveness: 'none' }, 'skipped'],

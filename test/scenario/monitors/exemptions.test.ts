@@ -2,6 +2,8 @@ import { describe, expect, it } from 'vitest';
 
 import { Exemptions } from '../../../src/scenario/monitors/exemptions.ts';
 
+const BUILT_IN = { name: 'raft', findExemption: (...args) => args[4].reason };
+
 function create(keys = {}, reports: object[] = [], monitor: unknown = {}) {
   const simulation = {
     nameOf: (id: number) => `n${id}`,
@@ -10,7 +12,7 @@ function create(keys = {}, reports: object[] = [], monitor: unknown = {}) {
   };
   const subject = { findExemption: (...args) => args[4].reason, mechanismChecks: ['mechanism'] };
   const exemptions = new Exemptions({
-    scenario: { declared: {}, bug: null, network: {}, subject, ...keys },
+    scenario: { declared: {}, mayFail: [], bug: null, network: {}, subject, ...keys },
     monitor,
     simulation,
     faults: { reports: () => reports, listEffectiveKinds: () => [] },
@@ -23,6 +25,8 @@ it.each([
   [{ declared: { p: 'holds' } }, {}, true, ['first'], []],
   [{ declared: { p: 'violated' } }, {}, false, [], []],
   [{ isEdited: true }, {}, false, [], ['first']],
+  [{ subject: BUILT_IN }, {}, false, [], ['first']],
+  [{ subject: BUILT_IN, mayFail: ['p'], servers: [] }, {}, true, ['first'], []],
   [{ subject: {} }, {}, false, [], []],
   [{}, null, false, [], []],
 ])('an excuse with %j and the monitor %j applies: %s', (keys, monitor, applies, ...reasons) => {

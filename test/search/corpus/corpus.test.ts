@@ -89,8 +89,8 @@ describe('a corpus entry', () => {
   it.each([
     ['{', matchMessage('corpus add')],
     [
-      JSON.stringify({ ...pinned, format: 'splitbrain-corpus/3' }),
-      matchMessage('"splitbrain-corpus/3"', 'splitbrain-corpus/2'),
+      JSON.stringify({ ...pinned, format: 'splitbrain-corpus/4' }),
+      matchMessage('"splitbrain-corpus/4"', 'splitbrain-corpus/3'),
     ],
     [JSON.stringify({ ...pinned, seed: 17 }), matchMessage('x.expect.json:')],
   ])('is rejected if its file is invalid or has another version: %#', (text, message) => {

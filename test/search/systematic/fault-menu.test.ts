@@ -43,14 +43,15 @@ it('names the groups that are too many to enumerate', () => {
 it.each([
   ['protocol: raft', []],
   ['protocol: tcc', ['lost disk']],
+  ['protocol: redlock', ['lost disk']],
   [
     'protocol: redlock, config: { aof: always, fence: quorum-max-writeback, checkBelief: false }',
     ['lost disk'],
   ],
   [
-    'protocol: redlock, config: { aof: always }',
+    'protocol: redlock, assumes: [pauses are shorter than leases, messages arrive in time, clocks do not jump]',
     ['held connection of clients', 'pause of clients', 'lost disk', 'clock jump'],
   ],
-])('%s does not tolerate %j', (keys, omitted) => {
+])('%s leaves out %j', (keys, omitted) => {
   expect(createMenu(keys).omitted).toEqual(omitted);
 });

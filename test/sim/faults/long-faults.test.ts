@@ -120,14 +120,16 @@ describe('the default faults', () => {
     );
   });
 
-  it('stay within the bounds that a lock assumes, which fencing lifts', () => {
-    const list = (config: string) =>
-      listLongFaults(`protocol: zookeeper\nconfig: ${config}\nfaults: default`).map(({ action }) =>
+  it('stay within the bounds of a lock only if the scenario assumes them', () => {
+    const list = (assumes: string) =>
+      listLongFaults(
+        `protocol: zookeeper\nassumes: [no fault outlasts the run, ${assumes}]\nfaults: default`,
+      ).map(({ action }) =>
         action.kind === 'late' ? `late except ${action.except}` : action.kind,
       );
-    expect(new Set(list('{}'))).toEqual(new Set(['late except ResourceWrite', 'isolate', 'kill']));
-    expect(new Set(list('{ fence: czxid, checkBelief: false }'))).toEqual(
-      new Set(['late except null', 'isolate', 'kill', 'pause']),
+    expect(new Set(list('pauses are shorter than leases, messages arrive in time'))).toEqual(
+      new Set(['late except ResourceWrite', 'isolate', 'kill']),
     );
+    expect(new Set(list(''))).toEqual(new Set(['late except null', 'isolate', 'kill', 'pause']));
   });
 });

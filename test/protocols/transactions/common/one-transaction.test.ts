@@ -4,6 +4,7 @@ import { compileScenario } from '../../../../src/scenario/compile/compile.ts';
 import { PROTOCOLS } from '../../../../src/scenario/model/registry.ts';
 import { runScenario } from '../../../../src/scenario/runner/run.ts';
 import { getMetric, withVerdict } from '../../monitored-run.ts';
+import { acceptRisks } from '../../run-text.ts';
 
 const ORDER = { at: '100ms', client: 'c1', do: 'order', key: 'x', value: { price: 7 } };
 const TRANSFER = { ...ORDER, do: 'transfer', value: { to: 'y', amount: 7 } };
@@ -20,7 +21,7 @@ function run(protocol: string, servers: unknown, rest: object) {
     script: [ORDER],
     ...rest,
   };
-  const scenario = compileScenario(JSON.stringify(document), 'test.yaml', PROTOCOLS);
+  const scenario = compileScenario(acceptRisks(JSON.stringify(document)), 'test.yaml', PROTOCOLS);
   return runScenario(scenario, { seed: '1', freeze: true });
 }
 
@@ -168,7 +169,6 @@ describe('a setting excuses only what it gives up', () => {
       config: { heuristic: 'rollback', heuristicTimeout: '250ms' },
       script: [TRANSFER, { ...ORDER, at: '600ms', do: 'audit', value: ['x', 'y'] }],
       faults: [{ ...DROP, types: ['Decision'], to: 'n3' }],
-      properties: { linearizable: 'holds' },
     };
     expect(summarize('commit', damage)).toEqual({
       excused: ['conservation', 'isolation', 'linearizable', 'no-heuristic-damage'],

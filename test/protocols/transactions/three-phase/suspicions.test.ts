@@ -26,6 +26,7 @@ protocol: three-phase
 topology: { servers: 3, clients: 1 }
 network: { latency: 5ms }
 duration: 3s
+properties: { agreement: may-fail, conservation: may-fail, isolation: may-fail, linearizable: may-fail }
 script: [{ at: 100ms, client: c1, do: transfer, key: x, value: { to: y, amount: 1 } }]
 faults:
   - { at: 0s, kind: messages, types: [PreCommit], from: n1, to: n2, drop: 100% }
