@@ -50,7 +50,12 @@ export function buildHeadline(head: RunHead): Headline {
     });
     return { status: 'holds', sign: '✓', badge: 'excused', summary };
   }
-  return { status: 'holds', sign: '✓', badge: 'passed', summary: describePassingRun(head) };
+  const passed = describePassingRun(head);
+  const summary =
+    head.assumed === undefined
+      ? passed
+      : t('{summary} (assumed: {assumed})', { summary: passed, assumed: head.assumed });
+  return { status: 'holds', sign: '✓', badge: 'passed', summary };
 }
 
 function describeResult(reported: PropertyData, head: RunHead): string {

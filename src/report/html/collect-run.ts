@@ -1,6 +1,8 @@
 import { CONSISTENCIES } from '../../checker/index.ts';
 import { getModel } from '../../protocols/index.ts';
 import {
+  describeWeakenings,
+  listWeakenings,
   createStoreRun,
   formatMetric,
   getClientName,
@@ -103,6 +105,9 @@ export function collectRun(result: RunResult, probe: RunProbe, options: CollectO
     outcome: options.mismatch?.kind ?? getOutcome(properties),
     events: result.events,
     virtualUs: result.virtualUs,
+    ...(listWeakenings(result.scenario).length > 0 && {
+      assumed: describeWeakenings(listWeakenings(result.scenario)),
+    }),
     healUs: result.virtualUs >= result.world.healUs ? result.world.healUs : null,
     nodes,
     text: [

@@ -360,6 +360,8 @@ export interface RunHead {
   readonly virtualUs: number;
   /** The time at which the fault phase ended, or null if the run ended earlier. */
   readonly healUs: number | null;
+  /** The scenario's assumptions, and the properties that may fail. Missing if it has none. */
+  readonly assumed?: string;
   readonly nodes: readonly NodeData[];
   /** The lines that the command line prints for this run. */
   readonly text: readonly string[];

@@ -4,9 +4,11 @@ import { getStrategy } from '../strategies/catalogue.ts';
 import {
   listEnabledChecks,
   listExperimentChecks,
+  LIVENESS,
   resolvePropertyName,
 } from '../../scenario/index.ts';
-import { type Subject } from '../documents/document.ts';
+import { compileDocument, findRunSubject, type Subject } from '../documents/document.ts';
+import { isSuite } from '../documents/suite.ts';
 import type { Omission } from '../documents/omission.ts';
 import { WORKER_KILLED } from '../pool/isolated-worker.ts';
 import type { StalledRun } from '../pool/tasks.ts';
@@ -25,7 +27,11 @@ export function listOmissions(result: CampaignOutcome): Omission[] {
     ...subjects.flatMap((subject) =>
       countScenario(tally, subject.document.name).runs === 0
         ? omitScenario(result, subject)
-        : [...listOmittedChecks(result, subject), ...listBlockedChecks(result, subject)],
+        : [
+            ...listOmittedChecks(result, subject),
+            ...listBlockedChecks(result, subject),
+            ...listOmittedRecovery(result, subject),
+          ],
     ),
     ...listUnfinishedPlans(result),
     ...listUnfinishedSearches(result),
@@ -126,6 +132,28 @@ function listBlockedChecks({ tally }: CampaignOutcome, { document }: Subject): O
       scenario,
       reason: `${scenario}/${name} was not decided in any run, because a known or expected failure cut it short`,
     }));
+}
+
+/** A suite checks recovery only where the user's settings allow for it. */
+function listOmittedRecovery({ tally }: CampaignOutcome, subject: Subject): Omission[] {
+  const { name: scenario, pinned = [], liveness } = subject.document;
+  if (!isSuite(subject.document) || !pinned.some((key) => key.startsWith('config'))) return [];
+  if (tally.failed > 0 || liveness === 'none') return [];
+  if (findRunSubject(subject)?.isBuiltIn !== true) return [];
+  if (tally.verdicts[`${scenario}/${LIVENESS}`] === undefined)
+    return [
+      {
+        kind: 'check',
+        name: LIVENESS,
+        scenario,
+        reason: `${scenario}/${LIVENESS} was not checked, because responses take longer than the timeouts under \`config\`. Raise them, or set \`liveness: none\``,
+      },
+    ];
+  const { subject: protocol, config } = compileDocument(subject);
+  const excuse = protocol.quorumCore?.excuse?.(config) ?? null;
+  if (excuse === null) return [];
+  const reason = `${scenario}: the recovery of a quorum alone, because ${excuse}`;
+  return [{ kind: 'fault', name: 'quorum-core', scenario, reason, isIntended: true }];
 }
 
 function listUnfinishedPlans({ tally, selection }: CampaignOutcome): Omission[] {

@@ -62,6 +62,7 @@ export const STATUS: Readonly<Record<string, string>> = {
   '{property} was expected to fail, but passed in this run.':
     '预期“{property}”会被违反，但它在本次运行中成立。',
   excused: '已豁免',
+  '{summary} (assumed: {assumed})': '{summary}（假设：{assumed}）',
   'A holder is never paused for longer than its lease.': '持有者的暂停不会比租约更长。',
   'Without fencing, a write reaches the resource before its client gives up on it.':
     '不使用 fencing token 时，写入会在客户端放弃它之前到达资源。',
