@@ -31,6 +31,9 @@ interface SearchInput {
 
 const MAX_SEEDS = 2_000;
 const MAX_SEARCH_MS = 40_000;
+/** After either, the search also tries the faults that the scenario schedules. */
+const OWN_FAULTS_SEEDS = 30;
+const OWN_FAULTS_MS = 3_000;
 const MAX_SHRINK_MS = 10_000;
 
 /** Returns a shrunk failure, or no document if no run had a violation. */
@@ -43,18 +46,21 @@ export function findFailure(
   const operations = workload ? Object.keys(workload.mix) : script.map((step) => step.do);
   const tried = fact`Tried ${name} with your settings, the operations ${[...new Set(operations)]}, and random faults.`;
   const runs = runDefaultSearch(subject);
-  const deadlineMs = performance.now() + MAX_SEARCH_MS;
+  const startMs = performance.now();
   const scenarios: Scenario[] = [];
+  let mayTryOwn = true;
+  const toFailure = (searched: Subject, run: RunReport): ScenarioDocument =>
+    keepClientsIdle({
+      ...omit(shrinkFoundFailure(searched, run), 'claim'),
+      name: `${input.document.name.replace(/(?:-failure)?(?:-edited)?$/, '')}-failure`,
+      title: 'A failure that the search found',
+    });
   for (let seed = 1; ; seed += 1) {
     const run = runs.next().value;
     scenarios.push(run.result.scenario);
-    if (run.failures.some(({ violated }) => violated)) {
+    if (hasFailed(run)) {
       report(fact`Seed ${seed} failed. Shrinking it…`);
-      const document = keepClientsIdle({
-        ...omit(shrinkFoundFailure(subject, run), 'claim'),
-        name: `${input.document.name.replace(/(?:-failure)?(?:-edited)?$/, '')}-failure`,
-        title: 'A failure that the search found',
-      });
+      const document = toFailure(subject, run);
       const count = document.faults?.length ?? 0;
       const summary =
         document.nemesis === undefined
@@ -62,10 +68,35 @@ export function findFailure(
           : fact`Seed ${seed} failed. ${tried}`;
       return { document, summary };
     }
-    if (seed >= MAX_SEEDS || performance.now() > deadlineMs)
+    const elapsedMs = performance.now() - startMs;
+    if (mayTryOwn && (seed >= OWN_FAULTS_SEEDS || elapsedMs > OWN_FAULTS_MS)) {
+      mayTryOwn = false;
+      const own = createOwnSubject(input.document);
+      const ownRun = new SeedRunner(own, DEFAULT_PLAN).run(own.document.seed ?? '1');
+      if (hasFailed(ownRun))
+        return {
+          document: toFailure(own, ownRun),
+          summary: fact`No failure in ${seed} seeds, but the faults of the scenario itself cause one. ${tried}`,
+        };
+    }
+    if (seed >= MAX_SEEDS || elapsedMs > MAX_SEARCH_MS)
       return { summary: fact`No failure in ${seed} seeds. ${addAssumptions(tried, scenarios)}` };
     report(fact`No failure up to seed ${seed}… ${tried}`);
   }
+}
+
+function hasFailed({ failures }: RunReport): boolean {
+  return failures.some(({ violated }) => violated);
+}
+
+/** Returns the scenario as it is written, but without its expectations. */
+function createOwnSubject(document: ScenarioDocument): Subject {
+  const checks = Object.keys(document.properties ?? {}).map((name) => [name, 'holds'] as const);
+  const rest = omit(document, 'require', 'baseline', 'edited');
+  return withDocument(readSubject(document, 'scenario'), {
+    ...rest,
+    properties: Object.fromEntries(checks),
+  });
 }
 
 /** Adds what the runs assumed or accepted, because a pass says nothing beyond that. */

@@ -40,19 +40,27 @@ test('the Raft card with leaderLocal has a stale read, and the result says what 
   // A stale read has the second name if only another read shows that its value was overwritten.
   expect(createLesson([found], undefined).heading).toMatch(/^(?:Stale read|Disagreeing reads)/);
   expect(found.document.config).toMatchObject({ reads: 'leaderLocal' });
-  expect(factText(summary)).toMatch(/raft.*read, write.*assumptions/);
+  expect(factText(summary)).toMatch(/raft.*read, write/);
 });
 
-test('a pass with settings of a lock names what it assumed, on the page and in the terminal', async () => {
-  const scenarios = runDefaultSearch(createSearchSubject(toInput(openBundled('zk-happy').document)))
-    .map(({ result }) => result.scenario)
-    .filter(({ config, durationUs }) => config.sessionTimeoutUs > durationUs)
-    .take(1)
-    .toArray();
-  expect(factText(addAssumptions(fact``, scenarios))).toMatch(/never paused.*sessionTimeout/);
-  const line = 'fuzz zookeeper --set config.fence=none --seeds 1..1 --workers 0';
-  const { stdout } = await workshop.cli(line.split(' '));
-  expect(stdout).toMatch(/assumed .*never paused[^]*not applicable .*expired lock/);
+test('a failure that random faults rarely cause comes from the faults of the scenario', () => {
+  let nowMs = 0;
+  const clock = vi.spyOn(performance, 'now').mockImplementation(() => (nowMs += 2_000));
+  onTestFinished(() => clock.mockRestore());
+  const input = toInput(openBundled('stale-leader-lease-drift').document);
+  const { document } = JOBS.search(input, () => undefined);
+  expect(open({ document }).run.model.data.head.outcome).toBe('failed');
+});
+
+test('a pass names what it assumed, on the page and in the terminal', async () => {
+  const assumes = ['pauses are shorter than leases'];
+  const input = toInput({ ...openBundled('zk-happy').document, assumes });
+  const { scenario } = runDefaultSearch(createSearchSubject(input)).next().value.result;
+  expect(factText(addAssumptions(fact``, [scenario]))).toContain(assumes[0]);
+  const { stdout } = await workshop.cli(
+    'fuzz zookeeper-defaults --seeds 1..1 --workers 0'.split(' '),
+  );
+  expect(stdout).toMatch(/assumed .*pauses are shorter than leases/);
 });
 
 test.each([

@@ -51,6 +51,8 @@ export const STATUS: Readonly<Record<string, string>> = {
     '搜索范围：采用当前设置的 {0}，执行 {1} 操作，并随机注入故障。',
   '{0} Assumed: {1}': '{0}假设：{1}',
   'No failure up to seed {0}… {1}': '已尝试 {0} 个种子，尚未发现反例。{1}',
+  'No failure in {0} seeds, but the faults of the scenario itself cause one. {1}':
+    '{0} 个种子均未发现反例，但场景自带的故障会引发一个。{1}',
   'No failure in {0} seeds. {1}': '{0} 个种子均未发现反例。{1}',
   'Seed {0} failed. {1}': '种子 {0} 发现了反例。{1}',
   'Seed {0} failed. Shrinking it…': '种子 {0} 发现了反例，正在精简…',
