@@ -19,7 +19,7 @@ export function throwTooDeep(position: SourcePlace): never {
 }
 
 /** The maximum size of one event, in bytes or characters. Files are streamed and have no limit. */
-const MAX_EVENT_LENGTH = 64 << 20;
+export const MAX_EVENT_LENGTH = 64 << 20;
 
 /** @throws HistoryError if an event exceeds the maximum size. */
 export function checkLength(length: number, position: SourcePlace): void {

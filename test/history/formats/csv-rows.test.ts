@@ -99,3 +99,10 @@ it('a file that is declared as CSV, and lacks a start column, is not reported as
   const text = 'timestamp,client,op,duration_ms\n1,c0,GET,15\n';
   expect(() => parseHistory(text, { format: 'porcupine-json' })).toThrow('--field began=start');
 });
+
+it('names the line of a quote that is never closed, without scanning the rest for each chunk', () => {
+  const rest = Array<string>(70_000).fill('w,1,0\n'.repeat(170));
+  expect(split(['op,value,start\nw,1,0\nw,"2,0\n', ...rest])).toEqual(
+    split(['op,value,start\nw,1,0\nw,"2,0\n']),
+  );
+});

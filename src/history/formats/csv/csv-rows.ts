@@ -8,7 +8,7 @@ import type { FieldReader } from '../../fields/field-reader.ts';
 import { normalizeFieldName } from '../../fields/field-roles.ts';
 import { HistoryError } from '../../history-error.ts';
 import { JsonParser } from '../json/json-parser.ts';
-import { checkLength } from '../../limits.ts';
+import { checkLength, MAX_EVENT_LENGTH } from '../../limits.ts';
 import { findRounding, Points, Spellings } from './ambiguous-numbers.ts';
 import { COLUMNS, isTimedOperation, type Fields } from '../timed-operation.ts';
 
@@ -16,7 +16,9 @@ import { COLUMNS, isTimedOperation, type Fields } from '../timed-operation.ts';
 type RowScan =
   | { readonly kind: 'row'; readonly cells: string[]; readonly end: number }
   /** The text ends before the row does. */
-  | { readonly kind: 'incomplete'; readonly cell: number }
+  | { readonly kind: 'incomplete' }
+  /** The text ends inside this quoted cell. */
+  | { readonly kind: 'open quote'; readonly cell: number }
   /** The closing quote of this cell is followed by something other than a separator. */
   | { readonly kind: 'stray text'; readonly cell: number };
 
@@ -82,6 +84,8 @@ export class CsvRows {
   #text = '';
   /** The line number at the start of `#text`. */
   #line = 1;
+  /** An unfinished row is scanned again once it has doubled, so that a long one takes linear time. */
+  #nextScanLength = 0;
   #shortRows = 0;
   #firstShortRow = '';
   readonly #spellings: Spellings[] = [];
@@ -119,12 +123,22 @@ export class CsvRows {
    */
   push(text: string): void {
     this.#text += text;
+    if (this.#text.length >= this.#nextScanLength) this.#readRows(false);
+  }
+
+  #readRows(isLast: boolean): void {
     const head = this.#header ?? this.#findHeader();
     if (head === undefined) return;
     let start = 0;
     for (;;) {
       const scan = scanRow(this.#text, start, head.separator);
-      if (scan.kind === 'incomplete') break;
+      if (scan.kind === 'open quote' && (isLast || this.#text.length - start > MAX_EVENT_LENGTH))
+        this.#fail(
+          `unterminated quoted cell in the column ${this.#formatColumn(scan.cell)}`,
+          isLast ? 'a closing quote' : 'a closing quote within 64 MB',
+          'Close the quote. If the file is truncated, export it again.',
+        );
+      if (scan.kind === 'incomplete' || scan.kind === 'open quote') break;
       if (scan.kind === 'stray text')
         this.#fail(
           `the cell in the column ${this.#formatColumn(scan.cell)} has text after its closing quote`,
@@ -137,6 +151,7 @@ export class CsvRows {
     }
     this.#text = this.#text.slice(start);
     checkLength(this.#text.length, { file: this.#file, line: this.#line });
+    this.#nextScanLength = Math.min(2 * this.#text.length, MAX_EVENT_LENGTH + 1);
   }
 
   /**
@@ -144,16 +159,10 @@ export class CsvRows {
    * @throws HistoryError if a quoted cell is not terminated.
    */
   end(): void {
-    this.push('\n');
+    this.#text += '\n';
+    this.#readRows(true);
     const ambiguity = this.#timePoints.finish() ?? this.#valuePoints.finish();
     if (ambiguity !== undefined) throw new HistoryError({ file: this.#file }, ...ambiguity);
-    if (this.#header === undefined || this.#text === '') return;
-    const scan = scanRow(this.#text, 0, this.#header.separator);
-    this.#fail(
-      `unterminated quoted cell in the column ${this.#formatColumn(scan.kind === 'row' ? 0 : scan.cell)}`,
-      'a closing quote',
-      'The file may be truncated. Export it again.',
-    );
   }
 
   /** Consumes lines up to and including the header. */
@@ -269,7 +278,7 @@ function scanRow(text: string, start: number, separator: string): RowScan {
     if (text[at] === '"') {
       do at = text.indexOf('"', at + 1) + 1;
       while (at > 0 && text[at] === '"');
-      if (at === 0) return { kind: 'incomplete', cell };
+      if (at === 0) return { kind: 'open quote', cell };
       cells.push(text.slice(from + 1, at - 1).replaceAll('""', '"'));
       while (isPadding(at)) at++;
       if (!endsCell(at)) return { kind: 'stray text', cell };
@@ -281,7 +290,7 @@ function scanRow(text: string, start: number, separator: string): RowScan {
     // A CR at the end of the chunk may be the first half of a CRLF.
     while (text[at] === '\r' && (text[at + 1] === '\r' || text[at + 1] === '\n')) at++;
     if (at >= text.length || (text[at] === '\r' && at + 1 === text.length))
-      return { kind: 'incomplete', cell };
+      return { kind: 'incomplete' };
     return { kind: 'row', cells, end: at + 1 };
   }
 }
