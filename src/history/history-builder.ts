@@ -2,6 +2,7 @@ import { ABSENT, ValueTable } from './value-table.ts';
 import { Assumptions } from './assumptions.ts';
 import { findOverlappingProcesses } from './client-order.ts';
 import { inferTimesFromCompletions } from './formats/completions-only.ts';
+import type { Timestamp } from './formats/timestamp.ts';
 import type { UnusedCells } from './fields/unused-cells.ts';
 import { HistoryError } from './history-error.ts';
 import { FAIL, History, INFO, NEVER, NO_KEY, OK } from './history.ts';
@@ -370,6 +371,14 @@ export class HistoryBuilder {
     if (event >= this.#timeRest.length)
       this.#timeRest = growColumn(this.#timeRest, 2 * this.#capacity);
     this.#timeRest[event] = restUs;
+  }
+
+  /** Sets the time of an event that had none. Call it in the order of the events. @internal */
+  supplyTime(event: number, { us, restUs }: Timestamp): void {
+    const [index, isEnd] = [event >> 1, event % 2 === 1];
+    (isEnd ? this.#completeTime : this.#invokeTime)[index] = us;
+    if (restUs !== 0) this.refineTime(index, isEnd, restUs);
+    if (!isEnd || this.#status[index] !== INFO) this.#noteTime(us);
   }
 
   /**

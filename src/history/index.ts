@@ -15,6 +15,7 @@ export { orderByTimestamps, reorderColumns } from './formats/positions-by-time.t
 export { returnsValue } from './interpret/divide-value.ts';
 export { HISTORY_FORMATS, type HistoryFormat } from './formats/detect-format.ts';
 export { expectHistory, readEvents, type HistoryEvent } from './formats/event-array.ts';
+export type { DateOrder } from './formats/local-times.ts';
 export { parseExactNumber } from './formats/exact-number.ts';
 export { JsonParser } from './formats/json/json-parser.ts';
 export {

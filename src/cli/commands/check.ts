@@ -17,6 +17,7 @@ import {
   HistoryError,
   JsonParser,
   readHistory,
+  type DateOrder,
   type History,
   type HistoryFormat,
   type HistoryMappings,
@@ -47,6 +48,7 @@ export interface CheckCommandOptions extends MappingOptions {
   readonly independent?: boolean;
   readonly allowNegative?: boolean;
   readonly order?: 'line' | 'time';
+  readonly dateOrder?: DateOrder;
   readonly budget?: number;
   readonly witness?: boolean;
   readonly json?: boolean;
@@ -158,13 +160,14 @@ export interface HistoryFile {
 
 export async function readHistoryFile(
   file: string,
-  { format, order, independent = false, mappings }: ResolvedCheckOptions,
+  { format, order, dateOrder, independent = false, mappings }: ResolvedCheckOptions,
   signal?: AbortSignal,
 ): Promise<HistoryFile> {
   const { history, notes } = await readHistory(file, {
     // One reader handles whole operations, as JSON or as CSV.
     format: format === 'csv' ? 'porcupine-json' : (format as HistoryFormat | 'auto'),
     order,
+    dateOrder,
     independent,
     ...mappings,
     ...(signal && { signal }),

@@ -53,6 +53,10 @@ export function listCheckOptions(): Option[] {
       'take the real-time order from line numbers or from timestamps (default: both must give the same verdict)',
     ).choices(['line', 'time']),
     new Option(
+      '--date-order <order>',
+      'how to read a date such as 01/02/2026 (needed only if it changes the order of the events)',
+    ).choices(['day-first', 'month-first']),
+    new Option(
       '--budget <configurations>',
       'maximum number of search states before the result is inconclusive',
     ).argParser(parseWholeNumber),

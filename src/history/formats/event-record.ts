@@ -2,6 +2,7 @@ import type { FieldReader } from '../fields/field-reader.ts';
 import type { HistoryBuilder } from '../history-builder.ts';
 import { HistoryError } from '../history-error.ts';
 import { canonicalJson } from '../canonical-json.ts';
+import { isLocalTime, type DateOrder, type WrittenTime } from './local-times.ts';
 import { parseTimestamp, type Timestamp } from './timestamp.ts';
 import type { Status } from '../history.ts';
 import { inferArgument, isTransaction } from '../interpret/divide-value.ts';
@@ -18,6 +19,8 @@ export interface EventRecord {
   readonly timeUs: number;
   /** The rounding error of `timeUs` (see `Timestamp`). */
   readonly restUs?: number | undefined;
+  /** The time as the file has it, if `timeUs` may lack it. */
+  readonly writtenTime?: unknown;
   readonly error: unknown;
   /**
    * Jepsen's `:final? true`, which marks an operation invoked after the system became quiescent.
@@ -37,6 +40,9 @@ export interface EventOptions {
   readonly independent?: boolean | undefined;
   /** With `time`, every event must have a valid timestamp. */
   readonly order?: 'line' | 'time' | undefined;
+  readonly dateOrder?: DateOrder | undefined;
+  /** Collects the times that can only be parsed at the end of the file. */
+  readonly localTimes?: WrittenTime[] | undefined;
   /** Accepts incomplete histories, and records the necessary assumptions in the builder. */
   readonly assume?: boolean | undefined;
   readonly fields?: FieldReader;
@@ -121,6 +127,7 @@ export function recordEvent(
     const value = f === 'txn' ? normalizeTransaction(split.value) : split.value;
     const index = builder.invoke(process, f, split.key, value, event.timeUs, line, column);
     if (event.restUs) builder.refineTime(index, false, event.restUs);
+    keepLocalTime(event, 2 * index, options);
     if (event.final === true) builder.markFinal(index);
     return true;
   }
@@ -158,8 +165,14 @@ export function recordEvent(
       'Correct the key, or give each concurrent request its own process.',
     );
   if (event.restUs) builder.refineTime(index, true, event.restUs);
+  keepLocalTime(event, 2 * index + 1, options);
   if (event.final === true) builder.markFinal(index);
   return true;
+}
+
+function keepLocalTime(record: EventRecord, event: number, { localTimes }: EventOptions): void {
+  const { timeUs, writtenTime: text, line } = record;
+  if (Number.isNaN(timeUs) && isLocalTime(text)) localTimes?.push({ text, line, event });
 }
 
 /** A record that lacks a part often has it under another name. */
@@ -202,7 +215,8 @@ export function parseEventTime(
   options: EventOptions,
 ): Timestamp | undefined {
   const timestamp = parseTimestamp(value, text);
-  if (timestamp === undefined && options.order === 'time' && value !== undefined && value !== null)
+  const isInvalid = timestamp === undefined && (value ?? null) !== null && !isLocalTime(value);
+  if (isInvalid && options.order === 'time')
     throw new HistoryError(
       { file: options.file, line: position.line, column: position.column },
       `cannot parse the time ${canonicalJson(value)}`,

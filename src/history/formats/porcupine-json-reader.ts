@@ -11,10 +11,11 @@ import type { ReaderOptions } from './event-record.ts';
 import { normalizeFieldNames, spellAsIn, type Spell } from '../fields/field-roles.ts';
 import type { Dialect } from '../history.ts';
 import type { HistoryBuilder } from '../history-builder.ts';
-import { HistoryError } from '../history-error.ts';
+import { HistoryError, type SourcePlace } from '../history-error.ts';
 import { recordOperations, sortByStart } from '../interpret/whole-operations.ts';
 import { JsonElements } from './json/json-elements.ts';
 import { JsonParser } from './json/json-parser.ts';
+import { isLocalTime, parseLocalTimes } from './local-times.ts';
 import { parseTimestamp as timeOf, toNanoseconds } from './timestamp.ts';
 import { compareNumerics, toNumeric, type Numeric } from '../numeric.ts';
 import type { PorcupineOperation } from './porcupine-operation.ts';
@@ -66,6 +67,10 @@ export class PorcupineJsonReader {
   readonly #rows: RowReader;
   /** Whether the first operation has dates for times. Dates and numbers cannot be compared. */
   #hasDates: boolean | undefined;
+  /** Whether a time can only be parsed together with the others. It is 0 until then. */
+  #hasLocalTimes = false;
+  /** The names of the start and the end, as the file spells them. */
+  #timeNames: readonly string[] | undefined;
   #isEtcd = true;
   /** Whether every record is a Porcupine struct whose `ClientId` has Go's default of 0. */
   #hasDefaultIds = true;
@@ -95,7 +100,8 @@ export class PorcupineJsonReader {
         this.#elements.wrapperFields.filter((name) => name !== 'annotations'),
       );
     if (this.#elements instanceof CsvRows) this.notes.push(...this.#elements.warnings);
-    let operations = this.#isEtcd ? completeEtcdOperations(this.#operations) : this.#operations;
+    const timed = this.#hasLocalTimes ? this.#resolveLocalTimes() : this.#operations;
+    let operations = this.#isEtcd ? completeEtcdOperations(timed) : timed;
     // Porcupine uses `ClientId` only for display, and recorders often do not set it.
     if (this.#hasDefaultIds && hasOverlap(operations)) {
       const cause = 'every ClientId is 0, although operations overlap';
@@ -154,19 +160,12 @@ export class PorcupineJsonReader {
       (fields['return'] ?? '') === ''
         ? Infinity
         : normalizeReturnTime(this.#parseTime(fields['return']));
-    if (call === undefined || returns === undefined || compareNumerics(call, returns) > 0) {
-      const [first, last] = findTimeFields(named);
-      const [begin, end] = [originalName(first), originalName(last)];
-      const isBackward = call !== undefined && returns !== undefined;
-      throw new HistoryError(
-        position,
-        `${name} ${isBackward ? 'ends before it starts' : 'has a missing or invalid time'}: "${begin}" is ${formatField(fields['call'])}, "${end}" is ${formatField(fields['return'])}`,
-        'numbers in one unit or dates, with the end not before the start',
-        isBackward
-          ? 'Take both times from the same clock, on one machine.'
-          : `Use the same format for both times, without commas in numbers. Omit "${end}" for an operation that never completed.`,
-      );
-    }
+    const written = [fields['call'], fields['return']] as const;
+    if (call === undefined || returns === undefined)
+      throwInvalidTimes(position, name, findTimeFields(named).map(originalName), written, false);
+    if (this.#hasLocalTimes) this.#timeNames ??= findTimeFields(named).map(originalName);
+    else if (compareNumerics(call, returns) > 0)
+      throwInvalidTimes(position, name, findTimeFields(named).map(originalName), written, true);
     const isEtcd = isEtcdRequest(fields['input']);
     if (isEtcd !== this.#isEtcd && this.#operations.length + this.skipped > 0)
       fail(
@@ -231,7 +230,7 @@ export class PorcupineJsonReader {
       client: typeof client === 'string' && NO_CLIENT.test(client) ? undefined : client,
       call,
       return: returns,
-      written: [fields['call'], fields['return']],
+      written,
       unused,
       callUs: timeUs('callUs'),
       returnUs: timeUs('returnUs'),
@@ -252,8 +251,45 @@ export class PorcupineJsonReader {
     this.#hasDates ??= number === undefined;
     if (!this.#hasDates) return number;
     const date = number === undefined ? timeOf(value) : undefined;
-    return date === undefined ? undefined : toNanoseconds(date);
+    if (date !== undefined) return toNanoseconds(date);
+    if (!isLocalTime(value)) return undefined;
+    this.#hasLocalTimes = true;
+    return 0;
   }
+
+  #resolveLocalTimes(): PorcupineOperation[] {
+    const written = this.#operations.flatMap(({ written: texts, return: end, line }, index) =>
+      texts
+        .slice(0, end === Infinity ? 1 : 2)
+        .map((text, isEnd) => ({ text: String(text), line, event: 2 * index + isEnd })),
+    );
+    const times = parseLocalTimes(written, this.#options).map(toNanoseconds);
+    let next = 0;
+    return this.#operations.map((operation, index) => {
+      const [call, end] = [times[next++]!, operation.return === Infinity ? Infinity : times[next++]!];
+      const position = { file: this.#options.file, line: operation.line, column: operation.column };
+      if (end < call)
+        throwInvalidTimes(position, `operation ${index}`, this.#timeNames!, operation.written, true);
+      return { ...operation, call, return: end };
+    });
+  }
+}
+
+function throwInvalidTimes(
+  position: SourcePlace,
+  name: string,
+  [begin, end]: readonly string[],
+  written: readonly unknown[],
+  isBackward: boolean,
+): never {
+  throw new HistoryError(
+    position,
+    `${name} ${isBackward ? 'ends before it starts' : 'has a missing or invalid time'}: "${begin}" is ${formatField(written[0])}, "${end}" is ${formatField(written[1])}`,
+    'numbers in one unit, or times such as 2026-01-31T23:59:58, 31.01.2026 23:59:58 or 23:59:58, with the end not before the start',
+    isBackward
+      ? 'Take both times from the same clock, on one machine.'
+      : `Use the same format for both times, without commas in numbers. Omit "${end}" for an operation that never completed.`,
+  );
 }
 
 /** A client may continue after a timeout, so an unknown outcome does not count as an overlap. */

@@ -21,6 +21,7 @@ import { resolveMissingValues } from '../interpret/missing-values.ts';
 import { JepsenTextReader } from './jepsen-text-reader.ts';
 import { JsonReader } from './json/json-reader.ts';
 import { JsonlReader } from './json/jsonl-reader.ts';
+import { parseLocalTimes, type DateOrder, type WrittenTime } from './local-times.ts';
 import { PorcupineJsonReader } from './porcupine-json-reader.ts';
 import type { EventTimes } from './positions-by-time.ts';
 
@@ -56,6 +57,8 @@ export interface ReadOptions extends HistoryMappings {
    * must be the same for both.
    */
   readonly order?: 'line' | 'time' | undefined;
+  /** How to read a date such as 01/02/2026. Needed only if that changes the order of the events. */
+  readonly dateOrder?: DateOrder | undefined;
   /**
    * Overrides the format's defaults for the initial value, nil reads and failed compare-and-sets.
    */
@@ -182,6 +185,7 @@ class HistoryParser {
   readonly #options: ReadOptions;
   readonly #builder: HistoryBuilder;
   readonly #fields: FieldReader;
+  readonly #localTimes: WrittenTime[] = [];
   #bytes = 0;
   #head: Buffer = Buffer.alloc(0);
   #reader: FormatReader | undefined;
@@ -225,6 +229,9 @@ class HistoryParser {
         'at least one invocation',
         'Nothing was checked. Make sure that this is the right file and that the recording client ran.',
       );
+    parseLocalTimes(this.#localTimes, this.#options).forEach((time, at) => {
+      this.#builder.supplyTime(this.#localTimes[at]!.event, time);
+    });
     const dialect = {
       ...DIALECTS[this.#format],
       ...reader.dialect,
@@ -262,6 +269,7 @@ class HistoryParser {
     this.#reader = new READERS[this.#format](this.#builder, {
       ...this.#options,
       fields: this.#fields,
+      localTimes: this.#options.order === 'line' ? undefined : this.#localTimes,
       assume: true,
     });
     this.#reader.push(head);

@@ -129,6 +129,7 @@ export class EdnReader {
         final: event['final?'] ?? event['final'],
         timeUs: time?.us ?? NaN,
         restUs: time?.restUs,
+        writtenTime: event['time'],
         line,
         column,
       },

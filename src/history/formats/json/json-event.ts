@@ -39,6 +39,7 @@ export function recordJsonEvent(
       after: event['after'],
       timeUs: timestamp?.us ?? NaN,
       restUs: timestamp?.restUs,
+      writtenTime: event['time'],
       ...position,
     },
     options,

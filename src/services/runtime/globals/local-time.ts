@@ -146,9 +146,9 @@ export function redirectLocalTime(replacements: Replacements, global: typeof glo
   // Fake timers in a test may have replaced the global class, which processes do not use.
   redirectDateClass(replacements, global === globalThis ? HostDate : global.Date);
   const { Intl: intl } = global;
-  const temporal = Reflect.get(global, 'Temporal') as { Instant: Method } | undefined;
+  const temporal = Reflect.get(global, 'Temporal') as typeof Temporal | undefined;
   if (temporal !== undefined)
-    wrap(replacements, temporal.Instant.prototype as object, 'toLocaleString', PASS_ZONE);
+    wrap(replacements, temporal.Instant.prototype, 'toLocaleString', PASS_ZONE);
   wrap(replacements, intl, 'DateTimeFormat', PASS_ZONE);
   replacements.setValue(intl.DateTimeFormat.prototype, 'constructor', intl.DateTimeFormat);
 }
