@@ -68,6 +68,8 @@ export class HistoryBuilder {
   readonly #precedesFrom = new Map<number, number>();
   /** The open operations of the lanes other than 0, by process and lane. */
   readonly #lanes = new Map<string, number>();
+  /** For each `info` event of a file, the position of the next event. */
+  readonly #unknownEnds = new Map<number, number>();
   readonly #gaps: HistoryGap[] = [];
   readonly #undivided: UndividedValue[] = [];
   #hasDetached = false;
@@ -353,6 +355,7 @@ export class HistoryBuilder {
     this.#output[index] = valueCode;
     this.#status[index] = status;
     if (status !== INFO) this.#complete[index] = this.#position++;
+    else if (this.unusedCells !== undefined) this.#unknownEnds.set(index, this.#position);
     this.#completeTime[index] = timeUs;
     this.#completeLine[index] = line;
     if (status !== INFO) this.#noteTime(timeUs);
@@ -479,6 +482,7 @@ export class HistoryBuilder {
       undivided: this.#undivided.length === 0 ? undefined : [...this.#undivided],
       ...(this.unusedCells !== undefined && {
         unusedFields: this.unusedCells.list(n),
+        recordedTimes: this.#listLineTimes(),
         hasTimeReversal: this.#hasTimeReversal && (options.order ?? options.times) === undefined,
       }),
       invokeLine: own(this.#invokeLine),
@@ -491,6 +495,15 @@ export class HistoryBuilder {
       file: this.#file,
     };
     return new History(this.#applyOrder(this.#addClientOrder(columns), options), options.dialect);
+  }
+
+  #listLineTimes(): EventTimes | undefined {
+    if (this.#unknownEnds.size === 0) return undefined;
+    const complete = new Float64Array(this.#complete.subarray(0, this.#count));
+    for (let index = 0; index < this.#count; index++)
+      if (complete[index] === NEVER)
+        complete[index] = (this.#unknownEnds.get(index) ?? Infinity) - 0.5;
+    return { invoke: new Float64Array(this.#invoke.subarray(0, this.#count)), complete };
   }
 
   #addClientOrder(columns: HistoryColumns): HistoryColumns {

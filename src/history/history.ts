@@ -4,6 +4,8 @@
 // 32-bit codes. history-builder.ts validates events as they are recorded, and formats/ reads and
 // writes files.
 
+import type { WordOutcome } from './fields/status.ts';
+import type { EventTimes } from './formats/positions-by-time.ts';
 import type { ValueTable } from './value-table.ts';
 
 /**
@@ -46,6 +48,12 @@ interface FieldUse {
   readonly hasMappedResults: boolean;
   /** The roles that the user gave to fields. */
   readonly chosenRoles: readonly string[];
+  /** What `--status` says about the words of errors and results, in lower case. @internal */
+  readonly wordOutcomes: ReadonlyMap<string, WordOutcome>;
+  /** The errors that made an outcome unknown, because the record had no status. @internal */
+  readonly errorsWithoutStatus: ReadonlySet<string>;
+  /** Set if splitbrain wrote the file, so that its errors add nothing to its statuses. @internal */
+  readonly isOwnExport: boolean;
   /** Set for the files of Jepsen and Maelstrom, whose sets need only converge. */
   readonly isJepsen?: boolean;
   /** Set if the caller of the reader chose the initial state. */
@@ -63,8 +71,6 @@ export interface UnusedField {
   readonly cells: Float64Array;
   /** The values behind the first hashes. */
   readonly labels: ReadonlyMap<number, unknown>;
-  /** The role that a field of this name usually has. */
-  readonly usualRole: 'key' | 'status' | 'error' | undefined;
   /** The object around the field, if that has a role because of its usual name. */
   readonly envelope?: { readonly name: string; readonly role: 'value' | 'input' | 'output' };
 }
@@ -124,6 +130,12 @@ export interface HistoryColumns {
   readonly unusedFields?: readonly UnusedField[] | undefined;
   /** Set if the times contradict the order of the lines, and the caller chose neither. @internal */
   readonly hasTimeReversal?: boolean | undefined;
+  /**
+   * The times that gave the positions, if an operation of a file has an unknown outcome. Its error
+   * may yet reveal the outcome, and then its end matters.
+   * @internal
+   */
+  readonly recordedTimes?: EventTimes | undefined;
   /** The operations that the reader interpreted by their name, as they were recorded. */
   readonly undivided?: readonly (UndividedValue | undefined)[] | undefined;
   /** The invocation time in microseconds, or NaN if it is unknown. */

@@ -2,13 +2,21 @@
 
 export { canonicalJson, isSameJson } from './canonical-json.ts';
 export {
+  findDefaultRole,
   formatFieldOption,
   MAPPING_OPTIONS,
   validateMappings,
   type FieldMapping,
   type HistoryMappings,
 } from './fields/field-roles.ts';
-export { isError, parseOutcome, parseSuccess, saysNotFound } from './fields/status.ts';
+export {
+  isError,
+  isStandardError,
+  parseOutcome,
+  parseSuccess,
+  saysNotFound,
+  type WordOutcome,
+} from './fields/status.ts';
 export { isTextCell, toCell } from './fields/unused-cells.ts';
 export { inferTimesFromCompletions } from './formats/completions-only.ts';
 export { orderByTimestamps, reorderColumns } from './formats/positions-by-time.ts';
@@ -75,4 +83,11 @@ export type { HistoryGap, UndividedValue, UnusedField } from './history.ts';
 export { classifySteps, isReadStep, normalizeTransaction } from './interpret/transaction-values.ts';
 export { assignLanes } from './lanes.ts';
 export { fromCompletion } from './interpret/missing-values.ts';
-export { contradictsSuccess } from './fields/usual-names.ts';
+export {
+  changeOutcomes,
+  countUnwrittenValues,
+  findWordOutcome,
+  formatWord,
+  groupUncheckedResults,
+  readAsNull,
+} from './interpret/word-outcomes.ts';

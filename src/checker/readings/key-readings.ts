@@ -1,10 +1,8 @@
-// An unused field may be the key, or a part of it. A host would split a history too, and its values
-// then seem to move from one key to another. So they do in a store that ignores its keys: only a
-// history that already has a key can tell the two apart.
+// An unused field may be the key, or a part of it. A store that mixes up its tenants differs from a
+// correct store with several hosts only in the name of one field, so both are tried.
 
 import {
   ABSENT,
-  formatFieldOption,
   History,
   isTextCell,
   NO_KEY,
@@ -14,14 +12,17 @@ import {
 } from '../../history/index.ts';
 import { getOrCreate } from '../../util/index.ts';
 import { READS } from '../recognition/independent-keys.ts';
-import { ACQUIRES } from '../recognition/unused-input.ts';
+import { ACQUIRES, RELEASES } from '../recognition/unused-input.ts';
 import { findAccesses, listEvents } from './accesses.ts';
 import { isStatus } from './outcome-readings.ts';
 import {
-  isDuration,
+  describeRole,
+  getLabel,
+  hasResult,
   isFixedPer,
   listOperationCells,
-  listUnusedFields,
+  listQueries,
+  occursOn,
   type Reading,
 } from './reading.ts';
 
@@ -34,30 +35,22 @@ const MAX_UNCONTESTED_LOCKS = 3;
 /** @param normalize Returns the history as the model reads it. */
 export function listKeyReadings(
   recorded: History,
+  unusedFields: readonly UnusedField[],
   normalize: (history: History) => History,
 ): Reading[] {
-  const fields = [...listUnusedFields(recorded), ...listLockValues(recorded)];
+  const fields = [...unusedFields, ...listLockValues(recorded)];
   if (fields.length === 0) return [];
   const history = normalize(recorded);
-  if (history.columns.functions.includes('txn')) return [];
-  // Jepsen puts a key into the value, so its formats say that there is none.
-  const lacksKey = history.columns.keys.length === 0 && recorded.columns.fields?.isJepsen !== true;
   return fields.flatMap((field): Reading[] => {
     const cells = listOperationCells(field);
-    const isUsual = field.usualRole === 'key';
-    if (!isUsual && !mayBeKey(history, field, cells)) return [];
-    const mayBeOnlyKey = lacksKey && mayBeArgument(history, field, cells);
-    const support = isUsual
-      ? 'likely'
-      : (traceValues(history, cells) ?? (mayBeOnlyKey ? 'possible' : undefined));
-    if (support === undefined) return [];
+    if (!mayBeKey(history, field, cells)) return [];
+    const support = traceValues(history, cells);
     return [
       {
-        subject: `field ${field.name}`,
-        options: [formatFieldOption(field.name, 'key')],
-        defaultOptions: [formatFieldOption(field.name, 'ignore')],
-        support,
-        mayBeOnlyKey,
+        ...describeRole(field, 'key'),
+        support: support ?? 'possible',
+        needsKnownStart: support === undefined,
+        isStricter: namesGrants(history, cells),
         apply: (other) => splitByKey(normalize(other), field, cells),
       },
     ];
@@ -72,34 +65,31 @@ function listLockValues(history: History): UnusedField[] {
   if (!input.every(isName) || isFixedPer(history.columns.process, Float64Array.from(input)))
     return [];
   const cells = new Float64Array(2 * history.length).map((_, event) => input[event >> 1]!);
-  return [{ name: 'value', cells, labels: new Map(), usualRole: undefined }];
-}
-
-/** Whether every request has the field, and it is neither a status nor another name of the operation. */
-function mayBeArgument({ columns }: History, field: UnusedField, cells: Float64Array): boolean {
-  return (
-    field.cells.every((cell, event) => event % 2 === 1 || !Number.isNaN(cell)) &&
-    !cells.every((cell) => isStatus(field.labels.get(cell) ?? cell)) &&
-    !isFixedPer(columns.f, cells)
-  );
+  return [{ name: 'value', cells, labels: new Map() }];
 }
 
 function mayBeKey(history: History, field: UnusedField, cells: Float64Array): boolean {
+  const { functions, f, status } = history.columns;
   const isStable = cells.every((cell, index) => {
     const requested = field.cells[2 * index]!;
     return Number.isNaN(requested) || requested === cell;
   });
-  const isName = (cell: number): boolean =>
-    isTextCell(cell)
-      ? typeof field.labels.get(cell) !== 'boolean'
-      : Number.isNaN(cell) || Number.isInteger(cell);
-  if (!isStable || !cells.every(isName) || isDuration(history, cells)) return false;
-  const sorted = cells.filter((cell) => !Number.isNaN(cell)).sort((a, b) => a - b);
-  const shared = sorted.filter(
-    (cell, at) => cell === sorted[at - 1] || cell === sorted[at + 1],
-  ).length;
-  if (sorted[0] === sorted.at(-1) || 2 * shared < history.length) return false;
-  return !namesGrants(history, cells);
+  // These operations show the state, so they must name their key.
+  const observers = listQueries(history).map(
+    (isQuery, name) => isQuery || RELEASES.includes(functions[name]!),
+  );
+  if (!isStable || (observers.includes(true) && !occursOn(history, cells, observers))) return false;
+  if (!cells.some((cell, index) => status[index] === OK && !Number.isNaN(cell)))
+    return cells.some(
+      (cell, index) => !Number.isNaN(field.cells[2 * index]) && !isStatus(getLabel(field, cell)),
+    );
+  // Every read that returns a value has the same status.
+  const found = new Set(
+    cells.filter((_, index) => observers[f[index]!]! && hasResult(history, index)),
+  );
+  return (
+    found.size > 1 || !cells.every((cell) => Number.isNaN(cell) || isStatus(getLabel(field, cell)))
+  );
 }
 
 function namesGrants({ columns: { functions, f } }: History, cells: Float64Array): boolean {

@@ -1,28 +1,25 @@
 // An unused field may say that an operation failed, although the record counts as a success.
 
 import {
-  canonicalJson,
-  FAIL,
-  formatFieldOption,
-  History,
-  INFO,
+  changeOutcomes,
+  findDefaultRole,
+  formatWord,
   isError,
-  isTextCell,
-  NEVER,
-  NULL_VALUE,
   OK,
   parseOutcome,
   parseSuccess,
+  type History,
   type Status,
   type UnusedField,
 } from '../../history/index.ts';
-import { quoteShellArgument } from '../../util/index.ts';
-import { READS } from '../recognition/independent-keys.ts';
+import { readMissedDeletes } from '../recognition/not-found.ts';
+import { ACQUIRES } from '../recognition/unused-input.ts';
 import { findAccesses } from './accesses.ts';
 import {
+  describeRole,
+  formatStatusOption,
+  getLabel,
   hasResult,
-  isDuration,
-  isFixedPer,
   listOperationCells,
   listQueries,
   type Reading,
@@ -30,15 +27,12 @@ import {
 
 /** @standard RFC 9110 and the IANA registry, with nginx's 499 */
 const HTTP_STATUS = /^(?:20[0-8]|4[01]\d|42[1-9]|431|451|499|50\d|51[01])$/;
-/** A word with a digit, such as `n1` or a request id, names a thing and not an outcome. */
-const IDENTIFIER = /^\S*\d\S*$/;
-/** A field with more values than this is a measurement or an id. */
-const MAX_DISTINCT_VALUES = 1000;
+/** With more values, a field is only tried as an error, a key or a condition. */
+const MAX_STATUSES = 32;
 /** The number of values up to which each is tried as the one that means success. */
 const MAX_OUTCOMES = 4;
 /** Up to this many writes, it shows nothing whether they were read. */
 const MAX_FEW_WRITES = 2;
-const MIN_SIGNIFICANT_WRITES = 5;
 /** Refused writes are read at least this many times less often than the others. */
 const MIN_READ_RATIO = 4;
 
@@ -57,8 +51,7 @@ export function listOutcomeReadings(
   unusedFields: readonly UnusedField[],
   normalize: (history: History) => History,
 ): Reading[] {
-  const { status, fields } = recorded.columns;
-  const hasStatus = fields!.chosenRoles.includes('status');
+  const { status } = recorded.columns;
   if (unusedFields.length === 0) return [];
   const history = normalize(recorded);
   return unusedFields.flatMap((field) => {
@@ -66,22 +59,18 @@ export function listOutcomeReadings(
       status[index] === OK ? cell : NaN,
     );
     const labels = new Map<number, unknown>();
-    for (const cell of cells) {
-      if (!Number.isNaN(cell)) labels.set(cell, isTextCell(cell) ? field.labels.get(cell) : cell);
-      if (labels.size > MAX_DISTINCT_VALUES && field.usualRole === undefined) return [];
-    }
+    for (const cell of cells) if (!Number.isNaN(cell)) labels.set(cell, getLabel(field, cell));
     const column = { history, field, cells, labels };
-    if (field.usualRole === 'error') return [readAsError(column, 'likely')];
-    if (labels.size === 0 || isDuration(history, cells)) return [];
-    // The user has said where the status is. Only a usual name, such as `applied`, casts doubt on it.
-    if (hasStatus && field.usualRole === undefined) return [];
-    return readAsStatus(column) ?? [...guessOutcomes(column), ...guessError(column)];
+    if (labels.size === 0) return [];
+    if (findDefaultRole(field.name) === 'error') return [readAsError(column, 'likely')];
+    if (labels.size > MAX_STATUSES) return guessError(column);
+    return readAsStatus(column) ?? [...guessError(column), ...guessOutcomes(column)];
   });
 }
 
 /** Reads the values as a status column would be read. Returns undefined if they are no statuses. */
 function readAsStatus(column: Column): Reading[] | undefined {
-  const isUsual = column.field.usualRole === 'status';
+  const isUsual = findDefaultRole(column.field.name) === 'status';
   const values = [...column.labels.values()];
   const hasSuccessWord = values.some(
     (value) => typeof value === 'string' && isStatus(value) && parseStatus(value) === 'ok',
@@ -95,8 +84,6 @@ function readAsStatus(column: Column): Reading[] | undefined {
       .filter((value) => parseStatus(value) === undefined)
       .map((value) => [value, guess(value)]),
   );
-  if (values.every((value) => (guessed.get(value) ?? parseStatus(value)) === 'ok') && !isUsual)
-    return [];
   return [createStatusReading(column, guessed, 'likely')];
 }
 
@@ -111,57 +98,52 @@ export const isStatus = (value: unknown): boolean =>
 
 const isYesOrNo = (value: unknown): boolean => /^(?:true|false|yes|no)$/i.test(String(value));
 
-/** Tries each value as the one that means success, where nothing is known about the values. */
+/** Tries the values that may mean success, where nothing is known about them. */
 function guessOutcomes(column: Column): Reading[] {
   const { history, cells, labels } = column;
-  if (labels.size < 2 || labels.size > MAX_OUTCOMES) return [];
   const isQuery = listQueries(history);
-  const isRead = (index: number): boolean => isQuery[history.columns.f[index]!]!;
+  const proven = new Set<number>();
+  const counts = new Map<number, number>();
+  cells.forEach((cell, index) => {
+    if (Number.isNaN(cell)) return;
+    if (isQuery[history.columns.f[index]!]! && hasResult(history, index)) proven.add(cell);
+    else counts.set(cell, (counts.get(cell) ?? 0) + 1);
+  });
+  const suspects = [...counts.keys()]
+    .filter((cell) => !proven.has(cell))
+    .sort((a, b) => counts.get(b)! - counts.get(a)!);
   const values = [...labels.values()];
-  const isOnReads = cells.some((cell, index) => isRead(index) && !Number.isNaN(cell));
-  return [...labels].flatMap(([success, meaning]): Reading[] => {
-    const isRefused = (index: number): boolean =>
-      !Number.isNaN(cells[index]) && cells[index] !== success;
-    if (cells.some((_, index) => isRefused(index) && isRead(index) && hasResult(history, index)))
-      return [];
-    const { refused, others, isRarelyRead } = compareWrites(history, isRefused);
-    if (refused === 0 || others === 0) return [];
-    const isCode = meaning === 0 || (meaning === 1 && labels.has(0) && labels.size === 2);
-    const looksLikeOutcome =
-      values.every(isYesOrNo) ||
-      (isCode &&
-        values.every(Number.isInteger) &&
-        !(isOnReads && isFixedPer(history.columns.process, cells))) ||
-      (!isOnReads && values.every(isWord));
-    if (!looksLikeOutcome && !(isRarelyRead && refused >= MIN_SIGNIFICANT_WRITES)) return [];
+  // A number that is new in each grant is a token.
+  const isLock = history.columns.functions.some((name) => ACQUIRES.includes(name));
+  if (isLock && values.every((value) => Number(value) > 0 && counts.get(Number(value)) === 1))
+    return [];
+  const isCode = values.every(isYesOrNo) || (labels.has(0) && values.every(Number.isInteger));
+  return [NaN, ...suspects.slice(0, MAX_OUTCOMES)].flatMap((success): Reading[] => {
+    const failures = new Set(suspects.filter((cell) => cell !== success));
+    const compared = compareWrites(history, (index) => failures.has(cells[index]!));
+    if (failures.size === 0 || compared.others === 0) return [];
+    const isFew = isCode && compared.refused <= Math.min(MAX_FEW_WRITES, compared.others);
     const outcomes = new Map(
-      values.map((value) => [value, value === meaning ? 'ok' : 'fail'] as const),
+      [...labels].map(([cell, value]) => [value, failures.has(cell) ? 'fail' : 'ok'] as const),
     );
-    const isPlausible = isRarelyRead || refused <= Math.min(MAX_FEW_WRITES, others);
-    return [createStatusReading(column, outcomes, isPlausible ? 'plausible' : 'possible')];
+    const support = compared.isRarelyRead || isFew ? 'plausible' : 'possible';
+    return [createStatusReading(column, outcomes, support)];
   });
 }
 
-const isWord = (value: unknown): boolean => typeof value === 'string' && !IDENTIFIER.test(value);
-
-/** A field that only some operations have may be their error, or a flag that they were refused. */
+/** A field that only some operations have may be their error. */
 function guessError(column: Column): Reading[] {
-  const { history, cells, labels } = column;
+  const { history, cells } = column;
   const { f, status } = history.columns;
   const isQuery = listQueries(history);
-  const values = [...labels.values()];
   const isMarked = (index: number): boolean => !Number.isNaN(cells[index]);
-  const isFlag = labels.size === 1 && isYesOrNo(values[0]);
-  if (!isFlag && !values.every(isWord)) return [];
   if (cells.some((_, index) => isMarked(index) && isQuery[f[index]!]! && hasResult(history, index)))
     return [];
   const names = new Set(f.filter((_, index) => isMarked(index)));
-  if (!f.some((name, index) => names.has(name) && status[index] === OK && !isMarked(index)))
-    return [];
-  if (!isFlag) return [readAsError(column, 'possible')];
-  const { refused, isRarelyRead } = compareWrites(history, isMarked);
-  const support = isRarelyRead || refused <= MAX_FEW_WRITES ? 'plausible' : 'possible';
-  return [createStatusReading(column, new Map([[values[0], 'fail']]), support)];
+  const isSparse = f.some(
+    (name, index) => names.has(name) && status[index] === OK && !isMarked(index),
+  );
+  return isSparse ? [readAsError(column, 'possible')] : [];
 }
 
 /** Counts the successful writes, and compares how often the refused ones and the others were read. */
@@ -199,23 +181,16 @@ function createStatusReading(
 ): Reading {
   const statuses = [...guessed]
     .filter(([value, outcome]) => parseOutcome(value, '') !== outcome)
-    .map(
-      ([value, outcome]) =>
-        `${typeof value === 'string' ? value : canonicalJson(value)}=${outcome}`,
-    );
+    .map(([value, outcome]) => formatStatusOption(formatWord(value), outcome));
   const reading = createReading(
     column,
     'status',
     support,
-    (value, f) => guessed.get(value) ?? parseOutcome(value, f)!,
+    (value) =>
+      guessed.get(value) ??
+      (/^(?:404|410)/.test(String(value)) ? 'not-found' : parseOutcome(value, '')!),
   );
-  return {
-    ...reading,
-    options: [
-      ...reading.options,
-      ...statuses.map((pair) => `--status ${quoteShellArgument(pair)}`),
-    ],
-  };
+  return { ...reading, options: [...reading.options, ...statuses] };
 }
 
 function readAsError(column: Column, support: Reading['support']): Reading {
@@ -225,32 +200,23 @@ function readAsError(column: Column, support: Reading['support']): Reading {
 }
 
 function createReading(
-  { field: { name }, cells, labels }: Column,
+  { field, cells, labels }: Column,
   role: 'status' | 'error',
   support: Reading['support'],
-  toOutcome: (value: unknown, f: string) => Status,
+  toOutcome: (value: unknown) => Status | 'not-found',
 ): Reading {
+  const outcomes = new Map([...labels].map(([cell, value]) => [cell, toOutcome(value)]));
   return {
-    subject: `field ${name}`,
-    options: [formatFieldOption(name, role)],
-    defaultOptions: [formatFieldOption(name, 'ignore')],
+    ...describeRole(field, role),
     support,
-    apply({ columns, dialect }) {
-      const [status, output] = [Uint8Array.from(columns.status), Int32Array.from(columns.output)];
-      cells.forEach((cell, index) => {
-        if (Number.isNaN(cell)) return;
-        const f = columns.functions[columns.f[index]!]!.toLowerCase();
-        const outcome = toOutcome(labels.get(cell), f);
-        if (outcome !== 'ok') status[index] = outcome === 'fail' ? FAIL : INFO;
-        else if (cell === 404 && READS.includes(f)) output[index] = NULL_VALUE;
-      });
-      const reopen = (positions: Int32Array): Int32Array =>
-        positions.map((position, index) => (status[index] === INFO ? NEVER : position));
-      const precedesFrom = columns.precedesFrom && reopen(columns.precedesFrom);
-      return new History(
-        { ...columns, status, output, complete: reopen(columns.complete), precedesFrom },
-        dialect,
-      );
-    },
+    apply: (history) =>
+      [...outcomes.values()].every((outcome) => outcome === 'ok')
+        ? history
+        : readMissedDeletes(
+            changeOutcomes(history, (index) => {
+              const outcome = outcomes.get(cells[index]!);
+              return outcome === 'ok' ? undefined : outcome;
+            }),
+          ),
   };
 }

@@ -1,26 +1,33 @@
 import {
   ABSENT,
+  formatFieldOption,
+  isTextCell,
   NULL_VALUE,
   OK,
   returnsValue,
   type History,
   type UnusedField,
+  type WordOutcome,
 } from '../../history/index.ts';
+import { quoteShellArgument } from '../../util/index.ts';
 
 /** A way to read a history that the user has neither chosen nor ruled out. */
 export interface Reading {
   /** Readings of the same subject exclude each other. */
   readonly subject: string;
-  /** The command-line options that choose it, and those that choose the default instead. */
+  /** The command-line options that choose it. There are none if no model can check it. */
   readonly options: readonly string[];
+  /** The options that choose the default instead. */
   readonly defaultOptions: readonly string[];
   /**
-   * The evidence for it. A `possible` reading may explain a violation, but is too far-fetched to
-   * doubt a pass. Under a `likely` one, a pass must also have tested something.
+   * The evidence for it, which chooses the reading to suggest. Under a `likely` one, a pass must
+   * also have tested something.
    */
   readonly support: 'possible' | 'plausible' | 'likely';
-  /** The history names no key, and this may be it. Such a reading doubts a pass whatever its support. */
-  readonly mayBeOnlyKey?: boolean;
+  /** Set if it can only turn a pass into something else. */
+  readonly isStricter?: boolean;
+  /** Set if the history contradicts it, so that an unknown initial state would only hide that. */
+  readonly needsKnownStart?: boolean;
   /** Returns undefined if the history lacks something that a check of this reading needs. */
   apply(history: History): History | undefined;
 }
@@ -71,18 +78,26 @@ export function isFixedPer(groups: ArrayLike<number>, cells: Float64Array): bool
   });
 }
 
-/** Whether the values are the durations of the operations, in the unit of the times or a larger one. */
-export function isDuration({ columns }: History, cells: Float64Array): boolean {
-  const { writtenTimes, invokeTimeUs, completeTimeUs, status } = columns;
-  const measure = (index: number): number =>
-    writtenTimes === undefined
-      ? completeTimeUs[index]! - invokeTimeUs[index]!
-      : Number(writtenTimes[2 * index + 1]) - Number(writtenTimes[2 * index]);
-  return [1, 1000, 1_000_000].some(
-    (unit) =>
-      cells.some((cell) => cell > 0) &&
-      cells.every(
-        (cell, index) => status[index] !== OK || Math.abs(measure(index) / unit - cell) < 1,
-      ),
-  );
+/** Whether an operation of one of these names has the field. `names` is indexed like `functions`. */
+export function occursOn({ columns }: History, cells: Float64Array, names: boolean[]): boolean {
+  return cells.some((cell, index) => !Number.isNaN(cell) && names[columns.f[index]!]!);
 }
+
+/** Returns the value behind a cell, or undefined if it was not kept. */
+export const getLabel = (field: UnusedField, cell: number): unknown =>
+  isTextCell(cell) ? field.labels.get(cell) : cell;
+
+/** Returns the members that all readings of a field in one role share. */
+export function describeRole(
+  { name }: UnusedField,
+  role: Parameters<typeof formatFieldOption>[1],
+): Pick<Reading, 'subject' | 'options' | 'defaultOptions'> {
+  return {
+    subject: `field ${name}`,
+    options: [formatFieldOption(name, role)],
+    defaultOptions: [formatFieldOption(name, 'ignore')],
+  };
+}
+
+export const formatStatusOption = (word: string, outcome: WordOutcome): string =>
+  `--status ${quoteShellArgument(`${word}=${outcome}`)}`;

@@ -1,11 +1,12 @@
 // Overview: A guess never decides a history. Where a recording leaves open how to read it, each file
-// of this folder offers the other readings: an unused field as the key or the outcome, a field inside
-// a result as the value, the order of the times, and an initial state that is not empty. This file
-// checks the history under each, and keeps a verdict only if they all agree.
+// of this folder offers the other readings: an unused field in each role, a field inside a result as
+// the value, the words of errors and results as outcomes, the order of the times, and an initial
+// state that is not empty. This file checks the history under each, and keeps a verdict only if they
+// all agree.
 // A history that was built directly has only one reading.
 
-import { canonicalJson, type History } from '../../history/index.ts';
-import { quoteShellArgument } from '../../util/index.ts';
+import { canonicalJson, findDefaultRole, type History } from '../../history/index.ts';
+import { compareText, getOrCreate, quoteShellArgument } from '../../util/index.ts';
 import { CheckError } from '../check-error.ts';
 import type { CheckOptions } from '../check-options.ts';
 import { mayBeQueue } from '../model-table.ts';
@@ -16,15 +17,18 @@ import { inferInitialValues } from './initial-values.ts';
 import { listKeyReadings } from './key-readings.ts';
 import { listOrderReadings } from './order-readings.ts';
 import { listOutcomeReadings } from './outcome-readings.ts';
-import { listUnusedFields, type InferredStart, type Reading } from './reading.ts';
+import { isIdentifier, listRelevantFields } from './relevant-fields.ts';
+import type { InferredStart, Reading } from './reading.ts';
+import { listConditionReadings, listRoleReadings } from './role-readings.ts';
 import { listEnvelopeFields, listValueReadings } from './value-readings.ts';
+import { listErrorReadings, listNullReadings, listResultReadings } from './word-readings.ts';
 
 /** Limits the combinations of several readings. Each single one is always tried. */
 const MAX_COMBINATIONS = 64;
 
 type Options = Pick<
   CheckOptions,
-  'model' | 'independent' | 'initial' | 'unknownInitial' | 'nilRead'
+  'model' | 'independent' | 'initial' | 'unknownInitial' | 'nilRead' | 'casFail'
 >;
 
 /** The members that `Verdict` and `ModelVerdict` share. */
@@ -69,6 +73,9 @@ export class Readings {
   readonly #recorded: History;
   readonly #options: Options;
   #open: readonly Reading[] | undefined;
+  /** The readings of words as null, by their subject. */
+  readonly #nulls = new Map<string, Reading>();
+  readonly #ids = new Map<Reading, number>();
   readonly #variants = new Map<string, History | undefined>();
   readonly #starts = new Map<History, InferredStart | undefined>();
 
@@ -110,10 +117,10 @@ export class Readings {
     const isViolated = verdict.verdict === 'violated';
     const isPass = verdict.verdict === 'holds' && verdict.vacuous === undefined;
     if (this.#recorded.columns.fields === undefined || !(isViolated || isPass)) return verdict;
+    const others = this.#listOpen().filter(({ isStricter }) => isPass || isStricter !== true);
     const open = [
-      ...this.#listOpen().filter(
-        ({ support, mayBeOnlyKey }) => isViolated || support !== 'possible' || mayBeOnlyKey,
-      ),
+      ...(isViolated ? this.#listNulls(others.length === 0 ? verdict.core : undefined) : []),
+      ...others,
       ...(isViolated && this.#isInitialOpen(verdict) ? [UNKNOWN_INITIAL] : []),
     ];
     const chosenStart = this.#starts.get(this.#recorded);
@@ -148,6 +155,7 @@ export class Readings {
           continue;
         // An unfinished check of a far-fetched reading says nothing against a counterexample.
         if (
+          isViolated &&
           value === 'inconclusive' &&
           !restsOnInitial &&
           start?.isCounter !== true &&
@@ -156,7 +164,7 @@ export class Readings {
           continue;
         differing.push([variant, value]);
       }
-      if (differing.length > 0) return this.#describe(verdict, differing);
+      if (differing.length > 0) return this.#describe(verdict, keepBestOfEachField(differing));
     }
     return isViolated ? nameReading(shown) : verdict;
   }
@@ -165,15 +173,32 @@ export class Readings {
     if (this.#open !== undefined) return this.#open;
     const recorded = this.#recorded;
     const normalize = (history: History): History => this.#normalize(history);
-    // A custom model gives the fields of its results their meaning.
-    const inner = typeof this.#options.model === 'object' ? [] : listEnvelopeFields(recorded);
-    // The order comes last, because the others refer to operations by their index.
+    // A custom model gives its results, and the field `value`, their meaning.
+    const isCustom = typeof this.#options.model === 'object';
+    const inner = isCustom ? [] : listEnvelopeFields(recorded);
+    const relevant = listRelevantFields(recorded).filter(
+      ({ name }) => !isCustom || findDefaultRole(name) !== 'value',
+    );
+    const fields = relevant.filter((field) => !isIdentifier(recorded, field));
+    const { casFail = recorded.dialect.casFail } = this.#options;
+    // Errors and the order come last, because they may renumber the operations.
     return (this.#open = [
       ...listValueReadings(recorded, inner),
-      ...listOutcomeReadings(recorded, [...listUnusedFields(recorded), ...inner], normalize),
-      ...listKeyReadings(recorded, normalize),
+      ...listKeyReadings(recorded, fields, normalize),
+      ...listConditionReadings(recorded, fields),
+      ...listRoleReadings(recorded, relevant),
+      ...listOutcomeReadings(recorded, [...fields, ...inner], normalize),
+      ...(isCustom ? [] : listResultReadings(recorded, inner.length > 0)),
+      ...listErrorReadings(recorded.withDialect({ casFail }), [...fields, ...inner]),
       ...listOrderReadings(recorded),
     ]);
+  }
+
+  #listNulls(core: readonly number[] | undefined): Reading[] {
+    const { nilRead = this.#recorded.dialect.nilRead } = this.#options;
+    return (nilRead === 'value' ? listNullReadings(this.#recorded, core) : []).map((reading) =>
+      getOrCreate(this.#nulls, reading.subject, () => reading),
+    );
   }
 
   #isInitialOpen({ consistency }: Checked): boolean {
@@ -203,7 +228,7 @@ export class Readings {
 
   #apply(readings: readonly Reading[]): Variant {
     const others = readings.filter((reading) => reading !== UNKNOWN_INITIAL);
-    const name = others.map((reading) => this.#listOpen().indexOf(reading)).join();
+    const name = others.map((one) => getOrCreate(this.#ids, one, () => this.#ids.size)).join();
     if (!this.#variants.has(name))
       this.#variants.set(
         name,
@@ -246,8 +271,10 @@ export class Readings {
         verdict: value,
       })),
     ];
-    const choices = readings.map(
-      ({ options, verdict: value }) => `${LABELS[value]} with ${options.join(' ')}`,
+    const choices = readings.map(({ options, verdict: value }, at) =>
+      options.length > 0
+        ? `${LABELS[value]} with ${options.join(' ')}`
+        : `cannot be checked if the ${differing[at - 1]![0].readings[0]!.subject} is a condition or an outcome of updates`,
     );
     const problem = 'The verdict depends on how the history is read';
     return {
@@ -261,6 +288,8 @@ export class Readings {
     };
   }
 }
+
+const SUPPORTS: readonly Reading['support'][] = ['possible', 'plausible', 'likely'];
 
 const LABELS: Readonly<Record<ReadingVerdict['verdict'], string>> = {
   holds: 'passes',
@@ -279,6 +308,25 @@ function tryCheck<V>(history: History, check: (history: History) => V): V | null
   }
 }
 
+const canCombine = (earlier: Reading, later: Reading): boolean =>
+  earlier.subject !== later.subject &&
+  !(earlier.needsKnownStart === true && later === UNKNOWN_INITIAL);
+
+/** One option settles a field, so only the role with the most evidence is suggested. */
+function keepBestOfEachField<T extends readonly [Variant, unknown]>(differing: readonly T[]): T[] {
+  const rate = ([{ readings }]: T): number =>
+    readings.reduce((sum, { support }) => sum + SUPPORTS.indexOf(support), 0);
+  const best = new Map<string, T>();
+  for (const one of differing) {
+    const name = one[0].readings
+      .flatMap(({ defaultOptions }) => defaultOptions)
+      .sort(compareText)
+      .join();
+    if (!best.has(name) || rate(one) > rate(best.get(name)!)) best.set(name, one);
+  }
+  return [...best.values()];
+}
+
 /** Yields the single readings, then the pairs, and so on. */
 function* listCombinations(open: readonly Reading[]): Generator<Reading[][], void> {
   let combinations = open.map((reading) => [reading]);
@@ -288,7 +336,7 @@ function* listCombinations(open: readonly Reading[]): Generator<Reading[][], voi
       .flatMap((chosen) =>
         open
           .slice(open.indexOf(chosen.at(-1)!) + 1)
-          .filter(({ subject }) => chosen.every((other) => other.subject !== subject))
+          .filter((reading) => chosen.every((other) => canCombine(other, reading)))
           .map((reading) => [...chosen, reading]),
       )
       .slice(0, left);

@@ -1,16 +1,24 @@
 import {
   ABSENT,
   canonicalJson,
-  contradictsSuccess,
+  findDefaultRole,
+  findWordOutcome,
+  formatWord,
+  isError,
+  parseOutcome,
+  parseSuccess,
   History,
   NULL_VALUE,
   OK,
 } from '../../history/index.ts';
+import { isRecord } from '../../util/index.ts';
 import { CheckError } from '../check-error.ts';
 import { READS } from './independent-keys.ts';
 
 const LOCKS: readonly string[] = ['lock', 'mutex'];
 export const ACQUIRES: readonly string[] = ['acquire', 'lock'];
+export const RELEASES: readonly string[] = ['release', 'unlock'];
+const STORES: readonly string[] = ['write', 'put', 'w', 'set', 'cas', 'enqueue', 'push'];
 const REGISTERS: readonly string[] = ['register', 'cas-register', 'kv', 'counter'];
 
 interface Described {
@@ -39,7 +47,21 @@ export function warnOfUnusedInput<T extends Described>(
   return { ...verdict, evidence: [...warnings, ...(verdict.evidence ?? [])] };
 }
 
-function rejectUnreadRefusals({ columns, values }: History): void {
+/** Whether the result of an update says, in the terms of the formats, that it did not succeed. */
+function contradictsSuccess(f: string, result: unknown): boolean {
+  const isLock = [...ACQUIRES, ...RELEASES].includes(f);
+  if (result === false) return isLock;
+  if (!isRecord(result) || !(isLock || STORES.includes(f))) return false;
+  return Object.entries(result).some(([name, cell]) => {
+    const role = findDefaultRole(name);
+    return role === 'status'
+      ? (parseOutcome(cell, f) ?? parseSuccess(cell)) !== 'ok'
+      : role === 'error' && isError(cell);
+  });
+}
+
+function rejectUnreadRefusals(history: History): void {
+  const { columns, values } = history;
   const { input, output, status, f, completeLine } = columns;
   const names = columns.functions.map((name) => name.toLowerCase());
   const isRead = names.map((name) => READS.includes(name) || name === 'txn');
@@ -48,7 +70,7 @@ function rejectUnreadRefusals({ columns, values }: History): void {
     if (status[index] !== OK || code === ABSENT || code === input[index] || isRead[f[index]!]!)
       continue;
     const [name, result] = [names[f[index]!]!, values.decode(code)];
-    if (contradictsSuccess(name, result))
+    if (contradictsSuccess(name, result) && findWordOutcome(history, formatWord(result)) !== 'ok')
       throw new CheckError(
         { file: columns.file, line: completeLine[index]! },
         `this ${name} counts as a success, but its result is ${canonicalJson(result)}`,

@@ -163,6 +163,7 @@ export async function readHistoryFile(
   { format, order, dateOrder, independent = false, mappings }: ResolvedCheckOptions,
   signal?: AbortSignal,
 ): Promise<HistoryFile> {
+  const runClients = readClientNames(file);
   const { history, notes } = await readHistory(file, {
     // One reader handles whole operations, as JSON or as CSV.
     format: format === 'csv' ? 'porcupine-json' : (format as HistoryFormat | 'auto'),
@@ -170,10 +171,12 @@ export async function readHistoryFile(
     dateOrder,
     independent,
     ...mappings,
+    // The errors of a run add nothing to its statuses.
+    ...(runClients && { statuses: { '*': 'info', ...mappings.statuses } }),
     ...(signal && { signal }),
   });
   // With the run's client names, `check` and `run` describe a history in the same way.
-  const clients = readClientNames(file) ?? [];
+  const clients = runClients ?? [];
   return { history: clients.length === 0 ? history : withClientNames(history, clients), notes };
 }
 

@@ -28,7 +28,7 @@ export function listCheckOptions(): Option[] {
     ).argParser(addPair),
     new Option(
       '--status <value=outcome>',
-      'read a value of the status field of a history as ok, fail or info (repeatable)',
+      'read a status, an error or a result of a history as ok, fail, info, not-found or mismatch (repeatable)',
     ).argParser(addPair),
     new Option(
       '--initial <value>',

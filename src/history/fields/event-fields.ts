@@ -3,10 +3,11 @@ import { COLUMNS, EVENT_TYPE, type Fields } from '../formats/timed-operation.ts'
 import type { HistoryBuilder } from '../history-builder.ts';
 import { HistoryError, type SourcePlace } from '../history-error.ts';
 import { holdsResult, requiresArgument, takesArgument } from '../interpret/divide-value.ts';
+import { formatWord } from '../interpret/word-outcomes.ts';
 import { findCasFields, readCasPair } from '../keyed-value.ts';
 import type { FieldReader } from './field-reader.ts';
 import { normalizeFieldNames, spellAsIn } from './field-roles.ts';
-import { addStatus, isError, parseOutcome, STATUS_CHOICES } from './status.ts';
+import { addStatus, isError, parseOutcome, STATUS_CHOICES, STATUS_FIX } from './status.ts';
 
 /** The fields that the readers of events take as they are. */
 const STANDARD: ReadonlySet<string> = new Set([
@@ -32,7 +33,7 @@ type Take = (names: readonly string[]) => unknown;
 
 /**
  * Returns an event with the standard field names, and reports its other fields to `reader`.
- * @throws HistoryError for a field that must be mapped or ignored.
+ * @throws HistoryError if a mapped status is not recognized.
  */
 export function readEventFields(
   record: Fields,
@@ -58,7 +59,10 @@ export function readEventFields(
   let type = fields['type'];
   const status = reader.maps('status') ? take(['status']) : undefined;
   if (toWord(type) !== 'invoke' && (status ?? null) !== null) type = parseType(status, f, position);
-  if (toWord(type) === 'ok' && reader.maps('error') && isError(fields['error'])) type = 'info';
+  if (toWord(type) === 'ok' && reader.maps('error') && isError(fields['error'])) {
+    type = 'info';
+    reader.errorsWithoutStatus.add(formatWord(fields['error']));
+  }
   const [isRequest, hasSucceeded] = [toWord(type) === 'invoke', toWord(type) === 'ok'];
   const error = isRequest || hasSucceeded ? fields['error'] : take(COLUMNS.error);
   if (!isError(error)) used.push('error');
@@ -72,14 +76,13 @@ export function readEventFields(
   const value = isRequest
     ? selectArgument(take(COLUMNS.value), takeArgument, reader)
     : selectResult(f, take, takeArgument(), reader);
-  const { key } = fields;
   // The `value` of an event is its data by definition.
   reader.noteEnvelopes(
     fields,
     used.filter((name) => name !== 'value'),
     spell,
   );
-  reader.noteUnused(fields, used, spell, { f, position, isRequest, hasSucceeded, key, value });
+  reader.noteUnused(fields, used, spell);
   return {
     ...fields,
     'original-process': fields['originalprocess'],
@@ -117,7 +120,7 @@ function parseType(status: unknown, f: string, position: SourcePlace): string {
     position,
     `${canonicalJson(status)} is not a status`,
     STATUS_CHOICES,
-    'Map it with --status VALUE=ok, fail or info. Use fail only if the operation had no effect, and info if that is unknown.',
+    STATUS_FIX,
   );
 }
 

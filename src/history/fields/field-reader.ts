@@ -1,16 +1,18 @@
 // Overview: Accounts for every field of a history, in the same way for every format. This file
 // applies the user's mapping (field-roles.ts) and collects the fields that no reader used.
-// unused-cells.ts keeps their values, usual-names.ts knows what some names mean, and
-// event-fields.ts selects an event's fields.
+// unused-cells.ts keeps their values, and event-fields.ts selects an event's fields. A name that no
+// format defines means nothing: checker/readings tries such a field by its values.
 
 import { isRecord } from '../../util/index.ts';
 import { canonicalJson } from '../canonical-json.ts';
 import { COLUMNS, type Fields } from '../formats/timed-operation.ts';
 import { HistoryError, type SourcePlace } from '../history-error.ts';
-import { History, type HistoryGap } from '../history.ts';
+import { History } from '../history.ts';
 import type { HistoryBuilder } from '../history-builder.ts';
+import { applyWordOutcomes, normalizeWord as toWord } from '../interpret/word-outcomes.ts';
 import {
   DEFAULT_NAMES,
+  findDefaultRole,
   formatFieldOption,
   normalizeFieldName,
   normalizeFieldNames,
@@ -22,28 +24,29 @@ import {
   type Spell,
 } from './field-roles.ts';
 import { liftNestedField } from './nested-fields.ts';
+import { OUTCOME_CELLS, type WordOutcome } from './status.ts';
 import { UnusedCells } from './unused-cells.ts';
-import { findRule, type ReadOperation, type Suspicion } from './usual-names.ts';
 
 const VALUE_ROLES = ['value', 'input', 'output'] as const;
 const MAX_NAMED_FIELDS = 20;
-/** A field that has this many values without a repetition is taken to number the operations. */
-const MAX_KEY_VALUES = 10_000;
 
 /** Maps and accounts for the fields of one history. Names are normalized unless stated otherwise. */
 export class FieldReader {
   readonly cells = new UnusedCells();
+  /** The errors of the operations that have no status, and therefore an unknown outcome. */
+  readonly errorsWithoutStatus = new Set<string>();
+  /** Set for an export of splitbrain, whose errors add nothing to its statuses. */
+  isOwnExport = false;
   readonly #mapping: FieldMapping;
   readonly #operations: ReadonlyMap<string, string>;
-  readonly #statuses: ReadonlyMap<string, string>;
+  readonly #statuses: ReadonlyMap<string, WordOutcome>;
+  /** The words of `#statuses` that occurred as a status. They apply to no error or result. */
+  readonly #foundStatuses = new Set<string>();
   readonly #roles = new Map<string, FieldRole>();
   /** The mapped fields that some record has. */
   readonly #found = new Set<string>();
   /** The spelling of each unused field. */
   readonly #unused = new Map<string, string>();
-  /** The values of each unused field that may be a key, and whether one occurred twice. */
-  readonly #keys = new Map<string, { readonly values: Set<string>; repeats: boolean }>();
-  #gap: HistoryGap | undefined;
 
   /** @throws HistoryError if a mapping is invalid. */
   constructor(builder: HistoryBuilder, mappings: HistoryMappings) {
@@ -77,8 +80,7 @@ export class FieldReader {
     const name = normalizeFieldName(spelled);
     if (this.#roles.has(name)) return this.#roles.get(name) === 'ignore';
     if ([...this.#roles.keys()].some((path) => path.startsWith(`${name}.`))) return false;
-    const isRead = Object.values(DEFAULT_NAMES).some((names) => names.includes(name));
-    return this.#unused.has(name) && !isRead && findRule(name) === undefined;
+    return this.#unused.has(name) && findDefaultRole(name) === undefined;
   }
 
   /**
@@ -117,39 +119,22 @@ export class FieldReader {
     for (const [name, cell] of mapped) {
       if (cell === undefined || typeof cell === 'object') continue;
       const word = toWord(typeof cell === 'string' ? cell : canonicalJson(cell));
-      const isName = COLUMNS.name.includes(name);
-      const words = isName ? this.#operations : COLUMNS.status.includes(name) && this.#statuses;
-      if (words !== false && words.has(word)) mapped.set(name, words.get(word));
+      if (COLUMNS.name.includes(name)) mapped.set(name, this.#operations.get(word) ?? cell);
+      else if (COLUMNS.status.includes(name) && this.#statuses.has(word)) {
+        mapped.set(name, OUTCOME_CELLS[this.#statuses.get(word)!]);
+        if (word !== '*') this.#foundStatuses.add(word);
+      }
     }
     return Object.fromEntries(mapped);
   }
 
-  /**
-   * Records the non-empty fields that are not in `used`.
-   * @throws HistoryError for a field that must be mapped or ignored.
-   */
-  noteUnused(
-    fields: Fields,
-    used: readonly string[],
-    spell: Spell,
-    operation: ReadOperation,
-  ): void {
+  /** Records the non-empty fields that are not in `used`. */
+  noteUnused(fields: Fields, used: readonly string[], spell: Spell): void {
     for (const name of Object.keys(fields)) {
       const cell = fields[name] ?? '';
       if (cell === '' || used.includes(name)) continue;
       this.#addUnused(name, spell);
-      const suspicion = findRule(name)?.(cell, operation);
-      const matters = suspicion !== undefined && this.#matters(name, cell, suspicion);
-      if (matters && suspicion.effect !== 'try') {
-        this.#withholdVerdict(spell(name), suspicion, operation.position);
-        continue;
-      }
-      const path = this.#unused.get(name)!;
-      const field = suspicion === undefined ? undefined : this.cells.getField(path);
-      if (field === undefined) this.cells.addNested(path, cell);
-      else this.cells.add(field, cell);
-      if (field !== undefined && matters && suspicion.effect === 'try')
-        field.usualRole = suspicion.role;
+      this.cells.addNested(this.#unused.get(name)!, cell);
     }
   }
 
@@ -173,9 +158,9 @@ export class FieldReader {
    * Like {@link noteUnused}, for a nested record as the file spells it.
    * @param prefix The path to the record, with a final dot.
    */
-  noteRecord(record: Fields, used: readonly string[], operation: ReadOperation, prefix = ''): void {
-    const named = this.map(normalizeFieldNames(record), spellAsIn(record), operation.position);
-    this.noteUnused(named, used, (name) => prefix + spellAsIn(record)(name), operation);
+  noteRecord(record: Fields, used: readonly string[], position: SourcePlace, prefix = ''): void {
+    const named = this.map(normalizeFieldNames(record), spellAsIn(record), position);
+    this.noteUnused(named, used, (name) => prefix + spellAsIn(record)(name));
   }
 
   /** Records the fields, as the file spells them, of an object that encloses the operations. */
@@ -220,56 +205,30 @@ export class FieldReader {
         );
       warnings.push(`Warning: ${problem}.`);
     }
-    const gaps = this.#gap === undefined ? columns.gaps : [...(columns.gaps ?? []), this.#gap];
+    const cause = `the field ${JSON.stringify(this.cells.dropped)} was not examined, because the history has too many fields (pass --field NAME=ignore for those that do not matter)`;
+    const gaps =
+      this.cells.dropped === undefined
+        ? columns.gaps
+        : [...(columns.gaps ?? []), { missing: 'operations', cause } as const];
+    const words = [...this.#statuses].filter(([word]) => !this.#foundStatuses.has(word));
     const fields = {
       ...source,
       warnings,
       hasMappedResults: this.maps('output'),
       chosenRoles: [...this.#roles.values()],
+      wordOutcomes: new Map(words),
+      errorsWithoutStatus: this.errorsWithoutStatus,
+      isOwnExport: this.isOwnExport,
     };
-    return new History({ ...columns, gaps, fields }, dialect);
+    return applyWordOutcomes(new History({ ...columns, gaps, fields }, dialect));
   }
 
   #addUnused(name: string, spell: Spell): void {
     if (!this.#unused.has(name)) this.#unused.set(name, spell(name));
   }
-
-  #matters(name: string, cell: unknown, { needs }: Suspicion): boolean {
-    if (needs === undefined) return true;
-    const seen = this.#keys.get(name) ?? { values: new Set<string>(), repeats: false };
-    this.#keys.set(name, seen);
-    const text = canonicalJson(cell);
-    seen.repeats ||= seen.values.has(text);
-    if (seen.values.size < MAX_KEY_VALUES) seen.values.add(text);
-    return seen.values.size > 1 && (needs === 'variation' || seen.repeats);
-  }
-
-  #withholdVerdict(
-    name: string,
-    { meaning, role, effect }: Suspicion,
-    position: SourcePlace,
-  ): void {
-    const field = `the field ${JSON.stringify(name)}`;
-    const ignore = `${formatFieldOption(name, 'ignore')} to check the history without it`;
-    const options =
-      role === 'ignore' ? ignore : `${formatFieldOption(name, role)} to use it, or ${ignore}`;
-    if (effect === 'refuse')
-      throw new HistoryError(
-        position,
-        `${field} may hold ${meaning}`,
-        'a role for this field',
-        `Pass ${options} (in the library: fields).`,
-      );
-    this.#gap ??= {
-      missing: 'operations',
-      cause: `${field} on line ${position.line!} may hold ${meaning}, and was not checked (pass ${options})`,
-    };
-  }
 }
 
-const toWord = (text: string): string => text.replace(/^:/, '').toLowerCase();
-
-function indexByWord(mapping: Readonly<Record<string, string>> = {}): Map<string, string> {
+function indexByWord<T>(mapping: Readonly<Record<string, T>> = {}): Map<string, T> {
   return new Map(Object.entries(mapping).map(([text, value]) => [toWord(text), value]));
 }
 

@@ -2,7 +2,7 @@ import { isRecord, quoteShellArgument } from '../../util/index.ts';
 import { canonicalJson } from '../canonical-json.ts';
 import { COLUMNS, type Fields } from '../formats/timed-operation.ts';
 import { HistoryError } from '../history-error.ts';
-import { STATUS_NAMES, type Status } from '../history.ts';
+import { OUTCOME_CELLS } from './status.ts';
 
 /** The part of an operation that a field holds. `ignore` declares the field irrelevant. */
 export type FieldRole =
@@ -31,8 +31,13 @@ export interface HistoryMappings {
   readonly fields?: FieldMapping | undefined;
   /** Renames operations: `{ 'put-item': 'add' }`. */
   readonly operations?: Readonly<Record<string, string>> | undefined;
-  /** Gives the outcome for values of the status field: `{ CONFLICT: 'fail' }`. */
-  readonly statuses?: Readonly<Record<string, 'ok' | 'fail' | 'info'>> | undefined;
+  /**
+   * Gives the outcome that a status, an error's text or a result stands for:
+   * `{ CONFLICT: 'fail', NoSuchKey: 'not-found' }`.
+   */
+  readonly statuses?:
+    | Readonly<Record<string, 'ok' | 'fail' | 'info' | 'not-found' | 'mismatch'>>
+    | undefined;
 }
 
 export const MAPPING_OPTIONS = ['fields', 'operations', 'statuses'] as const;
@@ -53,6 +58,14 @@ export const DEFAULT_NAMES: Readonly<Record<FieldRole, readonly string[]>> = {
   ignore: [],
 };
 
+/** Returns the role that the formats define for a name, which is spelled in any way. */
+export function findDefaultRole(spelled: string): FieldRole | undefined {
+  const name = normalizeFieldName(spelled);
+  return (Object.keys(DEFAULT_NAMES) as FieldRole[]).find((role) =>
+    DEFAULT_NAMES[role].includes(name),
+  );
+}
+
 /** @throws HistoryError if a mapping is invalid. */
 export function validateMappings(
   mappings: Partial<Record<keyof HistoryMappings, unknown>>,
@@ -68,11 +81,11 @@ export function validateMappings(
       'a new name for each operation',
       'Write the recorded name first, as in --op put-item=add.',
     );
-  if (!maps(statuses, (outcome) => STATUS_NAMES.includes(outcome as Status)))
+  if (!maps(statuses, (outcome) => Object.hasOwn(OUTCOME_CELLS, String(outcome))))
     throw new HistoryError(
       {},
       `--status (statuses in the library) is ${canonicalJson(statuses)}`,
-      'ok, fail or info for each value',
+      'ok, fail, info, not-found or mismatch for each value',
       'Write the recorded value first, as in --status CONFLICT=fail.',
     );
 }

@@ -3,10 +3,22 @@ import type { Status } from '../history.ts';
 import { returnsValue } from '../interpret/divide-value.ts';
 
 /**
- * The outcome in a status cell. `not-found` is HTTP 404, which means that a read returned null or
+ * The outcome in a status cell. `not-found` is HTTP 404 or 410, which means that a read returned null or
  * that another operation failed.
  */
 export type RowStatus = Status | 'not-found';
+
+/** What `--status` can say about a word. `mismatch` is a `cas` that found another value. */
+export type WordOutcome = RowStatus | 'mismatch';
+
+/** The status cell that states each outcome. */
+export const OUTCOME_CELLS: Readonly<Record<WordOutcome, string>> = {
+  ok: 'ok',
+  fail: 'fail',
+  info: 'info',
+  'not-found': '404',
+  mismatch: '412',
+};
 
 const STATUS_NAMES: Readonly<Record<Status, readonly string[]>> = {
   ok: ['ok', 'success', 'succeeded', 'successful', 'committed', 'true', 'yes'],
@@ -16,6 +28,19 @@ const STATUS_NAMES: Readonly<Record<Status, readonly string[]>> = {
 
 /** Placeholders in an error column that mean no error. */
 const NO_ERROR = /^(?:|-|0|false|no|none|nil|<nil>|null|n\/a|ok)$/i;
+
+/** @standard The network errors of POSIX and libuv, and the statuses of RFC 9110 that ask for a retry */
+const NO_ANSWER =
+  /time[ _-]?out|timed[ _-]?out|\bE(?:CONN[A-Z]+|PIPE|(?:HOST|NET)(?:UNREACH|DOWN)|AI_AGAIN)\b|^(?:408|429|50[234])\b/i;
+
+/** Whether an error is known to say nothing about the data, as a timeout does. */
+export const isStandardError = (text: string): boolean =>
+  NO_ANSWER.test(text) ||
+  (parseStatusWord(text) ?? 'ok') !== 'ok' ||
+  (/^[45]\d\d$/.test(text) && !/404|410|412/.test(text));
+
+export const STATUS_FIX =
+  'Map it with --status VALUE=ok, fail, info or not-found. Use fail only if the operation had no effect, and info if that is unknown.';
 
 export const STATUS_CHOICES =
   'ok, fail, info (or timeout, unknown, error), true, false, or an HTTP status of 2xx, 4xx or 5xx';
@@ -38,7 +63,7 @@ export function parseHttpStatus(cell: unknown): RowStatus | undefined {
   const code = Number(/^([245]\d\d)(?:\.0+)?(?: \D.*)?$/.exec(String(cell).trim())?.[1]);
   if (Number.isNaN(code)) return undefined;
   if (code >= 500 || [202, 408, 499].includes(code)) return 'info';
-  return code < 300 ? 'ok' : code === 404 ? 'not-found' : 'fail';
+  return code < 300 ? 'ok' : code === 404 || code === 410 ? 'not-found' : 'fail';
 }
 
 /** Parses the cell of an `ok` or `success` column, where 1 and 0 are unambiguous. */
@@ -48,16 +73,16 @@ export function parseSuccess(cell: unknown): Status | undefined {
   return /^[0fn]$/i.test(letter) ? 'fail' : parseStatusWord(cell);
 }
 
-/** Starts the error with the status if that is 404 or 412, which say more than `fail` does. */
+/** Starts the error with the status if that is 404, 410 or 412, which say more than `fail` does. */
 export function addStatus(error: unknown, status: unknown, f: string): unknown {
   if (parseOutcome(status, f) !== 'fail') return error;
-  const code = /^(?:404|412)/.exec(String(status).trim())?.[0];
+  const code = /^(?:404|410|412)/.exec(String(status).trim())?.[0];
   if (code === undefined || !isError(error)) return code ?? error;
   const text = typeof error === 'string' ? error : canonicalJson(error);
   return text.startsWith(code) ? text : `${code} ${text}`;
 }
 
-export const saysNotFound = (error: string): boolean => /^404\b/.test(error);
+export const saysNotFound = (error: string): boolean => /^(?:404|410)\b/.test(error);
 
 export function isError(cell: unknown): boolean {
   if (typeof cell === 'string') return !NO_ERROR.test(cell.trim());

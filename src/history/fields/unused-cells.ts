@@ -22,7 +22,6 @@ export interface FieldCells {
   readonly name: string;
   cells: Float64Array;
   readonly labels: Map<number, unknown>;
-  usualRole: UnusedField['usualRole'];
   envelope?: NonNullable<UnusedField['envelope']>;
 }
 
@@ -32,6 +31,8 @@ export type RecordCells = (readonly [field: FieldCells, cell: number])[];
 export class UnusedCells {
   /** The values of the record that is being read. {@link assign} gives them to its event. */
   pending: RecordCells = [];
+  /** The first field that exceeded the limit. */
+  dropped: string | undefined;
   readonly #fields = new Map<string, FieldCells>();
   #envelopeFields = 0;
 
@@ -42,8 +43,8 @@ export class UnusedCells {
         name,
         cells: new Float64Array(0),
         labels: new Map(),
-        usualRole: undefined,
       });
+    if (!this.#fields.has(name)) this.dropped ??= name;
     return this.#fields.get(name);
   }
 

@@ -8,7 +8,12 @@ import {
   listUncheckedEtcdFields,
 } from './etcd-operations.ts';
 import type { ReaderOptions } from './event-record.ts';
-import { normalizeFieldNames, spellAsIn, type Spell } from '../fields/field-roles.ts';
+import {
+  formatFieldOption,
+  normalizeFieldNames,
+  spellAsIn,
+  type Spell,
+} from '../fields/field-roles.ts';
 import type { Dialect } from '../history.ts';
 import type { HistoryBuilder } from '../history-builder.ts';
 import { HistoryError, type SourcePlace } from '../history-error.ts';
@@ -179,30 +184,16 @@ export class PorcupineJsonReader {
         ? convertEtcdRequest(fields['input'], fields['output'], position)
         : parseStruct(fields, { name, position, reader, fail }));
     if (row === undefined) {
-      const { f = 'txn', key, input, status } = request ?? {};
-      const operation = {
-        f: f.toLowerCase(),
-        position,
-        key,
-        value: input,
-        isRequest: true,
-        hasSucceeded: status === 'ok',
-      };
       const mapped = (['key', 'status'] as const).filter((role) => reader.maps(role));
-      reader.noteUnused(fields, [...STRUCT_FIELDS, ...mapped], originalName, operation);
+      reader.noteUnused(fields, [...STRUCT_FIELDS, ...mapped], originalName);
       if (isRecord(fields['metadata']))
         reader.noteRecord(
           fields['metadata'],
           METADATA_FIELDS,
-          operation,
+          position,
           `${originalName('metadata')}.`,
         );
-      if (isEtcd)
-        reader.noteRecord(
-          listUncheckedEtcdFields(fields['input'], fields['output']),
-          [],
-          operation,
-        );
+      if (isEtcd) this.#noteEtcdFields(fields, position);
     }
     const unused = reader.cells.take();
     if (request === null) {
@@ -211,6 +202,7 @@ export class PorcupineJsonReader {
     }
     if (isGoStruct(fields['input'])) this.dialect = { initial: '' };
     const metadata = (fields['metadata'] ?? {}) as Fields;
+    reader.isOwnExport ||= 'callUs' in metadata;
     const timeUs = (name: string): number =>
       typeof metadata[name] === 'number' ? metadata[name] : NaN;
     this.#hasDefaultIds &&=
@@ -237,6 +229,19 @@ export class PorcupineJsonReader {
       line,
       column,
     });
+  }
+
+  /** The format defines these fields, and only a condition can change the verdict. */
+  #noteEtcdFields(fields: Fields, position: SourcePlace): void {
+    const reader = this.#options.fields;
+    const unchecked = listUncheckedEtcdFields(fields['input'], fields['output']);
+    reader.noteWrapper(Object.keys(unchecked).filter((name) => (unchecked[name] ?? null) !== null));
+    const conditions = unchecked['Conditions'];
+    if (Array.isArray(conditions) && conditions.length > 0 && !reader.getRole('conditions'))
+      this.#builder.addGap(
+        'operations',
+        `the field "Conditions" on line ${position.line!} was not checked (pass ${formatFieldOption('Conditions', 'ignore')} to check the history without it)`,
+      );
   }
 
   /**
@@ -266,10 +271,19 @@ export class PorcupineJsonReader {
     const times = parseLocalTimes(written, this.#options).map(toNanoseconds);
     let next = 0;
     return this.#operations.map((operation, index) => {
-      const [call, end] = [times[next++]!, operation.return === Infinity ? Infinity : times[next++]!];
+      const [call, end] = [
+        times[next++]!,
+        operation.return === Infinity ? Infinity : times[next++]!,
+      ];
       const position = { file: this.#options.file, line: operation.line, column: operation.column };
       if (end < call)
-        throwInvalidTimes(position, `operation ${index}`, this.#timeNames!, operation.written, true);
+        throwInvalidTimes(
+          position,
+          `operation ${index}`,
+          this.#timeNames!,
+          operation.written,
+          true,
+        );
       return { ...operation, call, return: end };
     });
   }

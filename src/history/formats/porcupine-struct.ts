@@ -5,6 +5,7 @@ import { normalizeFieldNames, spellAsIn } from '../fields/field-roles.ts';
 import { addStatus, isError, parseOutcome } from '../fields/status.ts';
 import type { SourcePlace } from '../history-error.ts';
 import { returnsValue } from '../interpret/divide-value.ts';
+import { formatWord } from '../interpret/word-outcomes.ts';
 import type { PorcupineRequest } from './porcupine-operation.ts';
 import type { Fields } from './timed-operation.ts';
 
@@ -52,16 +53,10 @@ export function parseStruct(fields: Fields, context: StructContext): PorcupineRe
   // As in a row, an error without a status does not show that the operation had no effect.
   const stated = findMapped('status') ?? output['status'] ?? (isError(error) ? 'info' : 'ok');
   const status = parseOutcome(stated, plain) ?? stated;
-  const operation = { f: plain, position, key, isRequest: true, hasSucceeded: status === 'ok' };
-  reader.noteUnused(input, ['f' in input ? 'f' : 'op', 'key', argumentName], spellAsIn(request), {
-    ...operation,
-    value: argument,
-  });
-  reader.noteUnused(output, [resultName, 'status', 'error'], spellAsIn(response), {
-    ...operation,
-    isRequest: false,
-    value: output[resultName] ?? argument,
-  });
+  if (isError(error) && (findMapped('status') ?? output['status']) === undefined)
+    reader.errorsWithoutStatus.add(formatWord(error));
+  reader.noteUnused(input, ['f' in input ? 'f' : 'op', 'key', argumentName], spellAsIn(request));
+  reader.noteUnused(output, [resultName, 'status', 'error'], spellAsIn(response));
   const names = Object.keys(output);
   if (
     argument === undefined &&

@@ -83,8 +83,18 @@ export function reorderColumns(columns: HistoryColumns, times: EventTimes): Hist
     order.forEach((from, to) => (moved[to] = array[from]!));
     return moved;
   };
+  const takeEvents = (cells: Float64Array): Float64Array =>
+    new Float64Array(2 * n).map((_, event) => cells[2 * order[event >> 1]! + (event & 1)] ?? 0);
+  const written =
+    times.written && order.flatMap((from) => times.written!.slice(2 * from, 2 * from + 2));
   return {
     ...columns,
+    recordedTimes: columns.recordedTimes && {
+      invoke: take(times.invoke),
+      complete: take(times.complete),
+      rest: times.rest && takeEvents(times.rest),
+      written,
+    },
     process: take(columns.process),
     f: take(columns.f),
     key: take(columns.key),
@@ -100,24 +110,15 @@ export function reorderColumns(columns: HistoryColumns, times: EventTimes): Hist
         : take(computePrecedesFrom({ ...columns, invoke, complete }, order, hasEnded)),
     invokeTimeUs: take(columns.invokeTimeUs),
     completeTimeUs: take(columns.completeTimeUs),
-    timeRestUs:
-      columns.timeRestUs === undefined
-        ? undefined
-        : Float64Array.from({ length: 2 * n }, (_, event) => {
-            const from = order[event >> 1]!;
-            return columns.timeRestUs![2 * from + (event & 1)] ?? 0;
-          }),
+    timeRestUs: columns.timeRestUs && takeEvents(columns.timeRestUs),
     final: columns.final === undefined ? undefined : take(columns.final),
     place: columns.place === undefined ? undefined : take(columns.place),
     undivided: columns.undivided && order.map((from) => columns.undivided![from]),
     unusedFields: columns.unusedFields?.map((field) => ({
       ...field,
-      cells: field.cells.map((_, event) => field.cells[2 * order[event >> 1]! + (event & 1)]!),
+      cells: takeEvents(field.cells),
     })),
-    writtenTimes:
-      times.written === undefined
-        ? undefined
-        : order.flatMap((from) => [times.written![2 * from], times.written![2 * from + 1]]),
+    writtenTimes: written,
     invokeLine: take(columns.invokeLine),
     completeLine: take(columns.completeLine),
   };

@@ -266,6 +266,7 @@ class HistoryParser {
       requested === 'auto' ? detectFormat(head, this.#options.file, this.#fields) : requested;
     if (this.#format === 'edn')
       this.#declared = parseDeclaredDialect(head.toString('utf8', 0, DECLARATION_BYTES));
+    this.#fields.isOwnExport = Object.keys(this.#declared).length > 0;
     this.#reader = new READERS[this.#format](this.#builder, {
       ...this.#options,
       fields: this.#fields,

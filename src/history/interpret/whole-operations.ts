@@ -137,7 +137,8 @@ function rankTimes(operations: readonly PorcupineOperation[]): EventTimes {
   order.forEach((event, index) => {
     if (index > 0 && compareNumerics(timestamps[order[index - 1]!]!, timestamps[event]!) < 0)
       rank++;
-    (event & 1 ? times.complete : times.invoke)[event >> 1] = rank;
+    (event & 1 ? times.complete : times.invoke)[event >> 1] =
+      timestamps[event] === Infinity ? Infinity : rank;
   });
   return times;
 }

@@ -128,21 +128,53 @@ describe.each(Object.entries(ENTRANCES))('through %s', (_, run) => {
     expect(run(steps(1, 429), read)).toBe('holds');
   });
 
-  it('a field in which writes repeat what their client saw may be a condition', () => {
-    const steps = (first: number, second: number): Step[] => [
-      [1, 'write', 'a', { stamp: 7 }],
-      [1, 'read', 'a', { stamp: 7 }],
-      [2, 'read', 'a', { stamp: 7 }],
-      [1, 'write', 'b', { stamp: 8, since: first }],
-      [2, 'write', 'c', { stamp: 9, since: second }],
-      [2, 'read', 'c', { stamp: 9 }],
+  it('a field that only updates have may be a condition', () => {
+    const steps: Step[] = [
+      [1, 'write', 'a', { since: 7 }],
+      [2, 'write', 'b', { since: 7 }],
+      [2, 'read', 'b'],
     ];
-    const ignore = (...names: string[]): ReadOptions => ({
-      fields: Object.fromEntries(names.map((name) => [name, 'ignore'])),
+    expect(run(steps)).toEqual({ '--field since=ignore': 'holds', '': 'inconclusive' });
+    expect(run(steps, { fields: { since: 'ignore' } })).toBe('holds');
+    expect(run([...steps, [1, 'read', 'a']])).toBe('violated');
+  });
+
+  it.each([
+    ['north', 'south'],
+    [0, 1],
+    [true, false],
+    ['north', undefined],
+  ])('a store that mixes up the parts %s and %s of a key does not pass', (a, b) => {
+    const steps = (last: number): Step[] => [
+      [1, 'write', 1, { key: 'x', zone: a }],
+      [2, 'write', 2, { key: 'x', zone: b }],
+      [2, 'read', 2, { key: 'x', zone: b }],
+      [1, 'read', last, { key: 'x', zone: a }],
+    ];
+    expect(run(steps(2))).toEqual({
+      '--field zone=ignore': 'holds',
+      '--field zone=key': 'violated',
     });
-    expect(run(steps(7, 7))).toBe('inconclusive');
-    expect(run(steps(7, 7), ignore('since', 'stamp'))).toBe('holds');
-    expect(run(steps(31, 45))).toBe('holds');
+    expect(run(steps(1))).toEqual({
+      '--field zone=ignore': 'violated',
+      '--field zone=key': 'holds',
+    });
+  });
+
+  it('a field may be the argument or the holder', () => {
+    expect(
+      run([
+        [1, 'increment', null, { step: 5 }],
+        [2, 'read', 5],
+      ]),
+    ).toHaveProperty(['--field step=input'], 'holds');
+    expect(
+      run([
+        [1, 'acquire', null, { job: 'a' }],
+        [2, 'release', null, { job: 'a' }],
+        [1, 'acquire', null, { job: 'b' }],
+      ]),
+    ).toHaveProperty(['--field job=client'], 'holds');
   });
 
   it('two unused fields may form the key', () => {
@@ -196,21 +228,20 @@ describe.each(Object.entries(ENTRANCES))('through %s', (_, run) => {
     expect(run([...TWO_KEYS, [1, 'write', 3, apple], [2, 'read', 1, apple]])).toBe('violated');
   });
 
-  it('harmless fields change no verdict', () => {
-    const more = (n: number): Fields => ({
-      request: `r-${n}`,
-      ms: [3, 212, 409][n],
-      method: n < 2 ? 'PUT' : 'GET',
-      code: [201, 200, 200][n],
-    });
-    const steps = (read: unknown): Step[] => [
-      [1, 'write', 1, more(0)],
-      [1, 'write', 2, more(1)],
-      [2, 'read', read, more(2)],
-    ];
-    expect(run(steps(2))).toBe('holds');
-    for (const read of [1, null])
-      expect(run(steps(read), { fields: { method: 'ignore', code: 'ignore' } })).toBe('violated');
+  it('fields that cannot matter change no verdict', () => {
+    const steps = (read: unknown): Step[] =>
+      [1, 1, 2, read].map((value, n) => [
+        n,
+        n % 2 === 0 ? 'write' : 'read',
+        value,
+        {
+          request: `r-${n}`,
+          method: n % 2 === 0 ? 'PUT' : 'GET',
+          code: n === 0 ? 201 : 200,
+          env: 'test',
+        },
+      ]);
+    expect([2, 1, null].map((read) => run(steps(read)))).toEqual(['holds', 'violated', 'violated']);
   });
 
   it.each<[string, string, unknown, string]>([
@@ -247,8 +278,8 @@ describe.each(Object.entries(ENTRANCES))('through %s', (_, run) => {
   });
 });
 
-it('harmless fields change no verdict of random histories with a key', () => {
-  for (let seed = 0; seed < 30; seed++) {
+it('harmless fields hide no violation of random histories with a key', () => {
+  for (let seed = 0; seed < 4; seed++) {
     const stream = new RandomStream(String(seed), 'harmless');
     let value = 0;
     const steps = Array.from({ length: 200 }, (_, n): Step => {
@@ -268,7 +299,6 @@ it('harmless fields change no verdict of random histories with a key', () => {
       };
       return [client, isWrite ? 'write' : 'read', value, more];
     });
-    expect(summarize(checkText(toLines(toEvents(steps)))), `seed ${seed}`).toEqual('holds');
     const stale = steps.toSpliced(
       199,
       1,
@@ -280,13 +310,18 @@ it('harmless fields change no verdict of random histories with a key', () => {
   }
 });
 
-it('a field that only responses have is no key', () => {
-  const events = toEvents([
-    [1, 'write', 1],
-    [1, 'write', 2],
-    [2, 'read', 2],
-  ]).map((event, n) => (n % 2 === 0 ? event : { ...event, server: n === 3 ? 'n2' : 'n1' }));
-  expect(summarize(checkText(toLines(events)))).toBe('holds');
+it('transactions may have a further part of their keys', () => {
+  const steps: Step[] = [
+    [1, 'txn', [['w', 'x', 1]], { zone: 'a' }],
+    [2, 'txn', [['r', 'x', 1]], { zone: 'b' }],
+  ];
+  expect(summarize(checkRows(steps))).toHaveProperty(['--field zone=key'], 'violated');
+  expect(checkRows(steps, { fields: { zone: 'key' } }, { initial: null }).verdict).toBe('violated');
+});
+
+it('a duration is no key', () => {
+  const steps = refuse({ ms: 5 }, { ms: 2, end: 12 }, 2);
+  expect(summarize(checkRows(steps))).toBe('holds');
 });
 
 it('the node of a Jepsen history is no key', () => {

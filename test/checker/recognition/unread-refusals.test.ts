@@ -11,7 +11,7 @@ function checkRow(row: object, fields?: object) {
 it.each([
   { op: 'write', value: 1, result: { status: 409 } },
   { op: 'write', value: 1, result: { error: 'conflict' } },
-  { op: 'cas', value: [null, 2], result: { swapped: false } },
+  { op: 'cas', value: [null, 2], result: { ok: false } },
   { op: 'acquire', result: false },
 ])('%j does not count as a success', (row) => {
   expect(() => checkRow(row)).toThrow(CheckError);

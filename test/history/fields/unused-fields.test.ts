@@ -98,9 +98,8 @@ const WRONG_KEY: readonly Step[] = [
 describe.each(ENTRANCES)('in %s', (_, run) => {
   it('a harmless field passes and is named, until it is declared irrelevant', () => {
     const steps: Step[] = [
-      ...repeat([0, 'write', 1, { trace_id: null }]),
-      [0, 'write', 1, { trace_id: 'a', id: 1 }],
-      [1, 'read', 1, { trace_id: 'b', id: 2 }],
+      ...[1, 2, 3, 4, 5].map((id): Step => [0, 'write', 1, { trace_id: `t${id}`, id }]),
+      [1, 'read', 1, { trace_id: 'b', id: 6 }],
     ];
     const { verdict, evidence } = run(steps);
     expect(verdict).toBe('holds');
@@ -140,25 +139,29 @@ describe.each(ENTRANCES)('in %s', (_, run) => {
     expect(run(add(2), { observed: 'output' }).verdict).toBe('holds');
   });
 
-  it('an outcome prevents a verdict if it contradicts a success', () => {
+  it('an outcome prevents a verdict, and is checked once it is mapped', () => {
     const write = (applied: boolean): Step[] => [
       ...repeat([0, 'write', 1, {}, { applied: true }]),
       [0, 'write', 2, {}, { applied }],
       [1, 'read', 2],
     ];
-    expect(run(write(true)).verdict).toBe('holds');
+    expect(run(write(true)).verdict).toBe('inconclusive');
+    expect(run(write(true), { applied: 'status' }).verdict).toBe('holds');
     expect(run(write(false)).readings![1]!.options).toEqual(['--field applied=status']);
     expect(run(write(false), { applied: 'status' }).verdict).toBe('violated');
   });
 
-  it('a fencing token is refused, and checked once it is mapped', () => {
-    const steps: Step[] = [
-      [0, 'acquire', null, {}, { fence: 7 }],
+  it('a fencing token prevents a pass unless it increases, and is checked once it is mapped', () => {
+    const steps = (second: number): Step[] => [
+      [0, 'acquire', null, {}, { grant: 7 }],
       [0, 'release', null],
-      [1, 'acquire', null, {}, { fence: 6 }],
+      [1, 'acquire', null, {}, { grant: second }],
     ];
-    expect(() => run(steps)).toThrow('--field fence=output');
-    expect(run(steps, { fence: 'output' }).verdict).toBe('violated');
+    for (const second of [6, 7]) {
+      expect(run(steps(second)).readings![1]!.options).toEqual(['--field grant=output']);
+      expect(run(steps(second), { grant: 'output' }).verdict).toBe('violated');
+    }
+    expect(run(steps(8)).verdict).toBe('holds');
   });
 
   it('a condition prevents a pass, but not a violation', () => {

@@ -1,7 +1,6 @@
 import type { History } from '../../../history/index.ts';
 import type { CheckOptions } from '../../check-options.ts';
 import { markIgnoredNilRead } from '../../recognition/ignored-nil-reads.ts';
-import { markUncheckedCondition } from '../../recognition/unchecked-conditions.ts';
 import { markUncheckedHolder } from '../../recognition/unused-input.ts';
 import { isConsistency, LEVEL_TABLE } from './consistency.ts';
 
@@ -11,7 +10,7 @@ export function markUncheckedInput(
   options: Pick<CheckOptions, 'nilRead' | 'independent' | 'model'>,
 ): History {
   if (typeof options.model === 'object') return history;
-  return markUncheckedCondition(markUncheckedHolder(markIgnoredNilRead(history, options)));
+  return markUncheckedHolder(markIgnoredNilRead(history, options));
 }
 
 /**

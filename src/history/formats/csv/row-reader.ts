@@ -8,6 +8,7 @@ import {
   parseStatusWord,
   parseSuccess,
   STATUS_CHOICES,
+  STATUS_FIX,
   type RowStatus,
 } from '../../fields/status.ts';
 import type { HistoryBuilder } from '../../history-builder.ts';
@@ -15,6 +16,7 @@ import type { Status } from '../../history.ts';
 import { HistoryError, type SourcePlace } from '../../history-error.ts';
 import { readCasPair, findCasFields } from '../../keyed-value.ts';
 import { holdsResult, requiresArgument, returnsValue } from '../../interpret/divide-value.ts';
+import { formatWord } from '../../interpret/word-outcomes.ts';
 import type { PorcupineRequest } from '../porcupine-operation.ts';
 import { COLUMNS, EVENT_TYPE, type Fields } from '../timed-operation.ts';
 
@@ -102,12 +104,7 @@ export class RowReader {
     if (column !== undefined && (fields[column] ?? '') !== '')
       parsedStatus =
         this.#parseStatus(column, fields[column]) ??
-        throwInvalidCell(
-          column,
-          'is not a status',
-          STATUS_CHOICES,
-          'Map it with --status VALUE=ok, fail or info. Use fail only if the operation had no effect, and info if that is unknown.',
-        );
+        throwInvalidCell(column, 'is not a status', STATUS_CHOICES, STATUS_FIX);
     else if (
       !expectsResult &&
       typeof result === 'string' &&
@@ -123,6 +120,8 @@ export class RowReader {
     const end = read(COLUMNS.end);
     // An error without a status does not show that the operation had no effect, so the outcome is
     // unknown.
+    if (parsedStatus === undefined && isError(error))
+      this.#reader.errorsWithoutStatus.add(formatWord(error));
     parsedStatus ??= isError(error) || (end ?? '') === '' ? 'info' : 'ok';
     const status: Status =
       parsedStatus === 'not-found' ? (expectsResult ? 'ok' : 'fail') : parsedStatus;
@@ -154,16 +153,12 @@ export class RowReader {
     if (expectsResult ? status === 'ok' : status !== 'fail' && requiresArgument(plain))
       this.#noteBlank('"key"', row.key, position);
     // `splitbrain export` numbers its rows in this column.
-    if (typeof fields['operation'] === 'number') used.push('operation');
+    if (typeof fields['operation'] === 'number') {
+      used.push('operation');
+      this.#reader.isOwnExport ||= 'f' in fields && 'invokeus' in fields;
+    }
     this.#reader.noteEnvelopes(fields, used, spell);
-    this.#reader.noteUnused(fields, used, spell, {
-      f: plain,
-      position,
-      isRequest: true,
-      hasSucceeded: status === 'ok',
-      key: row.key,
-      value: expectsResult ? (result ?? value) : (input ?? result),
-    });
+    this.#reader.noteUnused(fields, used, spell);
     return row;
   }
 

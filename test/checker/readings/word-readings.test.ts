@@ -1,0 +1,152 @@
+import { describe, expect, it } from 'vitest';
+
+import { parseMappings } from '../../../src/cli/inputs/field-option.ts';
+import { check } from '../../../src/checker/index.ts';
+import { parseHistory, type HistoryMappings } from '../../../src/history/index.ts';
+
+type Fields = Readonly<Record<string, unknown>>;
+type Step = readonly [op: string, value: unknown, response?: Fields];
+
+const toRows = (steps: readonly Step[]): Fields[] =>
+  steps.map(([op, value, more], n) => ({ client: 1, op, value, start: n, end: n + 1, ...more }));
+
+const toEvents = (steps: readonly Step[]): Fields[] =>
+  steps.flatMap(([f, value, { status, result, ...more } = {}]) => [
+    { process: 1, type: 'invoke', f, value: ['get', 'dequeue'].includes(f) ? null : value },
+    {
+      process: 1,
+      type: status ?? (more['error'] ? 'info' : 'ok'),
+      f,
+      value: result ?? value,
+      ...more,
+    },
+  ]);
+
+/** Returns the verdict, or that of each reading after confirming that its options give it. */
+function summarize(records: readonly Fields[]): unknown {
+  const text = records.map((record) => JSON.stringify(record)).join('\n');
+  const run = (mappings?: HistoryMappings) => check(parseHistory(text, mappings).history);
+  const { verdict, readings } = run();
+  if (readings === undefined) return verdict;
+  for (const { options, verdict: expected } of readings) {
+    const select = (flag: string): string[] =>
+      options
+        .filter((option) => option.startsWith(flag))
+        .map((option) => option.slice(flag.length + 1).replace(/^['"](.*)['"]$/s, '$1'));
+    const mappings = parseMappings({ field: select('--field'), status: select('--status') });
+    expect(run(mappings).verdict, options.join(' ')).toBe(expected);
+  }
+  return Object.fromEntries(readings.map((one) => [one.options.join(' '), one.verdict]));
+}
+
+const WRITTEN: readonly Step[] = [
+  ['put', 1],
+  ['get', 1],
+];
+
+describe.each([
+  ['rows', toRows],
+  ['events', toEvents],
+])('in %s', (_, write) => {
+  const run = (...steps: Step[]): unknown => summarize(write([...WRITTEN, ...steps]));
+
+  it.each([
+    ['get', { status: 'fail' }, 'fail'],
+    ['get', { status: 'info' }, 'info'],
+    ['get', {}, 'info'],
+    ['delete', { status: 'fail' }, 'fail'],
+  ])('the error of a %s with %j may hide a lost write', (op, response, outcome) => {
+    const failed: Step = [op, undefined, { ...response, error: 'Absent' }];
+    expect(run(failed, ['put', 2])).toEqual({
+      [`--status Absent=${outcome}`]: 'holds',
+      '--status Absent=not-found': 'violated',
+    });
+    expect(run(['delete', undefined], failed, ['put', 2])).toBe('holds');
+  });
+
+  it('many errors have one option', () => {
+    const failed = [...'abcdefg'].map((id): Step => ['get', undefined, { error: `no row ${id}` }]);
+    expect(run(...failed)).toEqual({
+      '--status "*=info"': 'holds',
+      '--status "*=not-found"': 'violated',
+    });
+  });
+
+  it('an error may be in an unused field', () => {
+    expect(run(['get', undefined, { status: 'fail', why: 'Absent' }])).toHaveProperty(
+      ['--field why=ignore'],
+      'holds',
+    );
+  });
+
+  it('the error of a cas may say that it found another value', () => {
+    const cas = (from: number): Step => ['cas', [from, 2], { status: 'fail', error: 'Stale' }];
+    expect(run(cas(1))).toHaveProperty(['--status Stale=mismatch'], 'violated');
+    expect(run(cas(3))).toBe('holds');
+  });
+
+  it('an error says nothing about the data if no answer came, or a plain write has it too', () => {
+    for (const error of ['request timed out', 'read ECONNRESET', '503'])
+      expect(run(['get', undefined, { error }])).toBe('holds');
+    const busy = { status: 'fail', error: 'Busy' };
+    expect(run(['get', undefined, busy], ['put', 2, busy])).toBe('holds');
+  });
+
+  it.each(['None', false, -1])('a result of %s that no operation wrote may be null', (word) => {
+    expect(run(['delete', undefined], ['get', word])).toEqual({
+      [`--status ${word}=ok`]: 'violated',
+      [`--status ${word}=not-found`]: 'holds',
+    });
+    expect(run(['get', word])).toBe('violated');
+    expect(run(['put', word], ['delete', undefined], ['get', word])).toBe('violated');
+  });
+
+  it('such a word may be the result of an empty queue', () => {
+    const steps: Step[] = [
+      ['enqueue', 1],
+      ['dequeue', 1],
+      ['dequeue', 'empty'],
+    ];
+    expect(summarize(write(steps))).toHaveProperty(['--status empty=not-found'], 'holds');
+  });
+
+  it('the result of a write may be a refusal', () => {
+    expect(run(['put', 2, { result: 'DENIED' }], ['get', 2])).toEqual({
+      '--status DENIED=ok': 'holds',
+      '--status DENIED=fail': 'violated',
+    });
+    expect(run(['put', 2, { result: 'OK' }], ['get', 2])).toBe('holds');
+  });
+});
+
+it('an error without a status may say that a write had no effect', () => {
+  const run = (response: Fields): unknown =>
+    summarize(toRows([...WRITTEN, ['put', 2, { error: 'Quota', ...response }], ['get', 2]]));
+  expect(run({})).toEqual({ '--status Quota=info': 'holds', '--status Quota=fail': 'violated' });
+  expect(run({ status: 'info' })).toBe('holds');
+});
+
+it('a member of the result of an event may be a refusal', () => {
+  const steps: Step[] = [
+    ...WRITTEN,
+    ['cas', [1, 2], { result: { swapped: false, at: 7 } }],
+    ['get', 2],
+  ];
+  expect(summarize(toEvents(steps))).toHaveProperty(
+    [`--status '*"swapped":false*=fail'`],
+    'violated',
+  );
+});
+
+it('a word that occurs as a status applies to no result', () => {
+  const rows = toRows([
+    ['get', undefined, { status: 5 }],
+    ...WRITTEN,
+    ['delete', undefined],
+    ['get', 5],
+  ]);
+  const text = rows.map((row) => JSON.stringify(row)).join('\n');
+  expect(check(parseHistory(text, { statuses: { 5: 'not-found' } }).history).verdict).toBe(
+    'violated',
+  );
+});
