@@ -136,6 +136,12 @@ export interface HistoryColumns {
    * @internal
    */
   readonly recordedTimes?: EventTimes | undefined;
+  /**
+   * The recorded initial value of each key of the transactions, by the key's JSON, if the dialect's
+   * `initial` has replaced them all.
+   * @internal
+   */
+  readonly initialValues?: ReadonlyMap<string, unknown> | undefined;
   /** The operations that the reader interpreted by their name, as they were recorded. */
   readonly undivided?: readonly (UndividedValue | undefined)[] | undefined;
   /** The invocation time in microseconds, or NaN if it is unknown. */

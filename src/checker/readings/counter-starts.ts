@@ -87,24 +87,36 @@ export function inferCounterStarts(history: History, isAsked: boolean): Inferred
 function alignStarts(
   history: History,
   starts: ReadonlyMap<number, Numeric>,
-): Pick<InferredStart, 'history' | 'note'> {
-  const { columns, dialect, values } = history;
+): Pick<InferredStart, 'history' | 'explain' | 'restore'> {
+  const restore = (keys: readonly number[]): History | undefined => {
+    const own = distinct(keys.flatMap((key) => starts.get(key) ?? []));
+    return own.length === 1 ? shiftCounts(history, starts, own[0]!) : undefined;
+  };
   for (let initial = 0; ; initial += SHIFT_STEP) {
-    const output = columns.output.map((code, index) => {
-      const [count, start] = [getCount(history, index), starts.get(columns.key[index]!)];
-      return count === undefined || start === undefined
-        ? code
-        : values.intern(addNumerics(subtract(count, start), initial));
-    });
-    // A count that equals the argument of its update would pass as an echo.
-    const becomesEcho = (code: number, index: number): boolean =>
-      code !== columns.output[index] && code === columns.input[index] && !isRead(history, index);
-    if (!output.some(becomesEcho))
-      return {
-        history: new History({ ...columns, output }, { ...dialect, initial }),
-        note: `The counters started with different values. Counts are shown as if each had started at ${initial}.`,
-      };
+    const shifted = shiftCounts(history, starts, initial);
+    const note = `The counters started with different values. Counts are shown as if each had started at ${initial}.`;
+    if (shifted !== undefined) return { history: shifted, restore, explain: () => note };
   }
+}
+
+/** Returns undefined if a count would equal the argument of its update, and so pass as an echo. */
+function shiftCounts(
+  history: History,
+  starts: ReadonlyMap<number, Numeric>,
+  initial: Numeric,
+): History | undefined {
+  const { columns, dialect, values } = history;
+  const output = columns.output.map((code, index) => {
+    const [count, start] = [getCount(history, index), starts.get(columns.key[index]!)];
+    return count === undefined || start === undefined
+      ? code
+      : values.intern(addNumerics(subtract(count, start), initial));
+  });
+  const becomesEcho = (code: number, index: number): boolean =>
+    code !== columns.output[index] && code === columns.input[index] && !isRead(history, index);
+  return output.some(becomesEcho)
+    ? undefined
+    : new History({ ...columns, output }, { ...dialect, initial });
 }
 
 const subtract = (a: Numeric, b: Numeric): Numeric => addNumerics(a, negate(b));

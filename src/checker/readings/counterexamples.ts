@@ -1,6 +1,7 @@
 // If every reading is violated, a wrong one still blames the wrong operations. This file chooses
 // the counterexample to show.
 
+import type { History } from '../../history/index.ts';
 import type { Verdict } from '../verdict/verdict.ts';
 import type { InferredStart, Reading } from './reading.ts';
 
@@ -25,6 +26,22 @@ export function explainsMore<V extends Violation>(
   return readings.every(isCredible) && findEnd(verdict) > findEnd(shown.verdict);
 }
 
+/** Finds the counterexample again with the recorded values, if an inferred start has replaced them. */
+export function restoreValues<V extends Violation>(
+  found: Counterexample<V>,
+  recheck: (history: History) => V,
+): Counterexample<V> {
+  const { history, restore } = found.start ?? {};
+  if (history === undefined || restore === undefined) return found;
+  const listKeys = ({ core }: V): number[] => core.map((index) => history.columns.key[index]!);
+  const keys = listKeys(found.verdict);
+  const restored = restore(keys);
+  if (restored === undefined) return found;
+  const verdict = recheck(restored);
+  const isSame = verdict.core.length > 0 && listKeys(verdict).every((key) => keys.includes(key));
+  return isSame ? { ...found, verdict, start: undefined } : found;
+}
+
 /** Adds the options that reproduce the counterexample to its explanation. */
 export function nameReading<V extends Violation>({
   verdict,
@@ -36,8 +53,8 @@ export function nameReading<V extends Violation>({
     ...(options === ''
       ? []
       : [`Every reading of the history is violated. This is the counterexample with ${options}`]),
-    ...(start?.note === undefined ? [] : [start.note]),
-  ];
+    start?.explain?.(verdict),
+  ].filter((note) => note !== undefined);
   if (notes.length === 0) return verdict;
   const lines = notes.map((note) => `  ${note}`);
   return { ...verdict, explanation: [verdict.explanation.trimEnd(), '', ...lines].join('\n') };

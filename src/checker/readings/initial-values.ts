@@ -6,6 +6,7 @@ import {
   canonicalJson,
   FAIL,
   History,
+  NameTable,
   negate,
   NULL_VALUE,
   OK,
@@ -24,6 +25,8 @@ import type { InferredStart } from './reading.ts';
  * value of each wherever it occurs, which changes no verdict.
  */
 const INITIAL = '(initial value)';
+
+const INITIAL_NOTE = `The keys started with different values. "${INITIAL}" stands for the first that each returned.`;
 
 const OBJECT_OPERATIONS: readonly string[] = [
   ...['add', 'increment', 'inc', 'decrement', 'dec', 'insert', 'remove', 'contains', 'broadcast'],
@@ -63,23 +66,37 @@ function inferRegisters(
   const accesses = isTransactional ? listSteps(history) : listRegisterAccesses(history);
   if (accesses === undefined) return undefined;
   const standard = canonicalJson(history.dialect.initial ?? null);
-  const starts = new Map<string, string>();
+  const starts = new Map<string, unknown>();
   const witnesses = new Set<number>();
   let initial: unknown;
   for (const [key, own] of accesses) {
     const read = findInitialRead(history, own, isAsked);
     if (read === undefined) continue;
     const start = canonicalJson(read.value);
-    starts.set(key, start);
+    starts.set(key, read.value);
     if (start === standard) continue;
     initial = read.value;
     for (const { index, isRead, value } of own)
       if (isRead && canonicalJson(value) === start) witnesses.add(index);
   }
   if (witnesses.size === 0) return undefined;
-  if (new Set(starts.values()).size === 1)
-    return { history: history.withDialect({ initial }), witnesses };
-  return { history: replaceStarts(history, starts, isTransactional), witnesses };
+  const agree = (keys: readonly string[]): boolean =>
+    new Set(keys.map((key) => canonicalJson(starts.get(key)))).size === 1;
+  if (agree([...starts.keys()])) return { history: history.withDialect({ initial }), witnesses };
+  const replaced = replaceStarts(history, starts, isTransactional, INITIAL);
+  const restore = (keys: readonly number[]): History | undefined => {
+    const own = keys.map(String).filter((key) => starts.has(key));
+    return agree(own) ? replaceStarts(history, starts, false, starts.get(own[0]!)) : undefined;
+  };
+  const { columns, dialect } = replaced;
+  return {
+    history: isTransactional
+      ? new History({ ...columns, initialValues: starts }, dialect)
+      : replaced,
+    witnesses,
+    ...(!isTransactional && { restore }),
+    explain: ({ explanation }) => (explanation.includes(INITIAL) ? INITIAL_NOTE : undefined),
+  };
 }
 
 /** Finds the first read that no write explains, or else one that may precede all writes. */
@@ -142,23 +159,37 @@ function listSteps({ columns, values, length }: History): Map<string, Access[]> 
   return byKey;
 }
 
+/** Swaps the initial value of each key with `initial`. */
 function replaceStarts(
   { columns, values, dialect }: History,
-  starts: ReadonlyMap<string, string>,
+  starts: ReadonlyMap<string, unknown>,
   isTransactional: boolean,
+  initial: unknown,
 ): History {
-  const functions = columns.functions.map((name) => (name === 'delete' ? 'put' : name));
-  const replace = (key: string, value: unknown): unknown =>
-    value !== undefined && starts.get(key) === canonicalJson(value) ? INITIAL : value;
+  const shared = canonicalJson(initial);
+  const texts = new Map([...starts].map(([key, start]) => [key, canonicalJson(start)]));
+  const replace = (key: string, value: unknown): unknown => {
+    if (value === undefined || !starts.has(key)) return value;
+    const text = canonicalJson(value);
+    return text === texts.get(key) ? initial : text === shared ? starts.get(key) : value;
+  };
+  // A delete stores null, which may now have another name.
+  const functions = new NameTable(columns.functions);
+  const f = columns.f.map((code, index) =>
+    columns.functions[code] === 'delete' && replace(String(columns.key[index]), null) !== null
+      ? functions.index('put')
+      : code,
+  );
   const convert = (code: number, index: number, isResult: boolean): number => {
     const [name, key] = [columns.functions[columns.f[index]!]!, String(columns.key[index])];
+    if (name === 'delete' && f[index] === columns.f[index]) return code;
     const value = name === 'delete' ? null : values.decode(code);
     if (isTransactional && Array.isArray(value))
       return values.intern(
-        (value as unknown[][]).map(([f, object, one = null]) => [
-          f,
+        (value as unknown[][]).map(([step, object, one = null]) => [
+          step,
           object,
-          f === 'w' || isResult ? replace(canonicalJson(object), one) : one,
+          step === 'w' || isResult ? replace(canonicalJson(object), one) : one,
         ]),
       );
     if (name === 'cas')
@@ -167,7 +198,10 @@ function replaceStarts(
   };
   const input = columns.input.map((code, index) => convert(code, index, false));
   const output = columns.output.map((code, index) => convert(code, index, true));
-  return new History({ ...columns, functions, input, output }, { ...dialect, initial: INITIAL });
+  return new History(
+    { ...columns, functions: functions.names, f, input, output },
+    { ...dialect, initial },
+  );
 }
 
 /** Handles sets, queues, logs, and stores with `add` or `append`. */

@@ -40,8 +40,13 @@ export interface InferredStart {
   readonly witnesses: ReadonlySet<number>;
   /** Every result of a counter depends on its start. */
   readonly isCounter?: true;
-  /** A caveat about the values in a counterexample. */
-  readonly note?: string;
+  /** Returns a caveat if a counterexample shows other values than the recording. */
+  readonly explain?: (counterexample: { readonly explanation: string }) => string | undefined;
+  /**
+   * Set if the keys start differently, so that `history` has other values than the recording.
+   * Returns an equivalent history in which these keys have their own, or undefined if there is none.
+   */
+  readonly restore?: (keys: readonly number[]) => History | undefined;
 }
 
 /** Lists the unused fields, except those inside a value or a result. */

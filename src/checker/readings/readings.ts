@@ -12,7 +12,12 @@ import type { CheckOptions } from '../check-options.ts';
 import { mayBeQueue } from '../model-table.ts';
 import { readValues } from '../recognition/read-values.ts';
 import type { ReadingVerdict, Verdict } from '../verdict/verdict.ts';
-import { explainsMore, nameReading, type Counterexample } from './counterexamples.ts';
+import {
+  explainsMore,
+  nameReading,
+  restoreValues,
+  type Counterexample,
+} from './counterexamples.ts';
 import { inferInitialValues } from './initial-values.ts';
 import { listKeyReadings } from './key-readings.ts';
 import { listOrderReadings } from './order-readings.ts';
@@ -166,7 +171,7 @@ export class Readings {
       }
       if (differing.length > 0) return this.#describe(verdict, keepBestOfEachField(differing));
     }
-    return isViolated ? nameReading(shown) : verdict;
+    return isViolated ? nameReading(restoreValues(shown, recheck)) : verdict;
   }
 
   #listOpen(): readonly Reading[] {

@@ -47,7 +47,7 @@ export function describeFracturedRead(
     operations: listOperations(edges, formatter),
     ...renderViolation(
       {
-        ...fact`Fractured read: ${reader} read ${formatter.key(seen!.key)} = ${formatter.value(seen!.value)} from ${writer} and ${formatter.key(key)} = ${formatter.value(later)} from ${formatter.name(to)}, but neither order of these writers produces both values${name === 'G0' && edges.length === 2 ? '' : ', given what other transactions read'}.`,
+        ...fact`Fractured read: ${reader} read ${formatter.key(seen!.key)} = ${formatter.value(seen!.value, seen!.key)} from ${writer} and ${formatter.key(key)} = ${formatter.value(later, key)} from ${formatter.name(to)}, but neither order of these writers produces both values${name === 'G0' && edges.length === 2 ? '' : ', given what other transactions read'}.`,
         kind: 'fractured-read',
       },
       explainCycle(edges, formatter, lists),

@@ -175,7 +175,7 @@ class RegisterAnalyser {
   }
 
   #version(key: number, value: number): string {
-    return `${this.#formatter.key(key)} = ${this.#formatter.value(value)}`;
+    return `${this.#formatter.key(key)} = ${this.#formatter.value(value, key)}`;
   }
 
   #checkReads({ key, writes, reads }: Register): void {

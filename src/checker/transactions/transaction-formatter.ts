@@ -1,4 +1,4 @@
-import type { History } from '../../history/index.ts';
+import { canonicalJson, type History } from '../../history/index.ts';
 import { because, fact, type Fact } from '../verdict/fact.ts';
 import { visible } from '../../util/index.ts';
 import { NOTHING, type Dependency } from './dependency.ts';
@@ -20,10 +20,16 @@ export class TransactionFormatter {
     this.#all = all;
   }
 
-  value(code: number): string {
-    const { values } = this.#history;
+  /** With its key, the initial value of a register is shown as it was recorded. */
+  value(code: number, key?: number): string {
+    const { values, columns, dialect } = this.#history;
     const copy = values.decode(code) as { [COPY_OF]?: number } | null | undefined;
-    return values.text(copy?.[COPY_OF] ?? code);
+    const own = copy?.[COPY_OF] ?? code;
+    const recorded =
+      key !== undefined && values.decode(own) === dialect.initial
+        ? columns.initialValues?.get(values.text(key))
+        : undefined;
+    return recorded === undefined ? values.text(own) : canonicalJson(recorded);
   }
 
   /** Formats a key as `x`, or as `key 3` if it could be mistaken for a value. */
@@ -56,7 +62,8 @@ export class TransactionFormatter {
     const transaction = this.#all[index]!;
     const process = this.#history.columns.processes[transaction.process]!;
     const steps = transaction.steps.map((step) => {
-      const value = typeof step.value === 'number' ? this.value(step.value) : this.list(step.value);
+      const value =
+        typeof step.value === 'number' ? this.value(step.value, step.key) : this.list(step.value);
       return step.f === 'read'
         ? `read ${this.key(step.key, '')} → ${value}`
         : `${step.f} ${this.key(step.key, '')} ${value}`;
@@ -80,21 +87,22 @@ export class TransactionFormatter {
   describeMissedWrite({ from, to, key, earlier, later }: Dependency, lists: boolean): string {
     const [reader, writer] = [this.name(from), this.name(to)];
     return lists
-      ? `${reader} read ${this.key(key)} without ${this.value(later)}, which ${writer} had appended`
-      : `${reader} read ${this.key(key)} = ${this.#version(earlier)} and missed the value ${this.value(later)} that ${writer} wrote`;
+      ? `${reader} read ${this.key(key)} without ${this.value(later, key)}, which ${writer} had appended`
+      : `${reader} read ${this.key(key)} = ${this.#version(earlier, key)} and missed the value ${this.value(later, key)} that ${writer} wrote`;
   }
 
   /** Describes a wr edge by what its reader saw: `#5 read x = 1, which #2 wrote`. */
   read({ from, to, key, later }: Dependency, lists: boolean): string {
-    const [writer, reader, value] = [this.name(from), this.name(to), this.value(later)];
+    const [writer, reader, value] = [this.name(from), this.name(to), this.value(later, key)];
     return lists
       ? `${reader} read ${this.key(key)} containing ${value}, which ${writer} appended`
       : `${reader} read ${this.key(key)} = ${value}, which ${writer} wrote`;
   }
 
-  #version(code: number): string {
+  #version(code: number, key: number): string {
     return this.value(
       code === NOTHING ? this.#history.values.intern(this.#history.dialect.initial) : code,
+      key,
     );
   }
 
@@ -106,7 +114,7 @@ export class TransactionFormatter {
       const reader = this.name(seen.reader);
       return because(
         'seen together',
-        fact`${a} comes before ${b}: ${reader} read ${this.key(seen.key)} = ${this.value(seen.value)} from ${a}, so it also saw ${a}'s ${key} = ${this.value(earlier)}, and the ${key} = ${this.value(later)} that it read from ${b} must be newer (ww)`,
+        fact`${a} comes before ${b}: ${reader} read ${this.key(seen.key)} = ${this.value(seen.value, seen.key)} from ${a}, so it also saw ${a}'s ${key} = ${this.value(earlier, edge.key)}, and the ${key} = ${this.value(later, edge.key)} that it read from ${b} must be newer (ww)`,
       );
     }
     switch (type) {
@@ -124,31 +132,31 @@ export class TransactionFormatter {
         return lists
           ? because(
               type,
-              fact`${a} comes before ${b}: ${b} read ${key} containing ${this.value(later)}, which ${a} appended (wr)`,
+              fact`${a} comes before ${b}: ${b} read ${key} containing ${this.value(later, edge.key)}, which ${a} appended (wr)`,
             )
           : because(
               type,
-              fact`${a} comes before ${b}: ${b} read ${key} = ${this.value(later)}, which ${a} wrote (wr)`,
+              fact`${a} comes before ${b}: ${b} read ${key} = ${this.value(later, edge.key)}, which ${a} wrote (wr)`,
             );
       case 'ww':
         return lists
           ? because(
               type,
-              fact`${a} comes before ${b}: ${b} appended ${this.value(later)} to ${key} after ${this.value(earlier)}, which ${a} appended (ww)`,
+              fact`${a} comes before ${b}: ${b} appended ${this.value(later, edge.key)} to ${key} after ${this.value(earlier, edge.key)}, which ${a} appended (ww)`,
             )
           : because(
               type,
-              fact`${a} comes before ${b}: ${b} overwrote ${key} = ${this.value(earlier)}, which ${a} wrote, with ${this.value(later)} (ww)`,
+              fact`${a} comes before ${b}: ${b} overwrote ${key} = ${this.value(earlier, edge.key)}, which ${a} wrote, with ${this.value(later, edge.key)} (ww)`,
             );
       case 'rw':
         return lists
           ? because(
               type,
-              fact`${a} comes before ${b}: ${a} read ${key} without ${this.value(later)}, which ${b} appended (rw)`,
+              fact`${a} comes before ${b}: ${a} read ${key} without ${this.value(later, edge.key)}, which ${b} appended (rw)`,
             )
           : because(
               type,
-              fact`${a} comes before ${b}: ${a} read ${key} = ${this.#version(earlier)}, which ${b} overwrote with ${this.value(later)} (rw)`,
+              fact`${a} comes before ${b}: ${a} read ${key} = ${this.#version(earlier, edge.key)}, which ${b} overwrote with ${this.value(later, edge.key)} (rw)`,
             );
     }
   }

@@ -475,6 +475,49 @@ describe('values from before the history', () => {
     expect(checkRows(steps, {}, options)).toMatchObject({ verdict: 'violated', core: [4, 5] });
   });
 
+  it.each<[string, Step[], RegExp]>([
+    [
+      'registers',
+      [
+        [1, 'read', 'old', a],
+        [1, 'read', 'other', b],
+        [1, 'write', 'old', b],
+        [1, 'delete', undefined, a],
+        [2, 'read', 'old', a],
+      ],
+      /delete a.*"old"/s,
+    ],
+    [
+      'counters',
+      [
+        [1, 'read', 500, a],
+        [1, 'read', 700, b],
+        [1, 'add', 1, b],
+        [2, 'read', 700, b],
+      ],
+      /-> 700/,
+    ],
+    [
+      'transactions',
+      ['a', 'b'].map((key, client) => [
+        client,
+        'txn',
+        [
+          ['r', 'a', 70],
+          ['r', 'b', 80],
+          ['w', key, 1],
+        ],
+      ]),
+      /a → 70, read b → 80.*b = 80.*a = 70/s,
+    ],
+  ])('are shown as recorded in a counterexample of %s', (_, steps, recorded) => {
+    for (const options of [{}, { unknownInitial: true }]) {
+      const { explanation } = checkRows(steps, {}, options);
+      expect(explanation).toMatch(recorded);
+      expect(explanation).not.toMatch(/\(initial value\)|as if/);
+    }
+  });
+
   it('explain neither a second value, nor that of a failed write', () => {
     expect(
       checkRows([

@@ -78,7 +78,7 @@ class TransactionObserver {
       observations,
       misread: misread && addTitle(misread),
       describeWrite: (id, key) =>
-        `the ${WRITE_NOUNS[this.#type]} of ${this.#formatter.value(this.#listWrites(id, key).at(-1)!)} to ${this.#formatter.key(key)}`,
+        `the ${WRITE_NOUNS[this.#type]} of ${this.#formatter.value(this.#listWrites(id, key).at(-1)!, key)} to ${this.#formatter.key(key)}`,
     };
   }
 
@@ -194,7 +194,7 @@ class TransactionObserver {
   }
 
   #describe(key: number, value: number): string {
-    const [name, text] = [this.#formatter.key(key), this.#formatter.value(value)];
+    const [name, text] = [this.#formatter.key(key), this.#formatter.value(value, key)];
     return this.#type === 'register' ? `${name} = ${text}` : `${text} in ${name}`;
   }
 
