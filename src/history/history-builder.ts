@@ -6,10 +6,17 @@ import type { Timestamp } from './formats/timestamp.ts';
 import type { UnusedCells } from './fields/unused-cells.ts';
 import { HistoryError } from './history-error.ts';
 import { FAIL, History, INFO, NEVER, NO_KEY, OK } from './history.ts';
-import type { Dialect, HistoryColumns, HistoryGap, Status, UndividedValue } from './history.ts';
+import type {
+  Dialect,
+  EventTimes,
+  HistoryColumns,
+  HistoryGap,
+  Status,
+  UndividedValue,
+} from './history.ts';
 import { KeyTable } from './key-table.ts';
 import { NameTable } from './name-table.ts';
-import { reorderColumns, orderByTimestamps, type EventTimes } from './formats/positions-by-time.ts';
+import { reorderColumns, orderByTimestamps } from './formats/positions-by-time.ts';
 
 const NOTHING_OPEN = -1;
 const ENDED_UNKNOWN = -2;

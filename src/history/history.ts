@@ -4,8 +4,6 @@
 // 32-bit codes. history-builder.ts validates events as they are recorded, and formats/ reads and
 // writes files.
 
-import type { WordOutcome } from './fields/status.ts';
-import type { EventTimes } from './formats/positions-by-time.ts';
 import type { ValueTable } from './value-table.ts';
 
 /**
@@ -38,6 +36,22 @@ export interface HistoryGap {
   readonly cause: string;
   /** Set if only the name of an operation suggests it. A user's own model decides for itself. */
   readonly isByName?: true;
+}
+
+/** What `--status` can say about a word. `mismatch` is a `cas` that found another value. */
+export type WordOutcome = Status | 'not-found' | 'mismatch';
+
+/** The start and end times of operations, in any single unit. */
+export interface EventTimes {
+  readonly invoke: Float64Array;
+  readonly complete: Float64Array;
+  /**
+   * The rounding error of each time (see `Timestamp`), indexed by event: `2 * operation`, plus 1
+   * for the completion.
+   */
+  readonly rest?: Float64Array | undefined;
+  /** Each event's time as the file has it, for display: a number in any unit, or a date. */
+  readonly written?: readonly unknown[] | undefined;
 }
 
 /** A reader's findings about the fields of its input. */

@@ -15,7 +15,6 @@ export {
   parseOutcome,
   parseSuccess,
   saysNotFound,
-  type WordOutcome,
 } from './fields/status.ts';
 export { isTextCell, toCell } from './fields/unused-cells.ts';
 export { inferTimesFromCompletions } from './formats/completions-only.ts';
@@ -79,7 +78,7 @@ export {
 } from './packed-transactions.ts';
 export { ABSENT, NULL_VALUE, ValueTable } from './value-table.ts';
 export { getPrecedesFrom, isClientOrderInRealTime, precedesInClient } from './client-order.ts';
-export type { HistoryGap, UndividedValue, UnusedField } from './history.ts';
+export type { HistoryGap, UndividedValue, UnusedField, WordOutcome } from './history.ts';
 export { classifySteps, isReadStep, normalizeTransaction } from './interpret/transaction-values.ts';
 export { assignLanes } from './lanes.ts';
 export { fromCompletion } from './interpret/missing-values.ts';

@@ -120,14 +120,19 @@ function guessOutcomes(column: Column): Reading[] {
   const isCode = values.every(isYesOrNo) || (labels.has(0) && values.every(Number.isInteger));
   return [NaN, ...suspects.slice(0, MAX_OUTCOMES)].flatMap((success): Reading[] => {
     const failures = new Set(suspects.filter((cell) => cell !== success));
+    if (failures.size === 0) return [];
     const compared = compareWrites(history, (index) => failures.has(cells[index]!));
-    if (failures.size === 0 || compared.others === 0) return [];
-    const isFew = isCode && compared.refused <= Math.min(MAX_FEW_WRITES, compared.others);
+    const isFew =
+      isCode &&
+      compared.refused > 0 &&
+      compared.refused <= Math.min(MAX_FEW_WRITES, compared.others);
     const outcomes = new Map(
       [...labels].map(([cell, value]) => [value, failures.has(cell) ? 'fail' : 'ok'] as const),
     );
     const support = compared.isRarelyRead || isFew ? 'plausible' : 'possible';
-    return [createStatusReading(column, outcomes, support)];
+    return [
+      { ...createStatusReading(column, outcomes, support), needsKnownStart: compared.others === 0 },
+    ];
   });
 }
 
@@ -135,10 +140,7 @@ function guessOutcomes(column: Column): Reading[] {
 function guessError(column: Column): Reading[] {
   const { history, cells } = column;
   const { f, status } = history.columns;
-  const isQuery = listQueries(history);
   const isMarked = (index: number): boolean => !Number.isNaN(cells[index]);
-  if (cells.some((_, index) => isMarked(index) && isQuery[f[index]!]! && hasResult(history, index)))
-    return [];
   const names = new Set(f.filter((_, index) => isMarked(index)));
   const isSparse = f.some(
     (name, index) => names.has(name) && status[index] === OK && !isMarked(index),
@@ -169,7 +171,7 @@ function compareWrites(
   }
   // One is added, so that a few writes that happen not to be read are no evidence.
   const isRarelyRead =
-    MIN_READ_RATIO * (refused.read + 1) * others.all <= others.read * refused.all;
+    others.all > 0 && MIN_READ_RATIO * (refused.read + 1) * others.all <= others.read * refused.all;
   return { refused: refused.all, others: others.all, isRarelyRead };
 }
 

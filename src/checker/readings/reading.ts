@@ -26,7 +26,7 @@ export interface Reading {
   readonly support: 'possible' | 'plausible' | 'likely';
   /** Set if it can only turn a pass into something else. */
   readonly isStricter?: boolean;
-  /** Set if the history contradicts it, so that an unknown initial state would only hide that. */
+  /** Set if it leaves reads without their writes, which an unknown initial state would only hide. */
   readonly needsKnownStart?: boolean;
   /** Returns undefined if the history lacks something that a check of this reading needs. */
   apply(history: History): History | undefined;

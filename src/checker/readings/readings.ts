@@ -185,6 +185,7 @@ export class Readings {
       ({ name }) => !isCustom || findDefaultRole(name) !== 'value',
     );
     const fields = relevant.filter((field) => !isIdentifier(recorded, field));
+    const outcomes = [...fields, ...inner.filter((field) => !isIdentifier(recorded, field))];
     const { casFail = recorded.dialect.casFail } = this.#options;
     // Errors and the order come last, because they may renumber the operations.
     return (this.#open = [
@@ -192,9 +193,9 @@ export class Readings {
       ...listKeyReadings(recorded, fields, normalize),
       ...listConditionReadings(recorded, fields),
       ...listRoleReadings(recorded, relevant),
-      ...listOutcomeReadings(recorded, [...fields, ...inner], normalize),
+      ...listOutcomeReadings(recorded, outcomes, normalize),
       ...(isCustom ? [] : listResultReadings(recorded, inner.length > 0)),
-      ...listErrorReadings(recorded.withDialect({ casFail }), [...fields, ...inner]),
+      ...listErrorReadings(recorded.withDialect({ casFail }), outcomes),
       ...listOrderReadings(recorded),
     ]);
   }
@@ -279,7 +280,7 @@ export class Readings {
     const choices = readings.map(({ options, verdict: value }, at) =>
       options.length > 0
         ? `${LABELS[value]} with ${options.join(' ')}`
-        : `cannot be checked if the ${differing[at - 1]![0].readings[0]!.subject} is a condition or an outcome of updates`,
+        : `cannot be checked if the ${differing[at - 1]![0].readings[0]!.subject} is a condition, a token or an outcome`,
     );
     const problem = 'The verdict depends on how the history is read';
     return {

@@ -28,13 +28,11 @@ export function listRelevantFields(history: History): UnusedField[] {
 
 /** Whether each operation has its own value. No two would share an object if that were a key. */
 export function isIdentifier({ columns: { status } }: History, field: UnusedField): boolean {
-  const sorted = listOperationCells(field)
-    .filter((cell, index) => status[index] === OK || !Number.isNaN(cell))
-    .sort();
-  return (
-    sorted.length >= MIN_IDENTIFIED_OPERATIONS &&
-    sorted.every((cell, at) => !Number.isNaN(cell) && cell !== sorted[at - 1])
+  const cells = listOperationCells(field).filter(
+    (cell, index) => status[index] === OK || !Number.isNaN(cell),
   );
+  if (cells.length < MIN_IDENTIFIED_OPERATIONS || cells.some(Number.isNaN)) return false;
+  return cells.sort((a, b) => a - b).every((cell, at) => cell !== cells[at - 1]);
 }
 
 /** A constant tells no operations apart. As a status, it may still say that all of them failed. */

@@ -12,7 +12,7 @@ import {
   type UnusedField,
 } from '../../history/index.ts';
 import { ACQUIRES, RELEASES } from '../recognition/unused-input.ts';
-import { INSERTS, OVERWRITES } from './accesses.ts';
+import { INSERTS, listEvents, OVERWRITES } from './accesses.ts';
 import { isStatus } from './outcome-readings.ts';
 import {
   describeRole,
@@ -117,20 +117,22 @@ function readAsHolder(field: UnusedField, cells: Float64Array): Reading {
   };
 }
 
-/** A field that only updates have may be their condition or their token, which no model checks. */
+/** No model checks the condition or the fencing token of an update, so a field that may be one prevents a pass. */
 export function listConditionReadings(history: History, fields: readonly UnusedField[]): Reading[] {
   const { status, input } = history.columns;
   const queries = listQueries(history);
-  const hasQueries = queries.includes(true);
+  if (!queries.includes(true)) return [];
+  // For a cas, this is the expected value.
+  const getArgument = (index: number): number =>
+    toCell([history.values.decode(input[index]!)].flat()[0] ?? null);
   return fields.flatMap((field): Reading[] => {
-    const cells = listOperationCells(field);
-    const isExplained = (cell: number, index: number): boolean =>
-      Number.isNaN(cell) ||
-      status[index] !== OK ||
-      isStatus(getLabel(field, cell)) ||
-      // It repeats the argument, or the expected value of a cas.
-      cell === toCell([history.values.decode(input[index]!) ?? null].flat()[0] ?? null);
-    if (!hasQueries || occursOn(history, cells, queries) || cells.every(isExplained)) return [];
+    const cells = listOperationCells(field).map((cell, at) => (status[at] === OK ? cell : NaN));
+    const distinct = [...new Set(cells)].filter((cell) => !Number.isNaN(cell));
+    if (distinct.every((cell) => isStatus(getLabel(field, cell)))) return [];
+    const isEcho =
+      distinct.length > 1 &&
+      cells.every((cell, at) => Number.isNaN(cell) || cell === getArgument(at));
+    if (isEcho || (occursOn(history, cells, queries) && !decreases(history, cells))) return [];
     return [
       {
         ...describeRole(field, 'ignore'),
@@ -141,4 +143,19 @@ export function listConditionReadings(history: History, fields: readonly UnusedF
       },
     ];
   });
+}
+
+/** Whether an update has a lower number than one of the same key that had already completed. */
+function decreases(history: History, cells: Float64Array): boolean {
+  const { f, key } = history.columns;
+  const queries = listQueries(history);
+  const highest = new Map<number, number>();
+  for (const event of listEvents(history)) {
+    const index = event >> 1;
+    const [cell, before = -Infinity] = [cells[index]!, highest.get(key[index]!)];
+    if (queries[f[index]!]! || Number.isNaN(cell) || isTextCell(cell)) continue;
+    if (event % 2 === 1) highest.set(key[index]!, Math.max(before, cell));
+    else if (cell < before) return true;
+  }
+  return false;
 }

@@ -6,6 +6,7 @@ import {
   History,
   NULL_VALUE,
   OK,
+  parseKeyedMap,
   parseOutcome,
   toCell,
   type UnusedField,
@@ -19,6 +20,12 @@ export function listEnvelopeFields(history: History): UnusedField[] {
   const { unusedFields = [], input, output } = history.columns;
   const inner = unusedFields.filter(({ envelope }) => envelope !== undefined);
   if (inner.length === 0) return [];
+  // The formats define `{key, value}`.
+  const isKeyed = (code: number): boolean => {
+    const value = history.values.decode(code);
+    return !isRecord(value) || parseKeyedMap(value) !== undefined;
+  };
+  if (history.columns.keys.length === 0 && input.every(isKeyed) && output.every(isKeyed)) return [];
   const { reads, writes } = classify(history);
   const stored = new Set(writes.map((index) => input[index]));
   const objects = reads.filter((index) => isRecord(history.values.decode(output[index]!)));

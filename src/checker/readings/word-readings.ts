@@ -187,6 +187,15 @@ const CHECKED_RESULTS: Readonly<Record<string, readonly string[]>> = {
 export function listNullReadings(history: History, core: readonly number[] | undefined): Reading[] {
   if (core !== undefined && countUnwrittenValues(history, core).size === 0) return [];
   const hasSums = history.columns.functions.some((name) => COUNTS.includes(name.toLowerCase()));
+  const { functions, f, input } = history.columns;
+  // Appends build texts that no single operation wrote.
+  const isAppended = (text: string): boolean =>
+    functions.some((name) => name.toLowerCase() === 'append') &&
+    input.some((code, index) => {
+      const piece = history.values.decode(code);
+      const isAppend = functions[f[index]!]!.toLowerCase() === 'append';
+      return isAppend && typeof piece === 'string' && piece !== '' && text.endsWith(piece);
+    });
   const mayBeNull = (value: unknown): boolean =>
     typeof value === 'string'
       ? !/^-?\d/.test(value)
@@ -196,6 +205,7 @@ export function listNullReadings(history: History, core: readonly number[] | und
     .filter(([value]) => mayBeNull(value) && !findWordOutcome(history, formatWord(value)))
     .sort(([a, m], [b, n]) => Number(inCore.has(b)) - Number(inCore.has(a)) || n - m)
     .slice(0, MAX_NULL_WORDS)
+    .filter(([value]) => typeof value !== 'string' || !isAppended(value))
     .map(([value]) => ({
       subject: `null ${formatWord(value)}`,
       options: [formatStatusOption(formatWord(value), 'not-found')],

@@ -58,7 +58,10 @@ export type Certificate =
 
 /** The verdict under one way to read a history. */
 export interface ReadingVerdict {
-  /** The options of `splitbrain check` that choose the reading, such as `--field product=key`. */
+  /**
+   * The options of `splitbrain check` that choose the reading, such as `--field product=key`. Empty
+   * if no model can check it.
+   */
   readonly options: readonly string[];
   readonly verdict: 'holds' | 'violated' | 'inconclusive' | 'vacuous';
 }

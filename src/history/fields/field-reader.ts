@@ -7,7 +7,7 @@ import { isRecord } from '../../util/index.ts';
 import { canonicalJson } from '../canonical-json.ts';
 import { COLUMNS, type Fields } from '../formats/timed-operation.ts';
 import { HistoryError, type SourcePlace } from '../history-error.ts';
-import { History } from '../history.ts';
+import { History, type WordOutcome } from '../history.ts';
 import type { HistoryBuilder } from '../history-builder.ts';
 import { applyWordOutcomes, normalizeWord as toWord } from '../interpret/word-outcomes.ts';
 import {
@@ -24,7 +24,7 @@ import {
   type Spell,
 } from './field-roles.ts';
 import { liftNestedField } from './nested-fields.ts';
-import { OUTCOME_CELLS, type WordOutcome } from './status.ts';
+import { OUTCOME_CELLS } from './status.ts';
 import { UnusedCells } from './unused-cells.ts';
 
 const VALUE_ROLES = ['value', 'input', 'output'] as const;
@@ -109,8 +109,9 @@ export class FieldReader {
         sources.set(role, name);
         for (const replaced of DEFAULT_NAMES[role]) {
           if ((mapped.get(replaced) ?? null) !== null) this.#addUnused(replaced, spell);
-          if (role === 'output')
-            this.cells.addEnvelope({ name: spell(replaced), role }, mapped.get(replaced));
+          // The rest of an object, after one of its members got the role
+          if (isRecord(mapped.get(replaced)))
+            this.cells.addNested(spell(replaced), mapped.get(replaced));
           mapped.delete(replaced);
         }
         mapped.set(role, cell);

@@ -1,5 +1,5 @@
 import { canonicalJson } from '../canonical-json.ts';
-import type { Status } from '../history.ts';
+import type { Status, WordOutcome } from '../history.ts';
 import { returnsValue } from '../interpret/divide-value.ts';
 
 /**
@@ -7,9 +7,6 @@ import { returnsValue } from '../interpret/divide-value.ts';
  * that another operation failed.
  */
 export type RowStatus = Status | 'not-found';
-
-/** What `--status` can say about a word. `mismatch` is a `cas` that found another value. */
-export type WordOutcome = RowStatus | 'mismatch';
 
 /** The status cell that states each outcome. */
 export const OUTCOME_CELLS: Readonly<Record<WordOutcome, string>> = {

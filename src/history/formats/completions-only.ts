@@ -1,6 +1,5 @@
 import { HistoryError } from '../history-error.ts';
-import type { HistoryColumns } from '../history.ts';
-import type { EventTimes } from './positions-by-time.ts';
+import type { EventTimes, HistoryColumns } from '../history.ts';
 
 /**
  * Derives times for a history without invocations. Each operation gets the widest possible

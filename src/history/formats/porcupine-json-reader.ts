@@ -14,7 +14,7 @@ import {
   spellAsIn,
   type Spell,
 } from '../fields/field-roles.ts';
-import type { Dialect } from '../history.ts';
+import type { Dialect, EventTimes } from '../history.ts';
 import type { HistoryBuilder } from '../history-builder.ts';
 import { HistoryError, type SourcePlace } from '../history-error.ts';
 import { recordOperations, sortByStart } from '../interpret/whole-operations.ts';
@@ -25,7 +25,6 @@ import { parseTimestamp as timeOf, toNanoseconds } from './timestamp.ts';
 import { compareNumerics, toNumeric, type Numeric } from '../numeric.ts';
 import type { PorcupineOperation } from './porcupine-operation.ts';
 import { formatField, isGoStruct, parseStruct } from './porcupine-struct.ts';
-import type { EventTimes } from './positions-by-time.ts';
 import { RowReader } from './csv/row-reader.ts';
 import { isTimedOperation, findTimeFields, type Fields } from './timed-operation.ts';
 

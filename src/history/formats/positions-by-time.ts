@@ -1,19 +1,6 @@
 import { findOverlappingProcesses, precedesInClient } from '../client-order.ts';
 import { HistoryError } from '../history-error.ts';
-import { INFO, NEVER, type HistoryColumns } from '../history.ts';
-
-/** The start and end times of operations, in any single unit. */
-export interface EventTimes {
-  readonly invoke: Float64Array;
-  readonly complete: Float64Array;
-  /**
-   * The rounding error of each time (see `Timestamp`), indexed by event: `2 * operation`, plus 1
-   * for the completion.
-   */
-  readonly rest?: Float64Array | undefined;
-  /** Each event's time as the file has it, for display: a number in any unit, or a date. */
-  readonly written?: readonly unknown[] | undefined;
-}
+import { INFO, NEVER, type EventTimes, type HistoryColumns } from '../history.ts';
 
 /**
  * Recomputes the event positions from the timestamps.

@@ -16,14 +16,13 @@ import { FieldReader } from '../fields/field-reader.ts';
 import type { HistoryMappings } from '../fields/field-roles.ts';
 import { HistoryBuilder } from '../history-builder.ts';
 import { HistoryError } from '../history-error.ts';
-import type { Dialect, History } from '../history.ts';
+import type { Dialect, EventTimes, History } from '../history.ts';
 import { resolveMissingValues } from '../interpret/missing-values.ts';
 import { JepsenTextReader } from './jepsen-text-reader.ts';
 import { JsonReader } from './json/json-reader.ts';
 import { JsonlReader } from './json/jsonl-reader.ts';
 import { parseLocalTimes, type DateOrder, type WrittenTime } from './local-times.ts';
 import { PorcupineJsonReader } from './porcupine-json-reader.ts';
-import type { EventTimes } from './positions-by-time.ts';
 
 const COMMAND = /^;+ *splitbrain check((?: --[\w-]+(?: [\w-]+)?)*)/m;
 

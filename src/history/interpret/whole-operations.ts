@@ -1,7 +1,7 @@
 import { canonicalJson } from '../canonical-json.ts';
 import { recordEvent, type EventOptions } from '../formats/event-record.ts';
 import type { PorcupineOperation } from '../formats/porcupine-operation.ts';
-import type { EventTimes } from '../formats/positions-by-time.ts';
+import type { EventTimes } from '../history.ts';
 import type { HistoryBuilder } from '../history-builder.ts';
 import { parseKeyedValue } from '../keyed-value.ts';
 import { compareNumerics, type Numeric } from '../numeric.ts';

@@ -5,9 +5,9 @@
 import escapeStringRegexp from 'escape-string-regexp';
 import { getOrCreate, isPair } from '../../util/index.ts';
 import { canonicalJson } from '../canonical-json.ts';
-import { isStandardError, type WordOutcome } from '../fields/status.ts';
+import { isStandardError } from '../fields/status.ts';
 import { reorderColumns } from '../formats/positions-by-time.ts';
-import { FAIL, History, INFO, NEVER, OK } from '../history.ts';
+import { FAIL, History, INFO, NEVER, OK, type WordOutcome } from '../history.ts';
 import { NameTable } from '../name-table.ts';
 import { ABSENT, NULL_VALUE } from '../value-table.ts';
 import { returnsValue } from './divide-value.ts';

@@ -161,6 +161,16 @@ describe.each(Object.entries(ENTRANCES))('through %s', (_, run) => {
     });
   });
 
+  it('a number that decreases from one write to the next may be a fencing token', () => {
+    const steps = (gen: number): Step[] => [
+      [1, 'write', 'a', { gen: 7 }],
+      [2, 'write', 'b', { gen }],
+      [2, 'read', 'b', { gen }],
+    ];
+    expect(run(steps(6))).toEqual({ '--field gen=ignore': 'holds', '': 'inconclusive' });
+    expect(run(steps(8))).toBe('holds');
+  });
+
   it('a field may be the argument or the holder', () => {
     expect(
       run([
@@ -625,6 +635,14 @@ describe('fields inside a result', () => {
       ['--field request.body=input --field response.body=output --field response.status=status'],
       'holds',
     );
+  });
+
+  it('may be a part of the key once another one is mapped', () => {
+    const steps: Step[] = [
+      [1, 'put', undefined, { input: { zone: 'a', body: 1 } }],
+      [2, 'get', undefined, { input: { zone: 'b', body: null }, output: 1 }],
+    ];
+    expect(summarize(checkRows(steps, { fields: { 'input.body': 'input' } }))).not.toBe('holds');
   });
 
   it('may say that a write was refused', () => {
