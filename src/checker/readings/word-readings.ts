@@ -51,11 +51,12 @@ function readAs(outcome: WordOutcome, operations: readonly number[]): Reading['a
 /** Tries the errors of operations that did not succeed, also those in unused fields. */
 export function listErrorReadings(history: History, fields: readonly UnusedField[]): Reading[] {
   const { status, error, errors, fields: use } = history.columns;
-  if (use!.isOwnExport || (errors.length === 1 && fields.length === 0)) return [];
+  if (use!.isOwnExport) return [];
   const isOpen = errors.map(
     (text, code) =>
       code === 0 || !(isStandardError(text) || findWordOutcome(history, text, true) !== undefined),
   );
+  if (fields.length === 0 && !isOpen.includes(true, 1)) return [];
   const failed: number[] = [];
   for (let index = 0; index < history.length; index++)
     if (status[index] !== OK && isOpen[error[index]!]!) failed.push(index);

@@ -153,11 +153,13 @@ export function countUnwrittenValues(
     for (const leaf of listLeaves(name === 'cas' && isPair(value) ? value[0] : value))
       counts.set(leaf, (counts.get(leaf) ?? 0) + 1);
   }
+  const isQuery = names.map(returnsValue);
   for (let index = 0; index < f.length && counts.size > 0; index++) {
-    const [name, value] = [names[f[index]!]!, values.decode(input[index]!)];
+    const value = values.decode(input[index]!);
     if (Array.isArray(value))
-      for (const leaf of listLeaves(name === 'cas' ? value[1] : value)) counts.delete(leaf);
-    else if (!returnsValue(name)) counts.delete(value);
+      for (const leaf of listLeaves(names[f[index]!] === 'cas' ? value[1] : value))
+        counts.delete(leaf);
+    else if (!isQuery[f[index]!]!) counts.delete(value);
   }
   return counts;
 }

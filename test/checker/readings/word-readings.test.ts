@@ -150,3 +150,17 @@ it('a word that occurs as a status applies to no result', () => {
     'violated',
   );
 });
+
+it("the errors in splitbrain's exports add nothing to their statuses", () => {
+  const events = [
+    '{:process 1 :type :invoke :f :write :value 1}',
+    '{:process 1 :type :ok :f :write :value 1}',
+    '{:process 1 :type :invoke :f :read}',
+    '{:process 1 :type :fail :f :read :error "wrong server"}',
+    '{:process 1 :type :invoke :f :read}',
+    '{:process 1 :type :ok :f :read :value 1}',
+  ];
+  const run = (...head: string[]): string =>
+    check(parseHistory([...head, ...events].join('\n')).history).verdict;
+  expect([run(), run('; splitbrain check --nil-read value')]).toEqual(['inconclusive', 'holds']);
+});
