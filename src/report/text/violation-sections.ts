@@ -1,3 +1,4 @@
+import { ALLOWED_BY_SETTINGS } from '../../scenario/index.ts';
 import { splitExplanation, type Explanation } from '../explanation.ts';
 import { MAX_WITNESS } from '../explain-protocols/citations.ts';
 import { drawExperiment } from './experiment-table.ts';
@@ -28,13 +29,22 @@ export function listViolationSections(
       // The fix, and the line that accepts the difference, are the user's next step.
       createSection('cause', listReasons({ because: [], ...experiment }, style), ['']),
     ];
-  const reasons = listReasons(violation, style);
+  const all = listReasons(violation, style);
+  const isAllowance = (at: number): boolean =>
+    violation.reasons?.[at]?.kind === ALLOWED_BY_SETTINGS;
+  const reasons = all.filter((_, at) => !isAllowance(at));
   // The operations of a long counterexample, such as a sum, say less than its reasons do.
   const isLong = witness.length > MAX_WITNESS;
   const [first, ...rest] = reasons;
   const why = first && { lines: ['', '  Why no valid order exists:', ...first.lines] };
   return [
     message,
+    // The setting, and the line that accepts it, are the user's next step.
+    createSection(
+      'cause',
+      all.filter((_, at) => isAllowance(at)),
+      [''],
+    ),
     ...(past === undefined ? [] : [createFindingSection(past, style)]),
     ...(witness.length <= 1
       ? [createSection('evidence', [...witness, ...reasons], [''])]

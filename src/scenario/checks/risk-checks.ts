@@ -9,7 +9,7 @@ import { listOpenRisks } from '../model/open-risks.ts';
 import { listTriggers, listUnassumedRisks, writeAcceptance } from '../model/risks.ts';
 import type { Scenario } from '../model/scenario.ts';
 import type { World } from '../run/world.ts';
-import { formatDuration } from '../spec/units.ts';
+import { writeDuration } from '../spec/units.ts';
 import type { CheckResult, Findings } from './check-result.ts';
 
 /** The `kind` of the reasons that name the cause of a violation, and the line that accepts it. */
@@ -121,6 +121,6 @@ export function checkSettingsTried(scenario: Scenario): CheckResult | null {
             risks.filter(({ assumption }) => assumption === undefined),
           ),
         )}.`
-      : `${endless!.setting} is ${formatDuration(endless!.us)}, and no fault outlasts more than ${formatDuration(MAX_OUTLASTED_US)}. Shorten it, or accept that with ${writeAcceptance(scenario, ['no fault outlasts the run'], [])}.`;
+      : `${endless!.setting} is ${writeDuration(endless!.us)}, and no fault outlasts more than ${writeDuration(MAX_OUTLASTED_US)}. Shorten it, or accept that with ${writeAcceptance(scenario, ['no fault outlasts the run'], [])}.`;
   return { verdict: 'vacuous', sentence, procedure: 'none' };
 }

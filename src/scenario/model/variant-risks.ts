@@ -25,7 +25,9 @@ export function grantNeeds(
   isAccepted: (risk: Risk) => boolean,
 ): { assumes: Assumption[]; mayFail: string[] } {
   const accepted = risks.filter(isAccepted);
-  const refused = risks.filter((risk) => !accepted.includes(risk)).flatMap(listNeeds);
+  const refused = risks
+    .filter((risk) => !accepted.includes(risk))
+    .flatMap((risk) => [...listNeeds(risk), ...risk.properties]);
   const keep = <Name extends string>(names: readonly Name[]): Name[] =>
     [...new Set(names)].filter((name) => !refused.includes(name));
   return {

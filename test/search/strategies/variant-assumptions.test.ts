@@ -44,6 +44,13 @@ it.each([
   expect(list(draw(suite, config))).not.toContain(name);
 });
 
+it('what a suite accepts does not hide the risk of a setting', () => {
+  const unsafe = draw('redlock', { restartDelay: '0s' }).filter(
+    ({ config }) => config.aof !== 'always',
+  );
+  expect(unsafe.flatMap(({ mayFail }) => mayFail)).not.toContain('mutual-exclusion-grant');
+});
+
 it('a setting keeps the variants that it contradicts', () => {
   const leasesUs = draw('redlock', { fence: 'none' }).map(({ config }) => config.ttlUs);
   expect(leasesUs).toContain(1_000_000);

@@ -6,6 +6,8 @@ import { protectsLeaders } from './ghost/disturbance.ts';
 
 /** The random faults let two clocks drift apart by 20%. */
 const MIN_DRIFT_PPM = 200_000;
+/** Fewer entries for each round trip would be less than the clients' retries add. */
+const MIN_UNPIPELINED_ENTRIES = 8;
 
 export function listRisks(config: RaftConfig): Risk[] {
   const { reads, clockDriftPpm, reconfigureEveryUs, reconfigure } = config;
@@ -35,5 +37,24 @@ export function listRisks(config: RaftConfig): Risk[] {
       isTraced: true,
       isRare: true,
     });
-  return risks;
+  return [...risks, ...listSlowdowns(config)];
+}
+
+/** Each of these pairs of settings can keep a cluster from catching up in time. */
+function listSlowdowns(config: RaftConfig): Risk[] {
+  const { reads, backtracking, sessionExpiryUs, pipeline, entriesPerAppend } = config;
+  const hasShortSessions = sessionExpiryUs > 0 && sessionExpiryUs < config.attemptTimeoutUs;
+  const pairs = [
+    [reads === 'log' && backtracking === 'slow', 'reads', 'backtracking'],
+    [reads === 'log' && hasShortSessions, 'reads', 'sessionExpiry'],
+    [!pipeline && entriesPerAppend < MIN_UNPIPELINED_ENTRIES, 'pipeline', 'entriesPerAppend'],
+  ] as const;
+  return pairs
+    .filter(([applies]) => applies)
+    .map(([, ...settings]) => ({
+      settings,
+      reason: `${settings.join(' and ')} together make recovery slow`,
+      properties: ['liveness', 'logs-converge'],
+      isRare: true,
+    }));
 }
