@@ -1,8 +1,11 @@
 import { fact, phrase, type Fact } from '../../util/index.ts';
 import {
+  getFaultDefinition,
+  hasTrait,
   RandomStream,
   type FaultAction,
   type FaultEngine,
+  type FaultReport,
   type NodeId,
   type Simulation,
   type VoterStatus,
@@ -64,6 +67,30 @@ export function selectQuorumCore(
     if (!core.has(id) && state !== null) left[servers[id]!] = state;
   }
   return { core: ids.filter((id) => core.has(id)).map((id) => servers[id]!), left };
+}
+
+/**
+ * A server with a stalled disk still answers heartbeats. If a leader needs that disk to commit,
+ * because the leader reaches only a part of the core, nobody commits and nobody is elected. A real
+ * ZooKeeper stays like that too: Leader.lead() counts itself as synced, whatever its disk does.
+ * Isolating such a server leaves the core able, and so required, to make progress.
+ */
+export function isolateStalledServers(
+  { core, left }: QuorumCore,
+  faults: readonly FaultReport[],
+  servers: readonly string[],
+): QuorumCore {
+  const active = faults.filter(({ state }) => state === 'active');
+  if (!active.some(({ kind }) => ['links', 'messages'].includes(getFaultDefinition(kind).on)))
+    return { core, left };
+  const stalled = active.flatMap(({ kind, targets }) =>
+    hasTrait(kind, 'blocks-fsync') ? targets : [],
+  );
+  const states = servers.flatMap((name) => {
+    const state = left[name] ?? (stalled.includes(name) && !core.includes(name) ? 'cut' : null);
+    return state === null ? [] : [[name, state] as const];
+  });
+  return { core, left: Object.fromEntries(states) };
 }
 
 /**

@@ -94,6 +94,47 @@ describe('a run that heals a quorum core', () => {
   });
 });
 
+describe.each([
+  ['raft', 3, 'write', { preVote: true, checkQuorum: true }, ['n2', 'n3']],
+  ['zookeeper', 4, 'increment', {}, ['n2', 'n3', 'n4']],
+])('a %s leader with a stalled disk outside the core', (protocol, servers, f, config, core) => {
+  const compile = (heal: unknown, ...faults: object[]) =>
+    compileDocument(
+      withDocument(subject, {
+        ...{ name: 'stalled', title: 'stalled', protocol, config, duration: '2s' },
+        topology: { servers, clients: 1 },
+        liveness: { heal, within: '20s', check: 'full' },
+        script: [{ at: '1100ms', client: 'c1', do: f, ...(f === 'write' && { value: 1 }) }],
+        faults: [
+          { at: '1us', kind: 'fire-timer', timer: 'election', target: 'n1' },
+          { at: '1s', kind: 'stalled-disk', target: 'n1' },
+          ...faults,
+        ],
+      }),
+    );
+  const cut = { at: '1s', kind: 'isolate', target: 'n3' };
+  const connected = compile('quorum-core');
+  const unchanged = JSON.stringify({ core, left: {} });
+  const seed = Array.from({ length: 99 }, (_, index) => String(index)).find(
+    (one) => JSON.stringify(selectQuorumCore(connected, one)) === unchanged,
+  )!;
+
+  it('must commit with the disks of the core, if it reaches them', () => {
+    const result = runScenario(connected, { seed });
+    expect([violated(result), result.core!.left]).toEqual([[], {}]);
+  });
+
+  it('is isolated if it may reach only some, and the core must replace it', () => {
+    const result = runScenario(compile('quorum-core', cut), { seed });
+    expect([violated(result), result.core!.left]).toEqual([[], { n1: 'cut' }]);
+    expect(result.properties.find(({ name }) => name === 'liveness')!.verdict).toBe('holds');
+  });
+
+  it('blocks a core that the scenario lists', () => {
+    expect(violated(runScenario(compile(core, cut), { seed }))).toEqual(['liveness']);
+  });
+});
+
 describe('a leader that waits for all servers', () => {
   it('violates liveness with a quorum core, but not when all servers are healed', () => {
     const listCaught = (heal: 'all' | 'quorum-core', tried: readonly string[]): string[] =>
