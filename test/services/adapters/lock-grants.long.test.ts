@@ -66,6 +66,52 @@ describe('a lock with only tokens', skipUnless(hasPackages, 'run `npm run setup`
   });
 });
 
+describe('a library that extends only its first lock, early in the work', () => {
+  const lease = new URL('../../../templates/adapters/lock/lease.mjs', import.meta.url);
+  const source = `import { connect } from 'node:net';
+    import { acquire } from '${lease}';
+    let isFirst = true;
+    export const client = () => ({ async withLock(key, work) {
+      const lease = await acquire('cache', key, 1000);
+      if (lease === null) return;
+      if (isFirst) setTimeout(() => connect(6379, 'cache').end(\`PEXPIRE \${key} 1000\\r\\n\`).resume(), 30);
+      isFirst = false;
+      await work({ isHeld: lease.isValid });
+      await lease.release();
+    } });`;
+  const slow = (at: string) => [
+    { kind: 'slow-responses', target: 'cache', delay: '60ms', at, for: '100ms' },
+  ];
+
+  test.each([
+    ['beside a caller of another lock', { otherCaller: 'takes-another' }, [], [RENEWAL]],
+    ['during a later fault', {}, slow('600ms'), [RENEWAL]],
+    ['after a fault that may have made a request late', {}, slow('490ms'), []],
+  ])('%s', async (_, choices, faults, violated) => {
+    const increment = (at: string, own: object) => ({
+      at,
+      client: 'c1',
+      do: 'increment',
+      choices: own,
+    });
+    const result = await runOperations(
+      { contract: 'lock', entry: writeAdapter(source), timeout: '1s' },
+      {
+        services: { cache: redis() },
+        clients: 1,
+        duration: '5s',
+        network: { latency: '10ms' },
+        faults,
+        script: [
+          increment('500ms', { hold: '500ms', ...choices }),
+          increment('3s', { hold: '1500ms' }),
+        ],
+      },
+    );
+    expect(listViolated(result)).toEqual(violated);
+  });
+});
+
 describe('a process with several callers', () => {
   const lease = new URL('../../../templates/adapters/lock/lease.mjs', import.meta.url);
   const run = (source: string, rest: Partial<AdapterOptions> = {}) =>

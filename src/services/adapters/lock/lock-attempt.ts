@@ -50,7 +50,8 @@ export class Attempt implements Contender {
   readonly #plan: AttemptPlan;
   #tokenAtRequest = -1;
   #requestUs = 0;
-  #isOnlyCaller = false;
+  /** When the last other caller for its key in its process returned. */
+  #rivalEndUs = 0;
   #section: Promise<Outcome> | null = null;
   #hasReturned = false;
   /** The client has given up, or `withLock` has thrown. */
@@ -86,7 +87,6 @@ export class Attempt implements Contender {
     const { node, client, callers } = this.#process;
     this.#tokenAtRequest = FencedCounters.of(node).getHighestToken(this.key);
     this.#requestUs = node.monitor?.nowUs() ?? 0;
-    for (const other of callers) other.#isOnlyCaller = false;
     callers.add(this);
     this.#show();
     try {
@@ -96,9 +96,14 @@ export class Attempt implements Contender {
       return `withLock() threw: ${node.logError('withLock', error)}`;
     } finally {
       callers.delete(this);
+      for (const rival of this.#listRivals()) rival.#rivalEndUs = node.monitor?.nowUs() ?? 0;
     }
     this.#hasReturned = true;
     return 'withLock() returned without calling work()';
+  }
+
+  #listRivals(): Attempt[] {
+    return [...this.#process.callers].filter((one) => one !== this && one.key === this.key);
   }
 
   /** A node has one state, and faults aim at holders. */
@@ -144,7 +149,6 @@ export class Attempt implements Contender {
         ({ startUs, end }) => startUs >= requestUs && end === null,
       ),
     };
-    this.#isOnlyCaller = this.#process.callers.size === 1;
     this.#setRole('holder');
     monitor?.onAcquire(hold, this.#tokenAtRequest);
     env.mark('acquired', { key, token, isLong: this.#plan.polls === LONG_HOLD_POLLS });
@@ -174,13 +178,15 @@ export class Attempt implements Contender {
     if (value === null) return { type: 'fail', error: 'stale token' };
     for (let poll = 0; poll < polls; poll += 1) {
       await node.sleep(node.timeoutMs / POLLS_PER_TIMEOUT);
+      if (this.#listRivals().length === 0)
+        node.monitor?.renewal.onPoll(hold, Math.max(hold.startUs, this.#rivalEndUs));
       if (!isBelieved())
         return lose(
           'lock lost',
           this.#isAbandoned ? fact`withLock() threw.` : fact`isHeld() returned false.`,
         );
       this.#requireAwaited();
-      node.monitor?.onBelief(hold, this.#isOnlyCaller);
+      node.monitor?.onBelief(hold);
     }
     if (isRead) return { type: 'ok', value };
     return counters.write(hold, value + 1)

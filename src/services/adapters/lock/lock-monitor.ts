@@ -87,7 +87,7 @@ export class LockMonitor {
   }
 
   /** Call this each time that a holder finds no reason to stop. */
-  onBelief(hold: Hold, isOnlyCaller: boolean): void {
+  onBelief(hold: Hold): void {
     const successor = this.#successors.get(hold);
     if (successor !== undefined && claimsExclusion(hold)) {
       this.#successors.delete(hold);
@@ -98,7 +98,7 @@ export class LockMonitor {
       this.#working.delete(hold);
       this.#context.report(overlap);
     }
-    this.renewal.onBelief(hold, isOnlyCaller);
+    this.renewal.onBelief(hold);
   }
 
   onRelease(hold: Hold, isFinished: boolean): void {

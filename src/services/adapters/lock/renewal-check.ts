@@ -30,7 +30,8 @@ export class RenewalCheck {
   #evidence: Fact | null;
   /** A loss from before the first evidence. */
   #reportLoss: ((evidence: Fact) => InvariantViolation) | null = null;
-  #disturbedUs = -Infinity;
+  /** The times at which a message was delayed by more than the harmless amount. */
+  readonly #delaysUs: number[] = [];
   #isExercised = false;
 
   /** @param renews The option `adapter.renews`. */
@@ -47,24 +48,27 @@ export class RenewalCheck {
   }
 
   onDelay(delayUs: number): void {
-    if (delayUs > MAX_DELAY_TIMEOUTS * this.#timeoutUs) this.#disturbedUs = this.#context.nowUs();
+    if (delayUs > MAX_DELAY_TIMEOUTS * this.#timeoutUs) this.#delaysUs.push(this.#context.nowUs());
   }
 
   /**
-   * Call this each time that a holder finds no reason to stop.
-   * @param isOnlyCaller Whether no other call of `withLock` has run in its process during the work.
+   * Call this each time that a holder wakes. A waiter may extend a key too, and so may its late
+   * request. A fault that starts once the holder is alone cannot make such a request late.
+   * @param aloneSinceUs Since when it has worked without another caller for its key in its process.
    */
-  onBelief(hold: Hold, isOnlyCaller: boolean): void {
+  onPoll(hold: Hold, aloneSinceUs: number): void {
+    if (this.renews) return;
+    const renewed = hold.leases.find(({ renewedUs }) => (renewedUs ?? 0) > aloneSinceUs);
+    if (renewed !== undefined && this.#isHealthy(hold, aloneSinceUs))
+      this.#learn(fact`The library renews its locks: it extended ${renewed.name}`);
+  }
+
+  /** Call this each time that a holder finds no reason to stop. */
+  onBelief(hold: Hold): void {
     const { leases, startUs, hasIsHeld } = hold;
     const heldUs = this.#context.nowUs() - startUs;
     if (leases.length > 0 && leases.every((lease) => this.#leases.findEnd(lease) === 'expired'))
       this.onLoss(hold, fact`The server let ${leases[0]!.name} expire.`);
-    // A waiter may extend a key too, and a late request may arrive during the work.
-    else if (isOnlyCaller && !this.renews) {
-      const renewed = leases.find(({ renewedUs }) => (renewedUs ?? 0) > startUs);
-      if (renewed !== undefined && this.#isHealthy(hold))
-        this.#learn(fact`The library renews its locks: it extended ${renewed.name}`);
-    }
     if (heldUs < RENEWED_TIMEOUTS * this.#timeoutUs || !this.#isHealthy(hold)) return;
     if (hasIsHeld)
       this.#learn(fact`The library renews its locks: a hold outlasted adapter.timeout`);
@@ -105,8 +109,9 @@ export class RenewalCheck {
   }
 
   /** The lease can be one timeout older than the work, or as old as the wait in a queue. */
-  #isHealthy({ requestUs, startUs, leases }: Hold): boolean {
+  #isHealthy({ requestUs, startUs, leases }: Hold, untilUs = Infinity): boolean {
     const sinceUs = Math.min(startUs - this.#timeoutUs, leases[0]?.startUs ?? requestUs);
-    return this.#disturbedUs < sinceUs && this.#context.injected!.list({ sinceUs }).length === 0;
+    const delayedUs = this.#delaysUs.findLast((us) => us <= untilUs) ?? -Infinity;
+    return delayedUs < sinceUs && this.#context.injected!.list({ sinceUs, untilUs }).length === 0;
   }
 }
