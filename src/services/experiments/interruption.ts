@@ -2,6 +2,7 @@
 
 import type { Interruption } from '../../scenario/model/experiment.ts';
 import { getStartDateMs } from '../../scenario/spec/dates.ts';
+import { runWithSameAttempts } from './attempt-counters.ts';
 import { Comparison, VISIBLE, type Part } from './compare.ts';
 import { findClosest, findIdDifference, type Difference, type Finding } from './finding.ts';
 import {
@@ -154,7 +155,19 @@ class WriteCheck {
     if (yield* this.#isHandled(outcome, references, references[0])) return HANDLED;
     if (yield* this.#lacksOnlyIgnoredEffects(outcome, references))
       return 'did not reach a mock that it does not wait for';
+    const request = {
+      recording: this.#runner.recording,
+      trials: this.#trials,
+      outcome,
+      references,
+    };
+    const counted = yield* runWithSameAttempts(this.#comparison, request);
     const [done, omitted] = references;
+    if (
+      counted &&
+      findDifference(this.#comparison, outcome, [counted, omitted])?.severity !== 'failure'
+    )
+      return 'only raised a count of attempts';
     const serial = outcome.responses[0]!.isSuccess ? done : omitted;
     return (yield* isOnlyCounted(this.#comparison, this.#trials, outcome, serial))
       ? 'only counted against a rate limit'

@@ -1,6 +1,6 @@
 // Runs the trials of an interrupted write: the one with the fault, and those without.
 
-import type { Call, Fault } from '../../sim/index.ts';
+import { matchesCall, type Call, type Fault } from '../../sim/index.ts';
 import { SQLITE_COMMIT, type Interruption } from '../../scenario/model/experiment.ts';
 import { kill, resetConnection, selectNode } from '../planned-runs/fault-table.ts';
 import { findRoot } from '../planned-runs/call-roles.ts';
@@ -19,6 +19,7 @@ import {
   writeStoredNumber,
   type Row,
 } from './stores/stored-data.ts';
+import type { Change } from './stores/table.ts';
 import {
   NotCovered,
   perturb,
@@ -58,6 +59,8 @@ export interface WriteOptions {
   readonly restarted?: number | undefined;
   readonly isRetried?: boolean;
   readonly isLate?: boolean;
+  /** Stored numbers that are overwritten before the state is observed. */
+  readonly changes?: readonly Change[];
 }
 
 export class WriteTrials {
@@ -96,7 +99,7 @@ export class WriteTrials {
       return this.#run(trial, isSent, options);
     };
     const outcome = yield* this.#share(
-      [isSent, control, restarted, isRetried, isLate],
+      [isSent, control, restarted, isRetried, isLate, options.changes],
       script,
       faults,
     );
@@ -288,6 +291,23 @@ export class WriteTrials {
     return yield* this.#share(['at fault', kind, at], script, this.#createFaults(done, kind));
   }
 
+  /** Loses a call, and returns what is stored when its caller sends it again. Empty if it never does. */
+  *readAtRetry(done: Outcome, call: Call): Steps<Places> {
+    const start = { when: this.#runner.aimAt(done, call, 'sent'), delayUs: 0 };
+    const reset = { id: 'reset', start, end: null, action: resetConnection().action };
+    const script = (trial: Trial): Places => {
+      const isRetry = (one: Call): boolean =>
+        one.to === call.to &&
+        matchesCall(call.pattern, one) &&
+        trial.world.faults.reports().some(({ id, effect }) => id === reset.id && effect > 0);
+      const pause = trial.pause(() => true, isRetry);
+      trial.prepare(this.#request)();
+      trial.wait(RECOVERY_US, () => pause.call !== null);
+      return pause.call === null ? {} : readStoredData(trial.world);
+    };
+    return yield* this.#share(['at retry', done.calls.indexOf(call)], script, [reset]);
+  }
+
   *#share<Result>(
     key: unknown,
     script: (trial: Trial) => Result,
@@ -353,7 +373,7 @@ export class WriteTrials {
   #run(
     trial: Trial,
     isSent: boolean,
-    { isRetried = false, isLate = false }: WriteOptions,
+    { isRetried = false, isLate = false, changes = [] }: WriteOptions,
     beforeFollowUps?: () => void,
   ): Outcome {
     const { sample } = this;
@@ -368,6 +388,8 @@ export class WriteTrials {
     }
     trial.wait(startUs + RECOVERY_US - trial.nowUs);
     trial.settle();
+    for (const { place, row, field, value } of changes)
+      writeStoredNumber(trial.world, place, row, field, value);
     const created = listCreatedReads(this.#runner.recording, [sample], [response], sample);
     const followUp = (): Places => {
       beforeFollowUps?.();
