@@ -1,7 +1,9 @@
 import { existsSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 
+import { visible } from '../../report/index.ts';
 import {
+  formatIdentity,
   isSuite,
   isAccepted,
   listIncompleteEntries,
@@ -104,6 +106,8 @@ function addEntry(
   });
   if (options.json !== true)
     print(`added ${scenarioFile}: ${expectation.signature}, expected ${expectation.expected}`);
+  if (options.json !== true && expected === 'violated')
+    printLines(formatAcceptance(expectation, accepted));
   if (options.json !== true && shrunkFile !== null)
     print('  It has the shrunk scenario. `corpus verify` also runs the original one.');
   if (before !== null && before.signature !== expectation.signature)
@@ -111,6 +115,22 @@ function addEntry(
       `replaced the entry ${scenarioFile}, which recorded ${before.signature}, seed ${before.seed}. To keep both, restore it from git and add the new one with --name`,
     );
   return { added: scenarioFile, ...expectation };
+}
+
+/** The run may have shown only its first violation, so the user must learn what else is accepted. */
+function formatAcceptance(
+  { violations, otherViolations = [] }: Expectation,
+  accepted: NonNullable<Expectation['violations']>,
+): string[] {
+  const remaining = otherViolations.filter((one) => !isAccepted(one, accepted));
+  if (violations!.length + remaining.length === 1) return [];
+  return [
+    ...violations!.map((one) => `  accepted      ${visible(formatIdentity(one))}`),
+    ...remaining.map((one) => `  not accepted  ${visible(formatIdentity(one))}`),
+    ...(remaining.length > 0
+      ? ['  `fuzz --known` continues the run and reports these, unless you accept them too.']
+      : []),
+  ];
 }
 
 /** Returns the run's shrunk scenario, if it has one that still gives the shrunk run. */

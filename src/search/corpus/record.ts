@@ -50,10 +50,14 @@ export function recordExpectation(
   // A shrunk file may have been edited to show another bug.
   const isRelated =
     earlier !== undefined && list(earlier).some(({ property }) => property === failure.property);
-  const seen = [result, ...(isRelated ? [earlier] : [])].flatMap(list);
-  const scenario = source?.scenario ?? saved.name;
-  const violations = listDistinct(scenario, seen.filter(isOwn), []);
   const complete = saved.runToEnd === true ? result : run(subject, { ...saved, runToEnd: true });
+  const seen = [result, ...(isRelated ? [earlier] : [])].flatMap(list);
+  // `--known` runs to the end. It must still report worse harm that follows a broken invariant.
+  const isAccepted = ({ property, isSecondary }: Failure): boolean =>
+    isSecondary !== true || seen.some((one) => one.property === property);
+  const further = expected === 'violated' ? listUnexpected(complete).filter(isAccepted) : [];
+  const scenario = source?.scenario ?? saved.name;
+  const violations = listDistinct(scenario, [...seen, ...further].filter(isOwn), []);
   const otherViolations = listDistinct(scenario, listUnexpected(complete), violations);
   const environment = getRunEnvironment(result);
   const routes = listCalledRoutes(result);

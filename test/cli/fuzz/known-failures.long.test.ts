@@ -34,7 +34,8 @@ it('JUnit fails every violated property, and passes none that was cut short', as
 
 it('a saved run is known with all its violations, and reveals the next failure', async () => {
   await fuzz('lock.yaml --set runToEnd=false');
-  await cli('corpus add last-failed --expect violated');
+  const { stdout } = await cli('corpus add last-failed --expect violated');
+  expect(stdout).toContain('not accepted  mutual-exclusion-effect');
   const { buckets, knownFailures } = JSON.parse((await fuzz('lock.yaml --known corpus')).stdout);
   expect(knownFailures.map(({ property }) => property)).toEqual([
     'belief-within-grant',

@@ -37,6 +37,15 @@ const resend = (ON_ERROR) => ({
   checks: { 'requests-atomic': true },
 });
 
+const relay = (COUNTS) => ({
+  ...order(),
+  services: {
+    mail: http({ '*': { status: 200 } }),
+    api: { entry: locate('relay'), dependsOn: ['mail'], env: { COUNTS } },
+  },
+  checks: { 'requests-atomic': true, 'requests-linearizable': false },
+});
+
 const callGrpc = (RESPONSES) => ({
   services: {
     api: { entry: locate('grpc'), env: { RESPONSES } },
@@ -72,6 +81,9 @@ export default Object.entries({
       api: { entry: locate('cached'), dependsOn: ['cache', 'monitor'] },
     },
   },
+  'counts-tries': relay('tries'),
+  'counts-failures': relay('failures'),
+  'counts-signups-twice': relay('tries signups'),
   'grpc-hangs': callGrpc('2'),
   'grpc-streams': callGrpc('3'),
 }).map(([name, options]) => simulation({ name, clients: 1, ...options }));
