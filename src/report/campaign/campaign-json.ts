@@ -70,6 +70,7 @@ export function serializeCampaign(
     seedRange: header.seeds,
     shard: header.shard,
     ...(result.shardedSeeds !== undefined && { shardedSeeds: result.shardedSeeds }),
+    ...(result.parts !== undefined && { parts: result.parts }),
     digest: header.digest,
     subjects: result.subjects.map((subject) => ({
       file: subject.file,

@@ -35,6 +35,7 @@ import { listOmittedSeeds, omitStalledRun } from './omissions.ts';
 import { estimateRemainingMs, type Milestone } from './remaining-time.ts';
 import { DEFAULT_PLAN, type RunPlan } from './seed-runner.ts';
 import { CampaignState, type CampaignHeader } from './campaign-state.ts';
+import type { CampaignPart } from './merged-parts.ts';
 import { CampaignError, parseSeeds, shardSeeds, type SeedList, type Shard } from './seeds.ts';
 import { listBatches } from './small-run-batches.ts';
 import { StateLock } from './state-lock.ts';
@@ -137,6 +138,8 @@ export interface CampaignResult {
   readonly cutOffSeeds?: readonly string[];
   /** For a shard, the seeds of all shards together. @internal */
   readonly shardedSeeds?: string;
+  /** Set for a merge or a list of seeds, where the header does not say which seeds ran. @internal */
+  readonly parts?: readonly CampaignPart[];
   /** A range that does not start at 1, if its numbers are positions in the order of `auto`. @internal */
   readonly positions?: string;
   /** True if the campaign ended because a service throws as soon as it starts. @internal */
@@ -259,6 +262,8 @@ async function runOnPool(
   await dispatcher.run().finally(() => {
     stateStore.close();
   });
+  const sharded = shard !== null && { shardedSeeds: describeSeeds(options.seeds) };
+  const { runs } = stateStore.tally;
   return {
     header,
     subjects: options.subjects,
@@ -283,7 +288,18 @@ async function runOnPool(
       ...dispatcher.stalls.map((stall) => omitStalledRun(stall, stateStore.tally.runs)),
     ],
     cutOffSeeds: dispatcher.listCutOffSeeds(),
-    ...(shard !== null && { shardedSeeds: describeSeeds(options.seeds) }),
+    ...sharded,
+    ...(options.seeds.isNumbered !== true && {
+      parts: [
+        {
+          seedRange: header.seeds,
+          shard: header.shard,
+          ...sharded,
+          seedList: toArray(seeds),
+          runs,
+        },
+      ],
+    }),
     ...(strategy.mixesPlans && options.seeds.at(0) !== '1' && { positions: options.seeds.text }),
     failsAtStartup: dispatcher.failsAtStartup,
   };
@@ -299,6 +315,10 @@ function listOwnSeeds(
     const { seed } = subject.document;
     return seed !== seeds.at(0) && startsWithOwnSeed?.(subject) === true ? seed : undefined;
   });
+}
+
+function toArray(seeds: SeedList): string[] {
+  return Array.from({ length: seeds.count }, (_, position) => seeds.at(position));
 }
 
 /** Leaves out the path of a file of seeds, which may differ between machines. */

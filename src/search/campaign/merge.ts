@@ -13,9 +13,15 @@ import type { CampaignResult } from './campaign.ts';
 import { findDifferingInputs, formatInputList, type InputFingerprints } from './campaign-inputs.ts';
 import { countSelectedRuns } from './changed-runs.ts';
 import { computeDigest } from './digest.ts';
+import {
+  campaignPart,
+  listMissingShards,
+  requireDisjoint,
+  type CampaignPart,
+} from './merged-parts.ts';
 import { DEFAULT_PLAN } from './seed-runner.ts';
 import { STRATEGIES } from '../strategies/strategy.ts';
-import { CampaignError, parseShard } from './seeds.ts';
+import { CampaignError } from './seeds.ts';
 import { isSameFailure, listBuckets, type Bucket } from './bucket.ts';
 import { emptyTally, finishTally, mergeTally, type Tally } from './tally.ts';
 
@@ -84,6 +90,7 @@ const shardResult = z.looseObject({
     .optional(),
   changed: changeSelection.optional(),
   shardedSeeds: z.string().optional(),
+  parts: z.array(campaignPart).optional(),
   notRun: z.array(z.looseObject({ kind: z.string(), name: z.string(), reason: z.string() })),
   ended: z.enum(['complete', 'time', 'interrupted', 'state-file', 'worker-killed', 'bail']),
   elapsedMs: z.number(),
@@ -136,28 +143,45 @@ export function mergeShards(
         `${file} and ${firstFile} come from different campaigns: digest ${result.digest} and ${first.digest}`,
       );
     for (const earlier of seen) requireSameCode(earlier, { file, result });
-    const other = findOverlap(seen, result);
-    if (other !== null)
-      throw new CampaignError(
-        `${file} and ${other} overlap: both contain ${result.shard === null ? '' : `shard ${result.shard}, `}seeds ${result.seedRange}. Each seed may be counted only once`,
-      );
-    for (const earlier of seen) requireSameSeeds(earlier, { file, result });
     seen.push({ file, result });
     mergeTally(tally, result.tally as unknown as Tally);
   }
   const results = shards.map(({ result }) => result);
+  requireDisjoint(
+    shards.flatMap(({ file, result }) => listParts(result).map((part) => ({ ...part, file }))),
+  );
+  const parts = results.flatMap(listParts);
+  const present = parts.flatMap(({ shard }) => shard ?? []);
   const omissions = [
-    ...listMissingShards(results).map(omitShard),
-    ...unreadable.map((name): Omission => ({
-      kind: 'file',
-      name,
-      reason: `${name} could not be read, so its runs are missing`,
-    })),
-    ...shards.flatMap(listShardOmissions),
+    ...listMissingShards(present).map(omitShard),
+    ...unreadable.map(omitFile),
+    ...shards.flatMap((shard) => withoutFilledGaps(listShardOmissions(shard), present)),
   ];
   // Every shard reports the same tests and hooks.
   const distinct = new Map(omissions.map((one) => [`${one.name} ${one.reason}`, one]));
-  return { ...buildMergedResult(results, finishTally(tally)), omissions: [...distinct.values()] };
+  return {
+    ...buildMergedResult(results, finishTally(tally)),
+    parts,
+    omissions: [...distinct.values()],
+  };
+}
+
+function listParts({ parts, seedRange, shard, shardedSeeds, tally }: ShardResult): CampaignPart[] {
+  return parts ?? [{ seedRange, shard, shardedSeeds, runs: tally.runs }];
+}
+
+/** Once the shards that an earlier merge lacked are present, so are the files that it could not read. */
+function withoutFilledGaps(omissions: readonly Omission[], present: readonly string[]): Omission[] {
+  const gaps = omissions.filter(({ kind }) => kind === 'shard');
+  const filled = gaps.filter(({ name }) => present.includes(name));
+  const isComplete = gaps.length > 0 && filled.length === gaps.length;
+  return omissions.filter(
+    (one) => !filled.includes(one) && !(isComplete && one.reason === omitFile(one.name).reason),
+  );
+}
+
+function omitFile(name: string): Omission {
+  return { kind: 'file', name, reason: `${name} could not be read, so its runs are missing` };
 }
 
 /** Returns a shrunk form of a merged failure, preferably that of the seed that the bucket shows. */
@@ -190,14 +214,6 @@ function listShardOmissions({ file, result }: ShardFile): Omission[] {
     if (omission.kind !== 'seed') return INHERITED_KINDS.includes(omission.kind) ? omission : [];
     return { ...omission, name: file, reason: `${file}: ${omission.reason}` };
   });
-}
-
-function requireSameSeeds(one: ShardFile, other: ShardFile): void {
-  const [a, b] = [one.result.shardedSeeds, other.result.shardedSeeds];
-  if (a !== undefined && b !== undefined && a !== b)
-    throw new CampaignError(
-      `${one.file} and ${other.file} are shards of different seeds (${a} and ${b}), so some seeds did not run. Give every shard the same --seeds`,
-    );
 }
 
 function requireSameCode(one: ShardFile, other: ShardFile): void {
@@ -268,40 +284,4 @@ function buildMergedResult(results: readonly ShardResult[], tally: Tally): Campa
 interface ShardFile {
   readonly file: string;
   readonly result: ShardResult;
-}
-
-/** Returns the file that ran some of the same seeds, or null. */
-function findOverlap(seen: readonly ShardFile[], result: ShardResult): string | null {
-  const other = seen.find(
-    ({ result: one }) =>
-      one.seedRange === result.seedRange ||
-      (one.shard !== null && one.shard === result.shard) ||
-      parseRanges(one.seedRange).some((a) =>
-        parseRanges(result.seedRange).some((b) => a[0] <= b[1] && b[0] <= a[1]),
-      ),
-  );
-  return other?.file ?? null;
-}
-
-type Bounds = readonly [first: bigint, last: bigint];
-
-/** Parses the numeric ranges, of which a merged result has several. A list of seeds has none. */
-function parseRanges(text: string): Bounds[] {
-  return text.split(' ').flatMap((range): Bounds[] => {
-    const match = /^(\d+)\.\.(\d+)$/.exec(range);
-    return match === null ? [] : [[BigInt(match[1]!), BigInt(match[2]!)]];
-  });
-}
-
-function listMissingShards(results: readonly ShardResult[]): string[] {
-  const shards = results.flatMap(({ shard }) => (shard === null ? [] : [parseShard(shard, {})]));
-  const of = shards[0]?.of ?? 0;
-  if (shards.some((shard) => shard.of !== of))
-    throw new CampaignError(
-      `the shards have different totals, so their seeds overlap: ${shards.map((shard) => `${shard.index}/${shard.of}`).join(', ')}`,
-    );
-  const present = new Set(shards.map(({ index }) => index));
-  return Array.from({ length: of }, (_, index) => index + 1)
-    .filter((index) => !present.has(index))
-    .map((index) => `${index}/${of}`);
 }

@@ -48,7 +48,7 @@ export function endlessSeeds(): SeedList {
   return seedRange(1n, Infinity);
 }
 
-/** Parses one seed per line, skipping empty lines and lines that start with #. */
+/** Parses one seed per line, skipping empty lines, repeated seeds and lines that start with #. */
 export function parseSeedLines(text: string, name: string): SeedList {
   const seeds = text
     .split('\n')
@@ -56,7 +56,7 @@ export function parseSeedLines(text: string, name: string): SeedList {
     .filter((line) => line !== '' && !line.startsWith('#'));
   if (seeds.length === 0)
     throw new CampaignError(`${name} contains no seeds; expected one seed per line`);
-  return listedSeeds(seeds, `@${name}`);
+  return listedSeeds([...new Set(seeds)], `@${name}`);
 }
 
 export function listedSeeds(seeds: readonly string[], text: string): SeedList {

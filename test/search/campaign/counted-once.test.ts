@@ -23,7 +23,12 @@ import {
 } from '../../../src/search/strategies/auto.ts';
 import { getStrategy, resolveStrategy } from '../../../src/search/strategies/catalogue.ts';
 import { limitToPlans, requirePlans } from '../../../src/search/strategies/whole-plan.ts';
-import { CampaignError, listedSeeds, parseSeeds } from '../../../src/search/campaign/seeds.ts';
+import {
+  CampaignError,
+  listedSeeds,
+  parseSeedLines,
+  parseSeeds,
+} from '../../../src/search/campaign/seeds.ts';
 import { listBatches } from '../../../src/search/campaign/small-run-batches.ts';
 import { StateLock } from '../../../src/search/campaign/state-lock.ts';
 import { emptyTally, mergeTally } from '../../../src/search/campaign/tally.ts';
@@ -146,6 +151,32 @@ describe('shards', async () => {
   it('add up to the whole campaign', async () => {
     const { tally } = await run(subject);
     expect(merge({})).toMatchObject({ tally, omissions: [], seedsDone: 4, ended: 'complete' });
+  });
+
+  it('can be merged in steps', () => {
+    const [first, second] = results.map((result) => toShard(result));
+    const partial = toShard(mergeShards([first], ['cut-off.json']));
+    expect(mergeShards([partial, second])).toMatchObject({ omissions: [], seedsDone: 4 });
+    expect(mergeShards([partial]).omissions).toMatchObject([{ name: '2/2' }, { kind: 'file' }]);
+    expect(() => mergeShards([partial, first])).toThrow('shard 1/2');
+    const other = toShard(results[1], { shardedSeeds: '1..5' });
+    expect(() => mergeShards([partial, other])).toThrow('different seeds');
+  });
+
+  it('of lists overlap if they share a seed', async () => {
+    const runList = async (text: string, shard?: object) =>
+      toShard(
+        await run(subject, { seeds: parseSeedLines(text.replaceAll(' ', '\n'), 'a'), shard }),
+      );
+    const [odd, other, even] = [await runList('1 5 1'), await runList('7 5'), await runList('2')];
+    const merged = toShard(mergeShards([odd, even]));
+    expect(merged.result.tally.runs).toBe(3);
+    expect(() => mergeShards([merged, other])).toThrow('seed 5');
+    for (const seedRange of ['2..3', '1..'])
+      expect(() => mergeShards([even, toShard(results[0], { seedRange })])).toThrow('seed 2');
+    const halves = [];
+    for (const index of [1, 2]) halves.push(await runList('1 9 4 6', { index, of: 2 }));
+    expect(mergeShards(halves).omissions).toEqual([]);
   });
 
   it('keep the runs that --changed selected', () => {
