@@ -106,12 +106,15 @@ function getLongestUs({ clients }: FaultImpact): number {
 function describeClients(clients: readonly Availability[], hasTime: boolean): string {
   const outages = clients.filter((one) => one.status === 'unavailable');
   // Beside an outage, `not tried` covers only that time, so it comes after the outage.
-  const untried = clients.filter((one) => one.status === 'not tried' && outages.length > 0);
-  const measured = clients.filter((one) => !untried.includes(one));
+  const untried = outages.length === 0 ? [] : clients.filter((one) => one.status === 'not tried');
+  const measured = clients.filter((one) => one.status !== 'not tried' || outages.length === 0);
   const parts = measured.map((one, index) => {
     if (one.status === 'not tried') return `${one.operations} not tried`;
-    if (one.status === 'available')
-      return `${one.operations} waited up to ${formatShortDuration(one.longestWaitUs)}, usually ${formatShortDuration(one.usualWaitUs)}`;
+    if (one.status === 'available') {
+      // Zero means that no request was measured.
+      const usual = one.usualWaitUs > 0 ? `, usually ${formatShortDuration(one.usualWaitUs)}` : '';
+      return `${one.operations} waited up to ${formatShortDuration(one.longestWaitUs)}${usual}`;
+    }
     const bound = one.endedBy === 'success' ? '' : 'at least ';
     const time = hasTime ? ` from ${formatSeconds(one.startUs)}` : '';
     const end = one.endedBy === 'end of run' ? ', with no later success' : '';
@@ -125,7 +128,11 @@ function describeClients(clients: readonly Availability[], hasTime: boolean): st
   ];
   return [
     parts.join('; ') + (overlaps.length === 0 ? '' : ` (overlaps ${overlaps.join(', ')})`),
-    ...untried.map(({ operations }) => `${operations} not tried meanwhile`),
+    ...untried.map(({ operations, servedUntilUs }) =>
+      servedUntilUs === undefined
+        ? `${operations} not tried meanwhile`
+        : `${operations} last succeeded at ${formatSeconds(servedUntilUs)}`,
+    ),
   ].join('; ');
 }
 

@@ -19,6 +19,8 @@ export interface FaultPeriod {
   readonly endUs: number;
   /** Set for a kind that is harmless alone, such as clock drift. */
   readonly isHarmless?: boolean;
+  /** The clients that it kept from the system, while others could reach it. */
+  readonly cutOff?: readonly number[];
 }
 
 interface ImpactInput {
@@ -26,6 +28,7 @@ interface ImpactInput {
   readonly requests: readonly ClientRequest[];
   /** Returns the plural noun for the kind of a request, such as `writes`. */
   readonly getKind: (request: ClientRequest) => string;
+  readonly getClient: (request: ClientRequest) => number;
   readonly faults: readonly FaultPeriod[];
   readonly workloadEndUs: number;
   readonly endUs: number;
@@ -52,7 +55,11 @@ interface Waits {
 
 /** The result for one kind of request. `not tried` means that no request could tell. */
 export type Availability = { readonly operations: string } & (
-  | { readonly status: 'not tried' }
+  | {
+      readonly status: 'not tried';
+      /** Requests succeeded until this time, early in the other kind's outage, and none ended later. */
+      readonly servedUntilUs?: number;
+    }
   | ({ readonly status: 'available' } & Waits)
   | ({ readonly status: 'unavailable' } & Outage)
 );
@@ -69,7 +76,10 @@ export interface ClientImpact {
 
 interface Kind {
   readonly operations: string;
+  /** What they say about the system. See {@link withoutCutOffTime}. */
   readonly requests: readonly ClientRequest[];
+  /** The whole requests of clients that were cut off. */
+  readonly cutOff: readonly ClientRequest[];
   readonly waits: readonly Wait[];
   readonly thresholdUs: number;
   readonly usualWaitUs: number;
@@ -87,20 +97,25 @@ export function measureImpact(input: ImpactInput): ClientImpact {
     (first, one) => (isServed(one) ? Math.min(first, one.endedUs) : first),
     Infinity,
   );
-  const idle = listIdlePeriods(requests, input.maxPauseUs);
+  const byStart = faults.toSorted((a, b) => a.startUs - b.startUs);
+  const cuts = findCuts(input, byStart);
+  const telling = withoutCutOffTime(requests, cuts);
+  const idle = listIdlePeriods(telling, input.maxPauseUs);
   const fromUs = Math.min(servedUs, firstFaultUs);
   const workload = requests.filter(({ sentUs }) => sentUs < input.workloadEndUs);
   const kinds = [...new Set(workload.map(input.getKind))]
     .sort(compareText)
     .map((operations): Kind => {
-      const own = requests.filter((one) => input.getKind(one) === operations);
+      const isOwn = (one: ClientRequest): boolean => input.getKind(one) === operations;
+      const own = telling.filter(isOwn);
       // The requests of the start-up, and those that a fault delayed, are no measure of latency.
-      const started = own.filter(({ sentUs }) => sentUs >= servedUs);
+      const started = requests.filter((one) => isOwn(one) && one.sentUs >= servedUs);
       const usualWaitUs = findUsualLatencyUs(started, firstFaultUs);
       const promptUs = LATENCY_FACTOR * usualWaitUs;
       const waits = listWaits(own, { fromUs, endUs, idle, promptUs });
       const thresholdUs = findThresholdUs(waits, promptUs, firstFaultUs);
-      return { operations, requests: own, waits, thresholdUs, usualWaitUs };
+      const cutOff = requests.filter((one) => cuts.has(one) && isOwn(one));
+      return { operations, requests: own, cutOff, waits, thresholdUs, usualWaitUs };
     });
   const toOutage = (wait: Wait, kind: Kind, fault?: FaultPeriod): Availability => ({
     operations: kind.operations,
@@ -115,7 +130,6 @@ export function measureImpact(input: ImpactInput): ClientImpact {
   });
   const startupUs = servedUs === Infinity ? null : servedUs - requests[0]!.sentUs;
   const usualUs = Math.max(0, ...kinds.map(({ thresholdUs }) => thresholdUs));
-  const byStart = faults.toSorted((a, b) => a.startUs - b.startUs);
   const parts = kinds.map((kind) => splitByFault(kind, byStart));
   return {
     startupUs,
@@ -127,15 +141,27 @@ export function measureImpact(input: ImpactInput): ClientImpact {
       const clients = kinds.map((kind, index): Availability => {
         const outage = outages[index];
         if (outage !== undefined) return toOutage(outage, kind, fault);
-        // Clients that all wait for one kind of request do not try the other, so an early success says little.
-        const wasServed =
-          longest === undefined
-            ? listSent(nearby[index]!, fault).some(isServed)
-            : isServedInSecondHalf(kind, longest);
         const { operations, usualWaitUs } = kind;
-        if (!wasServed) return { operations, status: 'not tried' };
-        const longestWaitUs = findLongestWaitUs(nearby[index]!, fault, endUs);
-        return { operations, status: 'available', longestWaitUs, usualWaitUs };
+        const own = nearby[index]!;
+        const during = longest === undefined ? listSent(own, fault) : listEndedIn(kind, longest);
+        const served = during.filter(isServed);
+        // Clients that all wait for one kind of request do not try the other, so an early success says little.
+        const lateUs = longest === undefined ? 0 : (longest.startUs + longest.endUs) / 2;
+        const isCutOff = own.cutOff.some((one) => fault.cutOff?.includes(input.getClient(one)));
+        if (served.some(({ sentUs }) => sentUs >= lateUs) || isCutOff) {
+          // The other kind's outage may outlast the fault.
+          const waitsUs = served.map(({ sentUs, endedUs }) => endedUs - sentUs);
+          const longestWaitUs = waitsUs.reduce(
+            (max, us) => Math.max(max, us),
+            findLongestWaitUs(own, fault, endUs),
+          );
+          return { operations, status: 'available', longestWaitUs, usualWaitUs };
+        }
+        const servedUntilUs = served.reduce((max, one) => Math.max(max, one.endedUs), 0);
+        const failed = during.find((one) => !isServed(one) && one.endedUs > servedUntilUs);
+        const wait = longest && failed && kind.waits.find((one) => one.endUs >= failed.endedUs);
+        if (wait !== undefined) return toOutage(wait, kind, fault);
+        return { operations, status: 'not tried', ...(served.length > 0 && { servedUntilUs }) };
       });
       return { id: fault.id, clients };
     }),
@@ -154,20 +180,54 @@ export function measureImpact(input: ImpactInput): ClientImpact {
   };
 }
 
-function isServedInSecondHalf({ requests }: Kind, { startUs, endUs }: Period): boolean {
-  const first = countLeading(requests, ({ sentUs }) => sentUs < (startUs + endUs) / 2);
+/** Returns the time at which each request first met a fault that cut off its client. */
+function findCuts(
+  { requests, getClient }: ImpactInput,
+  byStart: readonly FaultPeriod[],
+): Map<ClientRequest, number> {
+  const cuts = new Map<ClientRequest, number>();
+  const select = createOverlapSelector(requests, toPeriod);
+  for (const fault of byStart.filter(({ cutOff = [] }) => cutOff.length > 0))
+    for (const request of select(fault))
+      if (fault.cutOff!.includes(getClient(request)) && !cuts.has(request))
+        cuts.set(request, fault.startUs);
+  return cuts;
+}
+
+/** The wait of a client that is cut off is no outage. Only its earlier part and its success count. */
+function withoutCutOffTime(
+  requests: readonly ClientRequest[],
+  cuts: ReadonlyMap<ClientRequest, number>,
+): readonly ClientRequest[] {
+  if (cuts.size === 0) return requests;
+  const parts = requests.flatMap((one): ClientRequest[] => {
+    const cutUs = cuts.get(one);
+    if (cutUs === undefined) return [one];
+    return [
+      ...(one.sentUs < cutUs ? [{ ...one, endedUs: cutUs, outcome: 'unanswered' as const }] : []),
+      ...(isServed(one) ? [{ ...one, sentUs: one.endedUs }] : []),
+    ];
+  });
+  return parts.sort((a, b) => a.sentUs - b.sentUs);
+}
+
+/** Lists the requests that were sent and ended in a period. */
+function listEndedIn({ requests }: Kind, { startUs, endUs }: Period): ClientRequest[] {
+  const first = countLeading(requests, ({ sentUs }) => sentUs < startUs);
   const end = countLeading(requests, ({ sentUs }) => sentUs < endUs);
-  return requests.slice(first, end).some((one) => isServed(one) && one.endedUs < endUs);
+  return requests.slice(first, end).filter(({ endedUs }) => endedUs < endUs);
 }
 
 /** Narrows a kind to what overlaps each fault, so that no fault scans the whole of a long run. */
 function splitByFault(kind: Kind, byStart: readonly FaultPeriod[]): Map<FaultPeriod, Kind> {
   const selectWaits = createOverlapSelector(kind.waits, (wait) => wait);
   const selectRequests = createOverlapSelector(kind.requests, toPeriod);
+  const selectCutOff = createOverlapSelector(kind.cutOff, toPeriod);
   return new Map(
     byStart.map((fault) => {
       const period = { startUs: fault.startUs, endUs: fault.endUs + kind.thresholdUs };
-      return [fault, { ...kind, waits: selectWaits(period), requests: selectRequests(period) }];
+      const [requests, cutOff] = [selectRequests(period), selectCutOff(period)];
+      return [fault, { ...kind, waits: selectWaits(period), requests, cutOff }];
     }),
   );
 }
@@ -205,7 +265,7 @@ function findOutage(
 
 /** One client may wait for long while the others are served, which is not an outage. */
 function findLongestWaitUs(kind: Kind, fault: FaultPeriod, runEndUs: number): number {
-  const latencies = kind.requests.map(({ sentUs, endedUs }) => ({
+  const latencies = [...kind.requests, ...kind.cutOff].map(({ sentUs, endedUs }) => ({
     startUs: sentUs,
     endUs: Math.min(endedUs, runEndUs),
   }));

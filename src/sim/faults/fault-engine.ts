@@ -277,6 +277,11 @@ export class FaultEngine {
     return found.map(({ fault }) => ({ id: fault.id, kind: fault.action.kind }));
   }
 
+  /** Returns the nodes and links that each started fault has hit, by its id. @internal */
+  listReach(): Map<string, Pick<ActiveFault, 'targets' | 'links'>> {
+    return new Map(this.#faults.flatMap(({ fault, begun }) => (begun ? [[fault.id, begun]] : [])));
+  }
+
   reports(): FaultReport[] {
     const hasNoRoles = this.#world.hasNoRoles?.() === true;
     return this.#faults.map(

@@ -9,11 +9,17 @@ import { buildStoreRun, type RequestRow } from './store-run.ts';
 const serve = (fromMs: number): RequestRow[] =>
   [0, 11, 22, 33].map((ms) => [0, 'write', 1, fromMs + ms, fromMs + ms + 10]);
 
-function measure(rows: RequestRow[], ...faults: [string, number, number][]) {
+function measure(rows: RequestRow[], ...faults: [string, number, number, number[]?][]) {
   return measureImpact({
     requests: listClientRequests(buildStoreRun(rows).history, Infinity, 'crashed'),
     getKind: ({ isRead }) => (isRead ? 'reads' : 'writes'),
-    faults: faults.map(([id, from, to]) => ({ id, startUs: from * 1_000, endUs: to * 1_000 })),
+    faults: faults.map(([id, from, to, cutOff]) => ({
+      id,
+      startUs: from * 1_000,
+      endUs: to * 1_000,
+      cutOff,
+    })),
+    getClient: ({ process }) => Number(process),
     workloadEndUs: 9_000_000,
     endUs: 9_000_000,
     maxPauseUs: 1_000_000,
@@ -76,6 +82,27 @@ it('a read at the start of an outage of writes does not show that reads were ava
         [1, 'read', 1, atMs, atMs + 10],
       ],
       ['f1', 50, 500],
-    ).faults[0]!.clients[0]!.status;
-  expect([getReads(70), getReads(400)]).toEqual(['not tried', 'available']);
+    ).faults[0]!.clients[0];
+  expect([getReads(70), getReads(400)]).toMatchObject([
+    { status: 'not tried', servedUntilUs: 80_000 },
+    { status: 'available' },
+  ]);
+});
+
+it.each<[string, RequestRow, object]>([
+  ['succeeds after the fault', [1, 'read', 1, 400, 415], { longestWaitUs: 15_000 }],
+  ['is refused', [1, 'read', 1, 400, 402, 'fail'], { status: 'unavailable', durationUs: 2_000 }],
+])('a read that %s in an outage of writes', (_, read, expected) => {
+  const rows: RequestRow[] = [...serve(0), [1, 'read', 1, 20, 30], [0, 'write', 1, 60, 560], read];
+  expect(measure(rows, ['f1', 50, 100]).faults[0]!.clients[0]).toMatchObject(expected);
+});
+
+it('the wait of a client that is cut off is no outage, but that of another one is', () => {
+  const getWrites = (cutOff: number) =>
+    measure([...serve(0), [1, 'write', 1, 60, 560, 'info']], ['f1', 50, 600, [cutOff]]).faults[0]!
+      .clients[0];
+  expect([getWrites(1), getWrites(0)]).toMatchObject([
+    { status: 'available', longestWaitUs: 500_000 },
+    { status: 'unavailable', durationUs: 500_000 },
+  ]);
 });
