@@ -21,8 +21,8 @@ const CACHE_WRITES = [
 const filterTable = {
   keys: count(
     1000,
-    'Number of workload keys that are loaded into the filter when a service starts.',
-    [1],
+    'Number of workload keys that are loaded into the filter when a service starts, at most 1000000.',
+    [1, 1_000_000],
   ),
   bitsPerKey: count(
     10,
@@ -62,9 +62,14 @@ export const cacheTable = {
     0,
     'Number of workload keys that a service preloads into the cache when it starts.',
   ),
-  warmUpConcurrency: count(20, 'Maximum number of concurrent warm-up reads.', [1], {
-    needs: 'warmUp',
-  }),
+  warmUpConcurrency: count(
+    20,
+    'Maximum number of concurrent warm-up reads, at most 10000.',
+    [1, 10_000],
+    {
+      needs: 'warmUp',
+    },
+  ),
   absent: duration(
     '0s',
     'TTL of negative entries for keys without a row; 0s disables negative caching.',

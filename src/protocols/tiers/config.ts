@@ -53,7 +53,8 @@ const tierTable = {
   }),
   consumers: count(
     0,
-    'Number of consumers; 1 or more makes the tier a queue that acknowledges writes once they are durable.',
+    'Number of consumers, at most 1000; 1 or more makes the tier a queue that acknowledges writes once they are durable.',
+    [0, 1_000],
   ),
   redelivery: choice(
     redeliveries,

@@ -27,6 +27,7 @@ import { checkWorkloadValues, compileWorkload, getKeyNames } from './workload.ts
 import type { Names } from './target.ts';
 import { completeDocument, findProtocol, needsProtocol, openDraft } from './complete-document.ts';
 import { checkNodeNames, checkRoleNames, expandNames } from './node-names.ts';
+import { checkRandomFaultCount } from './random-fault-count.ts';
 import { repairDocument } from './repair-document.ts';
 import { listWrittenTimeouts } from './outlasting-faults.ts';
 import { isBasedOnBuiltIn, PROTOCOLS } from '../model/registry.ts';
@@ -172,6 +173,7 @@ export function compileSpec(
   problems: Problems,
 ): Scenario {
   const scenario = new Compilation(document, subject, problems).compile();
+  checkRandomFaultCount(scenario, problems);
   problems.throwIfAny();
   return scenario;
 }

@@ -57,8 +57,11 @@ export const nodeName = z.string(NAME).regex(/^[A-Za-z][A-Za-z0-9_-]*$/, NAME);
 export const id = nodeName.describe('an id, unique among the faults and steps of this file');
 const COUNT = 'expected a whole number of 1 or more';
 export const count = z.int(COUNT).positive(COUNT);
-const WEIGHT = 'expected a weight: a whole number of 0 or more';
-export const weight = z.int(WEIGHT).nonnegative(WEIGHT);
+/** A run lists its keys, and each choice as often as its weight, before its first event. */
+const KEY_COUNT = 'expected a number of keys from 1 to 1000000';
+export const keyCount = z.int(KEY_COUNT).positive(KEY_COUNT).max(1_000_000, KEY_COUNT);
+const WEIGHT = 'expected a weight: a whole number from 0 to 10000';
+export const weight = z.int(WEIGHT).nonnegative(WEIGHT).max(10_000, WEIGHT);
 const PPM = 'expected parts per million: a whole number from -999999 to 1000000';
 export const ppm = z.int(PPM).min(-999_999, PPM).max(1_000_000, PPM);
 

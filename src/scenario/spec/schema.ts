@@ -8,6 +8,7 @@ import { z } from 'zod';
 import { DECLARABLE_PROPERTIES, describeProperty } from '../model/property-names.ts';
 import {
   count,
+  keyCount,
   duration,
   durationRange,
   id,
@@ -111,15 +112,17 @@ const workload = z.strictObject({
       'number of clients that start operations only after a fault, an election or a write during a fault; one client always keeps its own',
     )
     .optional(),
-  spareKeys: count
+  spareKeys: keyCount
     .describe(
       'number of further keys that only spare clients write, and seldom, so that a lost or revived value stays visible',
     )
     .optional(),
   mix: z
     .record(z.string(), weight)
-    .describe('the weight of each operation, by name; default: an equal mix'),
-  keys: count.describe('number of keys; default 1, or all of `keyNames`').optional(),
+    .describe('the weight of each operation, by name, at most 10000; default: an equal mix'),
+  keys: keyCount
+    .describe('number of keys, at most 1000000; default 1, or all of `keyNames`')
+    .optional(),
   keyNames: z
     .array(nodeName, KEY_NAMES)
     .min(1, KEY_NAMES)

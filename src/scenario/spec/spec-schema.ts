@@ -185,7 +185,7 @@ const profile = z.strictObject({
   weights: z
     .partialRecord(z.enum(WEIGHT_NAMES), weight)
     .describe(
-      'relative frequency of each kind of fault, named as in a schedule: `{ kill: 2, partition: 1 }`',
+      'relative frequency of each kind of fault, at most 10000, named as in a schedule: `{ kill: 2, partition: 1 }`',
     )
     .optional(),
   gap: durationRange.describe('range of the time between two random faults').optional(),

@@ -350,6 +350,19 @@ const TOPOLOGIES: readonly BadScenario[] = [
     expected: [matchMessage('topology.servers:', 1, 64, 0)],
   },
   {
+    mistake: 'more keys and a larger weight than a run can list',
+    yaml: 'workload: { mix: { read: @@20000 }, keys: @@2000000 }',
+    expected: [
+      matchMessage('workload.mix.read:', 10_000),
+      matchMessage('workload.keys:', 1_000_000),
+    ],
+  },
+  {
+    mistake: 'more random faults than a run can draw',
+    yaml: 'duration: @@1d\nfaults: default',
+    expected: [matchMessage('duration:', 100_000, 'gap')],
+  },
+  {
     mistake: 'more than 64 servers',
     yaml: 'topology: { servers: @@65 }',
     expected: [matchMessage('topology.servers:', 1, 64, 65)],

@@ -162,6 +162,7 @@ describe('a services file', () => {
     [{ clients: { entry, count: 1e9 } }, matchMessage('clients.count', 512)],
     [{ services: { web: { entry, replicas: 1e9 } } }, matchMessage('services.web.replicas', 64)],
     [{ services: { db: { etcd: { members: 1e9 } } } }, 'services: expected 1 to 64 services'],
+    [{ services: { db: { kafka: { partitions: 1e9 } } } }, 'at most 10000 partitions'],
     [
       { services: { web: { entry, env: { NODE_OPTIONS: '--loader=./a.js' } } } },
       'services.web.env.NODE_OPTIONS: the Node.js flag --loader',

@@ -7,7 +7,12 @@ import {
   type ServerDescriptor,
   type ServerOptions,
 } from '../descriptor.ts';
-import { checkReplicationFactor, checkTopics, type KafkaServerOptions } from './options.ts';
+import {
+  checkPartitions,
+  checkReplicationFactor,
+  checkTopics,
+  type KafkaServerOptions,
+} from './options.ts';
 
 export const KAFKA: ServerDescriptor = {
   description:
@@ -31,7 +36,10 @@ export const KAFKA: ServerDescriptor = {
       'count',
       'replicas of the consumer groups; default: the number of brokers, at most 3',
     ],
-    minInSyncReplicas: ['count', '`min.insync.replicas` of topics that do not set it; default 1'],
+    minInSyncReplicas: [
+      'count',
+      '`min.insync.replicas` of topics that do not set it, at most 10000; default 1',
+    ],
     partitions: ['count', 'number of partitions of topics that do not set it; default 1'],
     uncleanLeaderElection: ['flag', 'true: a replica that is out of sync may lead; default false'],
     brokerSessionTimeoutMs: [
@@ -59,7 +67,7 @@ export const KAFKA: ServerDescriptor = {
     replicaLagTimeMaxMs: 1_000,
     maxMessageBytes: 1,
   },
-  rules: [checkReplicationFactor, checkTopics],
+  rules: [checkReplicationFactor, checkTopics, checkPartitions],
   port: 9092,
   loadShared: PROTOCOL_LOADERS['raft']!,
   load: async () => (await import('./index.ts')).kafka,

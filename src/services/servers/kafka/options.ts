@@ -89,3 +89,10 @@ export function checkReplicationFactor(options: KafkaServerOptions): OptionProbl
   }
   return null;
 }
+
+/** A topic creates the logs of all its partitions at once. */
+export function checkPartitions({ partitions = 1 }: KafkaServerOptions): OptionProblem | null {
+  if (partitions <= 10_000) return null;
+  const message = `expected at most 10000 partitions, got ${partitions}`;
+  return { key: 'partitions', message, fix: 'use fewer' };
+}
