@@ -55,7 +55,7 @@ function findOverlap(one: CampaignPart, other: CampaignPart): string | null {
   for (const a of ours!)
     for (const b of theirs!) {
       const [first, last] = [a[0] > b[0] ? a[0] : b[0], a[1] < b[1] ? a[1] : b[1]];
-      if (first <= last) return `seeds ${first}..${last}`;
+      if (first <= last) return first === last ? `seed ${first}` : `seeds ${first}..${last}`;
     }
   return null;
 }

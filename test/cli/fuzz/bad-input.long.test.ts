@@ -131,7 +131,7 @@ describe('incompatible files', () => {
     const files = [await shard('a.json', '1..6', '1/2'), await shard('b.json', '1..4', '2/2')];
     const { code, stderr } = await shop.cli(['merge', ...files]);
     expect(code).toBe(64);
-    expect(stderr).toEqual(matchMessage('b.json', 'a.json', '2/2', '3..4'));
+    expect(stderr).toEqual(matchMessage('b.json', 'a.json', 'seed 3'));
   });
 });
 
