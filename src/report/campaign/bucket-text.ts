@@ -1,5 +1,7 @@
+import { because, fact } from '../../checker/index.ts';
 import { isConsistency } from '../../checker/index.ts';
 import {
+  ALLOWED_BY_SETTINGS,
   ACCEPTANCE,
   formatAcceptedDifferences,
   isExperimentCheck,
@@ -60,7 +62,11 @@ export function listBucketSections(
   const facts = `${share}   shortest: seed ${bucket.seed}, trace ${bucket.hash.slice(0, 8)}`;
   const label = (title: string, text = ''): string[] =>
     text === '' ? [] : wrapAfterLabel(title, visible(text), getTextWidth(style));
-  const { sentence, injected, assumptions = [], states = [] } = bucket;
+  const { sentence, injected, assumptions = [], allowedBy = [], states = [] } = bucket;
+  const reasons = [
+    ...allowedBy.map((line) => because(ALLOWED_BY_SETTINGS, fact`${line}`)),
+    ...[...assumptions, ...states].map((line) => fact`${line}`),
+  ];
   return [
     createSection('headline', [paint(style, 'red', head), paint(style, 'dim', `  ${facts}`)]),
     createSection('evidence', label('  Place       ', place)),
@@ -71,11 +77,7 @@ export function listBucketSections(
             'cause',
             label(isExperiment(bucket) ? '  Experiment  ' : '  Injected    ', injected),
           ),
-          ...listViolationSections(
-            { sentence, because: [...assumptions, ...states] },
-            story,
-            style,
-          ),
+          ...listViolationSections({ sentence, because: [], reasons }, story, style),
         ]
       : listShrunkSections(withoutAcceptance(shrunk), story, style, isVerbose, '--shrink-')),
     createCommands([

@@ -81,6 +81,7 @@ function formatScenario(
     return [
       `${formatSignature(bucket)}: ${bucket.count} runs`,
       [getSentence(bucket), formatPlace(bucket.place)].join('\n').trim(),
+      ...(bucket.allowedBy ?? []),
       `shortest: seed ${bucket.seed}, trace ${bucket.hash}`,
       `Reproduce   ${formatBucketCommand(result, bucket, sharedPath)}`,
       ...(found === undefined ? [] : ['', formatSharedScenario(found.scenario)]),

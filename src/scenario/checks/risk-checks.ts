@@ -70,6 +70,9 @@ function describeAcceptance(scenario: Scenario, causes: ReadonlyMap<string, Caus
   const names = [...explained.map(([name]) => name), ...listChecked(scenario, risks)];
   const accepting = writeAcceptance(scenario, [], names);
   const assumptions = risks.flatMap(({ assumption }) => assumption ?? []);
+  const rest = listCheckedLevels({ ...scenario, mayFail: [...scenario.mayFail, ...names] });
+  if (rest.length === 0 && listCheckedLevels(scenario).length > 0)
+    return fact`Name the level that you expect, as in ${'`properties: { read-your-writes: holds }`'}. To check none, add ${accepting}.`;
   return assumptions.length === 0
     ? fact`To accept this, add ${accepting}.`
     : fact`To keep random faults from causing this, add ${writeAcceptance(scenario, assumptions, [])}. To accept it, add ${accepting}.`;

@@ -2,6 +2,7 @@
 
 import { isConsistency } from '../../checker/index.ts';
 import type { HarmfulTiming, InvariantDefinition } from '../../protocols/index.ts';
+import { SETTINGS_TRIED } from '../model/property-names.ts';
 import { hasNoSuccess, isFailure, type PropertyResult, type RunResult } from '../run/run-result.ts';
 import { runScenario } from './run.ts';
 
@@ -32,6 +33,7 @@ export function assessData(result: RunResult): DataSafety {
   const isOpen =
     properties.length === 0 ||
     hasNoSuccess(result) ||
+    result.properties.some(({ name }) => name === SETTINGS_TRIED) ||
     checks.some(({ verdict, excused }) => verdict !== 'holds' || excused) ||
     // Unless the protocol tells beliefs from data, any violation may be about the data too.
     (!separatesBeliefs(result) &&

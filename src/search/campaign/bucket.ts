@@ -34,6 +34,8 @@ export interface Bucket {
   states?: readonly string[];
   /** One sentence on each assumption of the protocol that this run broke. */
   assumptions?: readonly string[];
+  /** The setting that allows it, and the line that would accept it. */
+  allowedBy?: readonly string[];
   /** The entries of `acceptedDifferences` that accept the failure of an experiment. */
   acceptance?: readonly string[];
   /** The faults that this run injected, if it is a planned run, or what it did, if it is an experiment. */
@@ -77,6 +79,7 @@ export function createBucket(
     sentence,
     states,
     assumptions,
+    allowedBy,
     acceptance,
   }: Failure,
 ): Bucket {
@@ -97,6 +100,7 @@ export function createBucket(
     ...(assertionSite !== undefined && { assertionSite }),
     ...(checked !== undefined && { checked }),
     ...(assumptions !== undefined && { assumptions }),
+    ...(allowedBy !== undefined && { allowedBy }),
     ...(acceptance !== undefined && { acceptance }),
     ...(injected !== null && { injected }),
   };

@@ -5,6 +5,7 @@ import {
   isSometimes,
   isUserInvariant,
   LIVENESS,
+  SETTINGS_TRIED,
   UNCHECKED_HISTORY,
   UNTESTED_HISTORY,
   type PropertyResult,
@@ -79,6 +80,7 @@ export function measureCoverage(
       ...measureGoals(scenario, result),
       ...measureSkips(scenario, result),
       ...measureAdmin(scenario, result),
+      ...measureUntriedSettings(scenario, result),
     };
   const tallies = getTallies(result.scenario.subject);
   const aspects: Record<string, AspectCount> = {};
@@ -217,6 +219,16 @@ function listRouteGaps(tally: CoverageTally): CoverageGap[] {
     const reason = `${summary} ${declaration} ${advice}`;
     return [{ name: `${scenario}/${COVERAGE}`, runs, seed, reason, isForRoutes: true }];
   });
+}
+
+function measureUntriedSettings(scenario: string, { seed, properties }: RunResult): CoverageTally {
+  const reason = properties.find(({ name }) => name === SETTINGS_TRIED)?.sentence;
+  if (reason === undefined) return {};
+  return {
+    aspects: {
+      [`${scenario}/${SETTINGS_TRIED}`]: { tested: 0, untested: 1, example: { seed, reason } },
+    },
+  };
 }
 
 function listAspectGaps({ aspects = {} }: CoverageTally): CoverageGap[] {

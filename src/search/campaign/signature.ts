@@ -1,6 +1,7 @@
 import { CONSISTENCIES, factText } from '../../checker/index.ts';
 import {
   ASSERTION_SITE,
+  ALLOWED_BY_SETTINGS,
   BROKEN_ASSUMPTION,
   CHECK_NAMES,
   CLIENT_MOVED,
@@ -41,6 +42,8 @@ export interface Failure {
   readonly states?: readonly string[];
   /** One sentence on each assumption of the protocol that the run broke. */
   readonly assumptions?: readonly string[];
+  /** The setting that allows it, and the line that would accept it. */
+  readonly allowedBy?: readonly string[];
   /** The entries of `acceptedDifferences` that accept the failure of an experiment. */
   readonly acceptance?: readonly string[];
   /** The event at which it was detected, or null if it was detected after the run. */
@@ -108,18 +111,20 @@ function findFirstInvariantEvent({ world, scenario }: RunResult): number {
 function findContext({
   reasons = [],
   evidence,
-}: PropertyResult): Pick<Failure, 'states' | 'assumptions' | 'acceptance'> {
+}: PropertyResult): Pick<Failure, 'states' | 'assumptions' | 'allowedBy' | 'acceptance'> {
   const list = (wanted: string): string[] =>
     reasons.filter(({ kind }) => kind === wanted).map(factText);
   const states = [SERVER_STATE, LAST_ERROR, CLIENT_MOVED, STICKY_ADVICE, RESTART_ADVICE].flatMap(
     list,
   );
   const assumptions = list(BROKEN_ASSUMPTION);
+  const allowedBy = list(ALLOWED_BY_SETTINGS);
   const acceptance = evidence?.experiment?.acceptance.map((entry) => maskSecrets(entry));
   return {
     ...(acceptance && { acceptance }),
     ...(states.length > 0 && { states }),
     ...(assumptions.length > 0 && { assumptions }),
+    ...(allowedBy.length > 0 && { allowedBy }),
   };
 }
 

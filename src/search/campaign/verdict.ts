@@ -290,7 +290,11 @@ function listUnexercised({
   const maySkipChecks =
     tally.failed > 0 ||
     selection?.plans.some((plan) => plan.runs.length < plan.faultPoints) === true;
-  const gaps = listCoverageGaps(tally).filter(({ name }) => !(maySkipChecks && isCheckRow(name)));
+  const gaps = listCoverageGaps(tally).filter(
+    ({ name }) =>
+      !(maySkipChecks && isCheckRow(name)) &&
+      !(tally.failed > 0 && name.endsWith(`/${SETTINGS_TRIED}`)),
+  );
   const runs = new Map(gaps.map((gap) => [gap.name, gap.runs]));
   for (const one of listDeclaredExemptions(tally, subjects))
     runs.set(`${one.scenario}/${one.property}`, one.runs);

@@ -93,12 +93,12 @@ export class OriginalBug {
     ];
   }
 
-  /** Whether no changed setting has made a kind of fault fatal. */
+  /** Whether no changed setting has made a kind of fault fatal, or the design unsafe in another way. */
   #toleratesAsMuch({ scenario }: RunResult): boolean {
     const listFatal = ({ config, servers }: RunResult['scenario']): string[] => [
       ...(this.#subject.fatalFaults?.(config) ?? []),
       ...(this.#subject.listRisks?.(config, servers.length) ?? []).flatMap(
-        ({ faults }) => faults ?? [],
+        ({ settings, faults = [] }) => [...settings, ...faults],
       ),
     ];
     const before = listFatal(this.#original.result.scenario);

@@ -2,7 +2,7 @@
 
 const MIN_GENERATED_LENGTH = 12;
 const MIN_COLUMN_SIZE = 5;
-const DIGIT_OR_CAPITALS = /[A-Z]{2}|\d/;
+const NOT_A_PLAIN_WORD = /[A-Z]{2}|\d|^[a-z]{16,}$/;
 /** A time in milliseconds has 13 digits. */
 const LONG_NUMBER = /^(?:\d{15,}|\d{4}(?:-\d{4}){3,})$/;
 export const UUID: RegExp = /[\da-f]{8}(?:-[\da-f]{4}){3}-[\da-f]{12}/i;
@@ -43,7 +43,7 @@ export function listGeneratedData(text: string): string[] {
     const count = words.filter((word) => generated.has(word)).length;
     const isColumn = count >= MIN_COLUMN_SIZE && count * 2 > words.length;
     for (const word of words)
-      if ((isColumn && DIGIT_OR_CAPITALS.test(word)) || LONG_NUMBER.test(word)) generated.add(word);
+      if ((isColumn && NOT_A_PLAIN_WORD.test(word)) || LONG_NUMBER.test(word)) generated.add(word);
   }
   return [...generated];
 }
@@ -68,8 +68,13 @@ function hasGeneratedRun(word: string): boolean {
 function isGeneratedRun(run: string): boolean {
   if (!/[a-z]/i.test(run)) return false;
   if (/\d/.test(run)) return !IDENTIFIER.test(run);
-  if (/^(?:[a-z]+|[A-Z]+)$/.test(run)) return /[^aeiouy]{6}/i.test(run) || /^[a-f]+$/i.test(run);
+  if (/^(?:[a-z]+|[A-Z]+)$/.test(run)) return isRandomLetters(run);
   return hasShortPieces(run);
+}
+
+/** Joined words, such as `postgresqlreplica`, rarely have two pairs of letters that no word has. */
+function isRandomLetters(run: string): boolean {
+  return /[^aeiouy]{6}|^[a-f]+$/i.test(run) || run.split(NOT_IN_WORDS).length > 2;
 }
 
 /** Whether a text has capitals and digits, and only the symbols of base64 and its variants. */

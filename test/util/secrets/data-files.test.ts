@@ -3,7 +3,7 @@ import { inspect } from 'node:util';
 
 import { expect, it } from 'vitest';
 
-import { listGenerated } from '../../../src/util/secrets/generated-text.ts';
+import { listGenerated, listGeneratedData } from '../../../src/util/secrets/generated-text.ts';
 import { addVariables, maskSecrets } from '../../../src/util/secrets/mask-secrets.ts';
 import { addFileSecrets, scanData } from '../../../src/util/secrets/secret-files.ts';
 
@@ -100,4 +100,15 @@ it.for(['base64', 'base64url'])('misses at most 1 in 1,000 keys of 128 bits in %
   expect(keys.filter((key) => !listGenerated(key).includes(key)).length).toBeLessThanOrEqual(5);
   expect(listGenerated('getConstructorName handshakeTimeout src/Models/UserRepo')).toEqual([]);
   expect(listGenerated('MADEU-PMADE-UPMAD-EUPMA x-amz-meta-requestId')).toHaveLength(1);
+});
+
+it('finds keys of lowercase letters, but not joined words', () => {
+  const toLetters = (bytes) =>
+    String.fromCharCode(...bytes.subarray(0, 24).map((one) => 97 + (one % 26)));
+  const keys = Array.from({ length: 300 }, (_, index) =>
+    toLetters(hash('sha256', `${index}`, 'buffer')),
+  );
+  expect(listGeneratedData(keys.join('\n'))).toHaveLength(keys.length);
+  expect(keys.filter((key) => listGenerated(key).length === 0).length).toBeLessThan(15);
+  expect(listGenerated('postgresqlreplica healthcheckinterval')).toEqual([]);
 });

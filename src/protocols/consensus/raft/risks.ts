@@ -24,7 +24,7 @@ export function listRisks(config: RaftConfig): Risk[] {
   if (reads === 'lease' && clockDriftPpm < MIN_DRIFT_PPM)
     risks.push({
       settings: ['clockDriftPpm'],
-      reason: `a lease outlasts its leader if clocks drift further (clockDriftPpm: ${clockDriftPpm})`,
+      reason: `a lease outlasts its leader if clocks drift further, and random faults let them drift apart by 20% (clockDriftPpm: ${clockDriftPpm})`,
       properties: STALE_READ_PROPERTIES,
       assumption: 'clocks are accurate',
       faults: selectFaults(['drifts-clock']),
