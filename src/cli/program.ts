@@ -357,7 +357,7 @@ Example:
     )
     .action(async (name: string, options: SweepOptions) => {
       const { sweep } = await import('./commands/sweep.ts');
-      setExit(await onNextMacrotask(() => sweep(name, options)));
+      setExit(await sweep(name, options));
     });
 }
 

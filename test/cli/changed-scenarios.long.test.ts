@@ -6,7 +6,6 @@ import { loadScenario, selectScenarios } from '../../src/cli/inputs/find-scenari
 import { loadChangedScenarios } from '../../src/cli/inputs/load-changed.ts';
 import { loadUserCode } from '../../src/cli/inputs/load-user-code.ts';
 import { captureOutput } from '../../src/cli/io/output.ts';
-import { onNextMacrotask } from '../../src/sim/engine/promise-jobs.ts';
 import { matchMessage } from '../message.ts';
 
 const entries = selectScenarios(['inconsistency-window']);
@@ -98,7 +97,7 @@ it('sweeps a key of a services file', async () => {
   const options = { over: ['clients.count=1,2'], metric: ['requests-answered'], seeds: 1 };
   await loadUserCode([ORDERS], []);
   await loadChangedScenarios([ORDERS], options);
-  const { code, stdout } = await captureOutput(() => onNextMacrotask(() => sweep(ORDERS, options)));
+  const { code, stdout } = await captureOutput(() => sweep(ORDERS, options));
   expect(code).toBe(0);
   expect(stdout).toMatch(/requests-answered\nclients\.count .*\n1 +\d+ .*\n2 +\d+ /);
 });

@@ -1,8 +1,8 @@
 import { afterAll, expect, it } from 'vitest';
 
 import { parseGrid } from '../../src/cli/inputs/grid.ts';
-import { tallyCell } from '../../src/report/index.ts';
-import { compileScenario, PROTOCOLS } from '../../src/scenario/index.ts';
+import { summarize } from '../../src/report/sweep/tally-cell.ts';
+import { compileScenario, listMetricDefinitions, PROTOCOLS } from '../../src/scenario/index.ts';
 import { splitWords } from '../e2e/cli-process.ts';
 import { Workshop } from '../e2e/cli.ts';
 import { matchMessage } from '../message.ts';
@@ -56,13 +56,15 @@ it.each([
   ['availability', { value: 60, worst: 10, seed: '2' }],
   ['requests', { value: 50, worst: 95, seed: '4' }],
 ])('knows which values of %s are worse', (name, expected) => {
-  const runs = [50, 10, 60, 95].map((value, index) => ({
+  const samples = [50, 10, 60, 95].map((value, index) => ({
+    name,
+    unit: 'count',
+    value,
     seed: String(index + 1),
-    properties: [],
-    figures: [{ name, unit: 'count', value }],
   }));
-  const scenario = compileScenario('protocol: raft', 't.yaml', PROTOCOLS);
-  expect(tallyCell(scenario, runs, [name]).figures).toMatchObject([expected]);
+  const { subject, servers } = compileScenario('protocol: raft', 't.yaml', PROTOCOLS);
+  const { better } = listMetricDefinitions(subject, servers).find((one) => one.name === name);
+  expect(summarize(samples, better)).toMatchObject(expected);
 });
 
 it('gives each row a verdict, and a command that shows the first failure', async () => {

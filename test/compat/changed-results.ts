@@ -25,6 +25,12 @@ const CORRECTIONS: readonly { command: string; releases: string[]; now: Differen
     releases: ['b83f6145', 'ad21711c', '3cc5bcb3', '5b020928', 'c1f4d9f7'],
     now: PASSES,
   },
+  // This release said that the property held, although its check does not run with local reads.
+  {
+    command: 'replay .splitbrain/runs/showcase/ff9d442b-1',
+    releases: ['08bc4fa1'],
+    now: { 'reads-are-fresh': null },
+  },
   // These releases stopped the run at its first violation, and said that the other properties held.
   {
     command: 'replay .splitbrain/runs/votes-twice/6097f3b1-12',

@@ -63,7 +63,7 @@ it('keeps the clients idle when it updates an entry', async () => {
   write('corpus/idle.yaml', FILES['corpus/idle.yaml']!.replace('bug: double-vote\n', ''));
   await json('corpus verify --update --effort 0.01');
   expect(JSON.parse(read('corpus/idle.expect.json'))).toMatchObject({
-    format: 'splitbrain-corpus/2',
+    format: 'splitbrain-corpus/3',
     expected: 'holds',
   });
   expect(read('corpus/idle.yaml')).toContain('script: []');
@@ -116,11 +116,11 @@ it.each([
 ])('refuses a newer %s in `%s`', async (name, command) => {
   const file = name === 'run.json' ? `${findRun('idle')}/run.json` : name;
   const newer = read(file)
-    .replace(/(splitbrain-\w+)\/1/, '$1/3')
-    .replace('"scenarioFile"', '"format": "splitbrain-run/3", $&');
+    .replace(/(splitbrain-\w+)\/1/, '$1/4')
+    .replace('"scenarioFile"', '"format": "splitbrain-run/4", $&');
   write(file, newer);
   const { code, stderr } = await cli(name === 'run.json' ? `${command} ${file}` : command);
   expect(code).toBe(64);
-  expect(stderr).toMatch(/\/3.*\/2.*newer splitbrain/);
+  expect(stderr).toMatch(/\/4.*\/[23].*newer splitbrain/);
   expect(read(file)).toBe(newer);
 });

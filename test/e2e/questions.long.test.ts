@@ -40,7 +40,7 @@ it.each([
 ])('%s gives the outage of each fault', async (name, clients) => {
   const [{ impact }] = (await readJson(`run ${copyQuestion(name)}`)).runs;
   expect(impact.faults.map((fault) => fault.clients)).toMatchObject(clients);
-  expect(impact.data.status).toBe(name.startsWith('store') ? 'partly checked' : 'safe');
+  expect(impact.data.status).toBe('safe');
 });
 
 it('a campaign gives the median and the worst seed, also from shards and after a resume', async () => {

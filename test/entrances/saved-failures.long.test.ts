@@ -48,11 +48,13 @@ afterAll(() => {
 
 it.each([
   ['node own-seed.mjs', 1],
-  ['splitbrain fuzz saved.yaml -j 0 --no-shrink --seeds 1..2', 0],
+  ['splitbrain fuzz saved.yaml -j 0 --no-shrink --seeds 1..2', 2],
 ])('%s exits with %i', async (line, code) => {
   const result = line.startsWith('splitbrain') ? await cli(line) : run(line);
   expect(result.code).toBe(code);
-  expect('text' in result ? result.text : result.stdout).toMatch(code ? /seed 13/ : /pass/);
+  expect('text' in result ? result.text : result.stdout).toMatch(
+    code === 1 ? /seed 13/ : /not safe/,
+  );
 });
 
 it('counts the own seed once, in the first shard', async () => {

@@ -8,6 +8,7 @@ import { runScenario } from '../../src/scenario/runner/run.ts';
 import { findBySeed } from '../support/find-seed.ts';
 import { listSeeds } from '../support/seeds.ts';
 import { parseScenario, withSetup, type Document } from './bug-setup.ts';
+import { acceptRisks } from './run-text.ts';
 
 /** The number of seeds within which a bug of each rarity must be caught. */
 const SEEDS = { easy: 100, medium: 400, hard: 1_000 };
@@ -61,7 +62,7 @@ function getPropertyName(violation: string): string {
 /** Lists the violations of a run that stops at its first. */
 function listViolations(document: Document, seed: string): string[] {
   const stopping = { runToEnd: false, ...document };
-  const scenario = compileScenario(JSON.stringify(stopping), 'zoo.yaml', PROTOCOLS);
+  const scenario = compileScenario(acceptRisks(JSON.stringify(stopping)), 'zoo.yaml', PROTOCOLS);
   const { properties } = runScenario(scenario, { seed, freeze: true });
   return properties.flatMap(({ name, verdict, sentence }) =>
     verdict === 'violated' ? [`${name}: ${sentence}`] : [],

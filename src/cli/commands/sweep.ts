@@ -13,6 +13,8 @@ import {
   type RunReport,
   type Subject,
 } from '../../search/index.ts';
+import type { Scenario } from '../../scenario/index.ts';
+import { onNextMacrotask } from '../../sim/index.ts';
 import { prepareScenarios } from '../inputs/campaign-scenarios.ts';
 import { listOverrideSets } from '../inputs/changed-scenarios.ts';
 import {
@@ -47,13 +49,13 @@ export async function sweep(name: string, options: SweepOptions): Promise<number
     throw new CommandError(`"${name}" matches ${entries.length} scenarios; name one of them`);
   const overrides = listOverrideSets(options);
   // An invalid combination is reported before the first run.
-  const rows = [];
+  const rows: { file: string; scenario: Scenario }[] = [];
   for (const set of overrides) {
     const [changed] = await prepareScenarios(entries, [], { set });
     rows.push({ file: changed!.file, scenario: loadScenario(changed!.file) });
   }
   const progress = new ProgressPrinter('auto', options.json === true);
-  const cells = rows.map(({ file, scenario }, index): SweepCell => {
+  const measure = ({ file, scenario }: (typeof rows)[number], index: number): SweepCell => {
     printWarnings(scenario);
     progress.show(`${grid[index]!.join(', ')}: ${index + 1} of ${grid.length}`);
     const set = findOrigin(file)?.overrides ?? overrides[index]!;
@@ -63,7 +65,8 @@ export async function sweep(name: string, options: SweepOptions): Promise<number
       command: formatCommand('run', { target: name, set }),
       ...tallyCell(subject, scenario, runSeeds(subject, seeds), metrics),
     };
-  });
+  };
+  const cells = await onNextMacrotask(() => rows.map(measure));
   progress.clear();
   const measured = new Set(cells.flatMap((cell) => cell.figures.map((metric) => metric.name)));
   const unknown = metrics.find((metric) => !measured.has(metric));

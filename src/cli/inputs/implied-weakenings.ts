@@ -15,11 +15,21 @@ export function findImpliedWeakenings(text: string): Weakenings | null {
 }
 
 function listImplied(scenario: Scenario): Weakenings {
-  const { subject, config, servers, nemesis, declared, writtenTimeouts, durationUs } = scenario;
+  const {
+    subject,
+    config,
+    servers,
+    nemesis,
+    declared,
+    mayFail: written,
+    writtenTimeouts,
+    durationUs,
+  } = scenario;
   const risks = subject.listRisks?.(config, servers.length) ?? [];
   const hasLongTimeout =
     subject.listRisks !== undefined && writtenTimeouts.some(({ us }) => 3 * us > 2 * durationUs);
   const assumes = [
+    ...scenario.assumes,
     ...risks.flatMap(({ assumption }) => assumption ?? []),
     ...(hasLongTimeout ? ['no fault outlasts the run'] : []),
   ];
@@ -31,6 +41,8 @@ function listImplied(scenario: Scenario): Weakenings {
   });
   return {
     assumes: nemesis === null ? [] : [...new Set(assumes)],
-    mayFail: [...new Set(mayFail)].filter((name) => !Object.hasOwn(declared, name)),
+    mayFail: [...new Set(mayFail)].filter(
+      (name) => !Object.hasOwn(declared, name) && !written.includes(name),
+    ),
   };
 }

@@ -116,7 +116,10 @@ export function tallyCell(
   };
 }
 
-function summarize(samples: readonly Sample[], better: 'high' | 'neither' | undefined): CellMetric {
+export function summarize(
+  samples: readonly Sample[],
+  better: 'high' | 'neither' | undefined,
+): CellMetric {
   const sign = better === 'high' ? -1 : 1;
   const bestFirst = samples.toSorted((a, b) => sign * (a.value - b.value));
   const { name, unit, value: median } = bestFirst[(samples.length - 1) >> 1]!;

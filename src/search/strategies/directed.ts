@@ -4,6 +4,8 @@ import type { ScenarioDocument, Subject } from '../documents/document.ts';
 import { omit } from '../../util/index.ts';
 import { withPortableRequire } from './portable-require.ts';
 import { getPortableLiveness, adjustLivenessBound } from './swarm-liveness.ts';
+import { withoutSuiteTag } from '../documents/suite.ts';
+import { withVariantAssumptions } from './variant-assumptions.ts';
 import { swarmDocument } from './swarm.ts';
 import { expandNames, toRunSubject, type RunSubject } from '../../scenario/index.ts';
 
@@ -60,7 +62,9 @@ export function directedDocument(
   };
   const protocol = toRunSubject(protocols[document.protocol]!);
   const fitted = fitSetup(directed, config ?? {}, protocol);
-  return { ...fitted, ...adjustLivenessBound(fitted, protocol) };
+  // A setup may give up a guarantee, whose loss must not pass for the bug.
+  const accepting = withVariantAssumptions(fitted, withoutSuiteTag(document), protocol);
+  return { ...accepting, ...adjustLivenessBound(fitted, protocol) };
 }
 
 /**

@@ -112,11 +112,11 @@ describe('incompatible files', () => {
   it('a corpus entry of a newer version is reported with a fix', async () => {
     mkdirSync(shop.path('corpus'), { recursive: true });
     shop.write('corpus/old.yaml', `name: old${RAFT}`);
-    shop.write('corpus/old.expect.json', '{"format": "splitbrain-corpus/3", "seed": "1"}');
+    shop.write('corpus/old.expect.json', '{"format": "splitbrain-corpus/4", "seed": "1"}');
     const { code, stderr } = await shop.cli(['corpus', 'verify']);
     expect(code).toBe(64);
     expect(stderr).toEqual(
-      matchMessage('old.expect.json:', '"splitbrain-corpus/3"', 'splitbrain-corpus/2'),
+      matchMessage('old.expect.json:', '"splitbrain-corpus/4"', 'splitbrain-corpus/3'),
     );
   });
 

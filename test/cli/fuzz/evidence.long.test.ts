@@ -147,21 +147,6 @@ export default simulation({
   expect([code, violated.map(({ name }) => name)]).toEqual([1, ['no-exceptions']]);
 });
 
-it.each([
-  ['', true],
-  [', aof: always', false],
-])('the summary names the restarts that RedLock leaves out: %j', async (setting, isLeftOut) => {
-  shop.write(
-    'redlock.yaml',
-    `protocol: redlock\nconfig: { hold: 100ms${setting} }\nduration: 3s\nfaults: default`,
-  );
-  const { notRun } = await fuzz('redlock.yaml', '--seeds 1');
-  const kinds = notRun
-    .filter(({ kind }) => kind === 'fault')
-    .flatMap(({ name }) => name.split(', '));
-  expect(kinds.includes('kill-one')).toBe(isLeftOut);
-});
-
 it('a primary that loses its own synced write is not excused', async () => {
   shop.write(
     'own-write.yaml',
@@ -231,18 +216,20 @@ it('corpus verify calls another kind of anomaly changed, as --known calls it new
   expect((await run(`fuzz ${file} --seeds 1 --known known --no-shrink -j 0`)).code).toBe(1);
 });
 
-it('does not let clean seeds make up for an excused violation of a declared property', async () => {
+it('a violation that a setting allows fails a campaign, unless the file accepts it', async () => {
   const text = `protocol: commit
 config: { system: mariadb }
 topology: { servers: 4, clients: 4 }
 workload: { mix: { transfer: 3, audit: 2 }, keys: 4 }
 duration: 3s
 `;
-  const declared = await fuzz(
-    shop.write('a.yaml', `${text}properties: { isolation: holds }`),
-    '--seeds 10',
+  const failed = await fuzz(shop.write('a.yaml', text), '--seeds 10');
+  expect(failed.code).toBe(1);
+  const line = /properties: {.*?}/.exec(
+    failed.buckets.flatMap(({ allowedBy }) => allowedBy).join(' '),
   );
-  expect(declared.code).toBe(2);
-  expect(declared.reasons).toEqual([expect.stringMatching(/^a.isolation .* \d of 10 runs/)]);
-  expect((await fuzz(shop.write('b.yaml', text), '--seeds 10')).code).toBe(0);
+  expect(line).not.toBeNull();
+  const accepting = `${text}properties: { isolation: may-fail, linearizable: may-fail }`;
+  const passed = await fuzz(shop.write('b.yaml', accepting), '--seeds 10');
+  expect([passed.code, passed.exemptions[0].property]).toEqual([0, 'isolation']);
 });

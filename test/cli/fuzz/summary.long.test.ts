@@ -89,8 +89,8 @@ describe('the summary of fuzz', () => {
   );
 
   it('names an assumption that a run broke, and counts the runs of each scenario', async () => {
-    const line = 'fuzz 3pc-partition showcase --seeds 2 -j 0 --no-state --no-shrink';
-    const exempt = `${line} --set properties={} --set require={}`;
+    const line = 'fuzz 3pc-partition --seeds 2 -j 0 --no-state --no-shrink --set require={}';
+    const exempt = `${line} --set properties={} --set properties.agreement=may-fail`;
     const { exemptions } = await readJson(exempt);
     expect(exemptions).toContainEqual(
       expect.objectContaining({ scenario: '3pc-partition', property: 'agreement', runs: 2 }),
@@ -154,12 +154,14 @@ it.each([
     'violations that its settings allow',
     `protocol: saga
 config: { undo: image, globalLocks: false, stock: 3 }
+properties: { undo-finds-its-image: may-fail, every-saga-ends: may-fail }
 workload: { mix: { order: 1, transfer: 1 }, keys: 1, think: [1ms, 5ms] }`,
   ],
   [
     'faults that it does not claim to survive',
     `protocol: redlock
 network: { latency: 5ms }
+properties: { validity-at-return: may-fail }
 script: [{ at: 100ms, client: c1, do: increment, key: x }]
 faults: [{ at: 107ms, kind: clock-step, target: [n1, n2], by: 2s }]`,
   ],
