@@ -28,11 +28,22 @@ const NO_ERROR = /^(?:|-|0|false|no|none|nil|<nil>|null|n\/a|ok)$/i;
 
 /** @standard The network errors of POSIX and libuv, and the statuses of RFC 9110 that ask for a retry */
 const NO_ANSWER =
-  /time[ _-]?out|timed[ _-]?out|\bE(?:CONN[A-Z]+|PIPE|(?:HOST|NET)(?:UNREACH|DOWN)|AI_AGAIN)\b|^(?:408|429|50[234])\b/i;
+  /\b(?:timed?[ -]?out|deadline[ -]exceeded|E(?:TIMEDOUT|CONN(?:ABORTED|REFUSED|RESET)|PIPE|(?:HOST|NET)(?:UNREACH|DOWN)|AI[ -]AGAIN))\b|^(?:408|429|50[234])\b/gi;
+/** The addresses, durations and words around such an error that say nothing about the data. */
+const NO_ANSWER_DETAILS =
+  /\b(?:(?:\d{1,3}(?:\.\d{1,3}){3}|localhost)(?::\d+)?|\d+(?:\.\d+)? ?(?:m?s|(?:milli)?seconds?)|i\/o|java\.net|error|exception|context|client|socket|network|dial|tcp|connect(?:ion)?|request|operation|read|write|the|of|after|exceeded|(?:bad )?gateway|service unavailable|too many requests)\b/gi;
+
+/** Whether a text is nothing but a timeout or a network error. Any other word may be an answer. */
+function isNoAnswer(text: string): boolean {
+  const words = text.replaceAll(/(?<=[a-z])(?=[A-Z])|_/g, ' ');
+  const rest = words.replaceAll(NO_ANSWER, '');
+  // Single quotes remain, because Python's KeyError for the key `timeout` is `'timeout'`.
+  return rest !== words && /^[\s.,:;!()[\]">-]*$/.test(rest.replaceAll(NO_ANSWER_DETAILS, ''));
+}
 
 /** Whether an error is known to say nothing about the data, as a timeout does. */
 export const isStandardError = (text: string): boolean =>
-  NO_ANSWER.test(text) ||
+  isNoAnswer(text) ||
   (parseStatusWord(text) ?? 'ok') !== 'ok' ||
   (/^[45]\d\d$/.test(text) && !/404|410|412/.test(text));
 

@@ -86,10 +86,30 @@ describe.each([
   });
 
   it('an error says nothing about the data if no answer came, or a plain write has it too', () => {
-    for (const error of ['request timed out', 'read ECONNRESET', '503'])
-      expect(run(['get', undefined, { error }])).toBe('holds');
+    for (const error of [
+      'request timed out',
+      'java.net.SocketTimeoutException: Read timed out',
+      'timeout of 5000ms exceeded',
+      'context deadline exceeded',
+      'connect ECONNREFUSED 127.0.0.1:6379',
+      'EAI_AGAIN',
+      '503',
+      '504 Gateway Timeout',
+    ])
+      expect(run(['get', undefined, { error }]), error).toBe('holds');
     const busy = { status: 'fail', error: 'Busy' };
     expect(run(['get', undefined, busy], ['put', 2, busy])).toBe('holds');
+  });
+
+  it.each([
+    'KeyError: u1 (request timeout=5s)',
+    'key not found: session-timeout',
+    'KeyError: timeout',
+    'no such key after ECONNRESET',
+    '503 no such key',
+    'timeout 404',
+  ])('"%s" is more than a timeout or a network error', (error) => {
+    expect(Object.values(run(['get', undefined, { error }])!)).toEqual(['holds', 'violated']);
   });
 
   it.each(['None', false, -1])('a result of %s that no operation wrote may be null', (word) => {
