@@ -107,7 +107,7 @@ describe('HTTP (RFC 9110, with the names of node:http)', () => {
     // nginx logs 499 if the client has gone.
     const open = [...codes('Accepted', 'Request Timeout'), 499, ...SERVER_ERRORS];
     expect(select('info')).toEqual(open);
-    expect(select('not-found')).toEqual(codes('Not Found'));
+    expect(select('not-found')).toEqual(codes('Not Found', 'Gone'));
     expect(select('ok')).toEqual(range(200, 299).filter((code) => !open.includes(code)));
     expect(select(undefined)).toEqual([...range(100, 199), ...range(300, 399)]);
   });
