@@ -66,6 +66,12 @@ interface FieldUse {
   readonly wordOutcomes: ReadonlyMap<string, WordOutcome>;
   /** The errors that made an outcome unknown, because the record had no status. @internal */
   readonly errorsWithoutStatus: ReadonlySet<string>;
+  /**
+   * The errors, or '' for none, of the failures that neither the format nor the user defines as
+   * having had no effect.
+   * @internal
+   */
+  readonly errorsOfUncertainFailures: ReadonlySet<string>;
   /** Set if splitbrain wrote the file, so that its errors add nothing to its statuses. @internal */
   readonly isOwnExport: boolean;
   /** Set for the files of Jepsen and Maelstrom, whose sets need only converge. */

@@ -85,6 +85,7 @@ export { fromCompletion } from './interpret/missing-values.ts';
 export {
   changeOutcomes,
   countUnwrittenValues,
+  findFailureOutcome,
   findWordOutcome,
   formatWord,
   groupUncheckedResults,

@@ -26,6 +26,10 @@ export interface Reading {
   readonly support: 'possible' | 'plausible' | 'likely';
   /** Set if it can only turn a pass into something else. */
   readonly isStricter?: boolean;
+  /** Set if it cannot turn a pass into a violation. */
+  readonly isWeaker?: boolean;
+  /** Readings with fewer options. If one of them gives the same verdict, it is named instead. */
+  readonly parts?: readonly Reading[];
   /** Set if it leaves reads without their writes, which an unknown initial state would only hide. */
   readonly needsKnownStart?: boolean;
   /** Returns undefined if the history lacks something that a check of this reading needs. */

@@ -26,7 +26,12 @@ import { isIdentifier, listRelevantFields } from './relevant-fields.ts';
 import type { InferredStart, Reading } from './reading.ts';
 import { listConditionReadings, listRoleReadings } from './role-readings.ts';
 import { listEnvelopeFields, listValueReadings } from './value-readings.ts';
-import { listErrorReadings, listNullReadings, listResultReadings } from './word-readings.ts';
+import {
+  listErrorReadings,
+  listFailureReadings,
+  listNullReadings,
+  listResultReadings,
+} from './word-readings.ts';
 
 /** Limits the combinations of several readings. Each single one is always tried. */
 const MAX_COMBINATIONS = 64;
@@ -122,7 +127,9 @@ export class Readings {
     const isViolated = verdict.verdict === 'violated';
     const isPass = verdict.verdict === 'holds' && verdict.vacuous === undefined;
     if (this.#recorded.columns.fields === undefined || !(isViolated || isPass)) return verdict;
-    const others = this.#listOpen().filter(({ isStricter }) => isPass || isStricter !== true);
+    const others = this.#listOpen().filter(
+      (one) => (isPass ? one.isWeaker : one.isStricter) !== true,
+    );
     const open = [
       ...(isViolated ? this.#listNulls(others.length === 0 ? verdict.core : undefined) : []),
       ...others,
@@ -143,7 +150,13 @@ export class Readings {
         const { history, start } = variant;
         if (history === this.chosen) continue;
         const other = history && tryCheck(history, recheck);
-        if (other === null || other?.verdict === 'not judged') continue;
+        if (other === null) continue;
+        if (other?.verdict === 'not judged') {
+          // Convergence, for example, cannot be checked while a write may still take effect.
+          if (readings.every(({ isWeaker }) => isWeaker === true))
+            differing.push([variant, 'vacuous']);
+          continue;
+        }
         const value = other?.vacuous === undefined ? (other?.verdict ?? 'inconclusive') : 'vacuous';
         const isOnlyInitial = readings.length === 1 && readings[0] === UNKNOWN_INITIAL;
         const restsOnInitial =
@@ -167,11 +180,23 @@ export class Readings {
           readings.some(({ support }) => support === 'possible')
         )
           continue;
-        differing.push([variant, value]);
+        differing.push([value === 'holds' ? this.#narrow(variant, recheck) : variant, value]);
       }
       if (differing.length > 0) return this.#describe(verdict, keepBestOfEachField(differing));
     }
     return isViolated ? nameReading(restoreValues(shown, recheck)) : verdict;
+  }
+
+  /** Returns a variant with fewer options that also passes, or else the same one. */
+  #narrow(variant: Variant, recheck: (history: History) => Checked): Variant {
+    const { readings } = variant;
+    const at = readings.findIndex(({ parts }) => parts !== undefined);
+    for (const part of readings[at]?.parts ?? []) {
+      const narrowed = this.#apply(readings.with(at, part));
+      const other = narrowed.history && tryCheck(narrowed.history, recheck);
+      if (other?.verdict === 'holds' && other.vacuous === undefined) return narrowed;
+    }
+    return variant;
   }
 
   #listOpen(): readonly Reading[] {
@@ -195,6 +220,7 @@ export class Readings {
       ...listRoleReadings(recorded, relevant),
       ...listOutcomeReadings(recorded, outcomes, normalize),
       ...(isCustom ? [] : listResultReadings(recorded, inner.length > 0)),
+      ...listFailureReadings(recorded, outcomes),
       ...listErrorReadings(recorded.withDialect({ casFail }), outcomes),
       ...listOrderReadings(recorded),
     ]);

@@ -1,14 +1,17 @@
 // The text of an error or a result may state an outcome that the status does not: `NoSuchKey` and
-// `None` may mean a missing key, and `NOT_STORED` a refused write.
+// `None` may mean a missing key, `NOT_STORED` a refused write, and the error of a failed write that
+// its client stopped waiting.
 
 import {
   changeOutcomes,
   countUnwrittenValues,
   FAIL,
+  findFailureOutcome,
   findWordOutcome,
   formatWord,
   groupUncheckedResults,
   INFO,
+  isError,
   isStandardError,
   OK,
   parseOutcome,
@@ -20,6 +23,7 @@ import {
 } from '../../history/index.ts';
 import { addToGroup, isRecord } from '../../util/index.ts';
 import { isFailedComparison } from '../models/register.ts';
+import { READS } from '../recognition/independent-keys.ts';
 import { readMissedDeletes } from '../recognition/not-found.ts';
 import { OVERWRITES } from './accesses.ts';
 import {
@@ -40,12 +44,78 @@ const MAX_NULL_WORDS = 3;
 /** With more words, the results of updates are data, and only the rarest are tried. */
 const MAX_RESULT_WORDS = 8;
 
+function shortenError(text: string): string {
+  const start = text.split(/[\r\n]/, 1)[0]!.slice(0, MAX_ERROR_LENGTH);
+  return start === text ? text : `${start}*`;
+}
+
 function readAs(outcome: WordOutcome, operations: readonly number[]): Reading['apply'] {
   const selected = new Set(operations);
   return (history) =>
     readMissedDeletes(
       changeOutcomes(history, (index) => (selected.has(index) ? outcome : undefined)),
     );
+}
+
+/**
+ * Tries the updates that failed with an error, also one in an unused field, as having an unknown
+ * outcome. One reading covers all errors, because a history may need several of them to pass.
+ */
+export function listFailureReadings(history: History, fields: readonly UnusedField[]): Reading[] {
+  const { f, status, error, errors, functions, fields: use } = history.columns;
+  if (use!.errorsOfUncertainFailures.size === 0) return [];
+  const isUncertain = errors.map((text) => use!.errorsOfUncertainFailures.has(text));
+  const isRead = functions.map((name) => READS.includes(name.toLowerCase()));
+  const failed: number[] = [];
+  for (let index = 0; index < history.length; index++)
+    if (status[index] === FAIL && isUncertain[error[index]!]! && !isRead[f[index]!]!)
+      failed.push(index);
+  const ofFields = fields.flatMap((field) => {
+    const cells = listOperationCells(field);
+    const onSuccess = new Set(cells.filter((_, index) => status[index] === OK));
+    onSuccess.delete(NaN);
+    // Successes have no error, or one placeholder for it.
+    if (onSuccess.size > 1) return [];
+    const marked = failed.filter(
+      (index) => error[index] === 0 && !Number.isNaN(cells[index]) && !onSuccess.has(cells[index]!),
+    );
+    const getText = (index: number): string => formatWord(getLabel(field, cells[index]!) ?? '*');
+    const role = describeRole(field, 'error');
+    return tryFailures(history, marked, getText).map((reading) => ({
+      ...reading,
+      ...role,
+      options: [...role.options, ...reading.options],
+      parts: [],
+    }));
+  });
+  return [...tryFailures(history, failed, (index) => errors[error[index]!]!), ...ofFields];
+}
+
+function tryFailures(
+  history: History,
+  failed: readonly number[],
+  getText: (index: number) => string,
+): Reading[] {
+  const createReading = (words: readonly string[], operations: readonly number[]): Reading => ({
+    subject: 'failures',
+    options: words.map((word) => formatStatusOption(word, 'info')),
+    defaultOptions: words.map((word) => formatStatusOption(word, 'fail')),
+    support: 'plausible',
+    isWeaker: true,
+    apply: readAs('info', operations),
+  });
+  const byWord = new Map<string, number[]>();
+  for (const [text, operations] of Map.groupBy(failed, getText)) {
+    // `compare` is the documented error of a `cas`, and `failed` only repeats the status.
+    const isOpen = isError(text) && text !== 'compare' && parseOutcome(text, '') !== 'fail';
+    if (isOpen && findFailureOutcome(history, text) === undefined)
+      for (const index of operations) addToGroup(byWord, shortenError(text), index);
+  }
+  if (byWord.size === 0) return [];
+  const all = [...byWord.values()].flat();
+  if (byWord.size > MAX_ERRORS) return [createReading(['*'], all)];
+  const parts = [...byWord].map(([word, operations]) => createReading([word], operations));
+  return parts.length === 1 ? parts : [{ ...createReading([...byWord.keys()], all), parts }];
 }
 
 /** Tries the errors of operations that did not succeed, also those in unused fields. */
@@ -119,8 +189,7 @@ function tryErrors(
   return [...byOutcome].flatMap(([outcome, groups]) =>
     (groups.length > MAX_ERRORS ? [['*', groups.flatMap(([, own]) => own)] as const] : groups).map(
       ([text, operations]): Reading => {
-        const start = text.split(/[\r\n]/, 1)[0]!.slice(0, MAX_ERROR_LENGTH);
-        const word = start === text ? text : `${start}*`;
+        const word = shortenError(text);
         const isFail = word !== '*' && operations.every((index) => status[index] === FAIL);
         return {
           subject: 'errors',

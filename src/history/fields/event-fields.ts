@@ -65,6 +65,7 @@ export function readEventFields(
   }
   const [isRequest, hasSucceeded] = [toWord(type) === 'invoke', toWord(type) === 'ok'];
   const error = isRequest || hasSucceeded ? fields['error'] : take(COLUMNS.error);
+  if (type === 'fail' && (status ?? type) !== type) reader.noteFailure(fields, status, error);
   if (!isError(error)) used.push('error');
   const takeArgument = (): unknown => {
     const pair = f === 'cas' ? findCasFields(fields) : undefined;

@@ -9,7 +9,11 @@ import { COLUMNS, type Fields } from '../formats/timed-operation.ts';
 import { HistoryError, type SourcePlace } from '../history-error.ts';
 import { History, type WordOutcome } from '../history.ts';
 import type { HistoryBuilder } from '../history-builder.ts';
-import { applyWordOutcomes, normalizeWord as toWord } from '../interpret/word-outcomes.ts';
+import {
+  applyWordOutcomes,
+  formatWord,
+  normalizeWord as toWord,
+} from '../interpret/word-outcomes.ts';
 import {
   DEFAULT_NAMES,
   findDefaultRole,
@@ -24,7 +28,7 @@ import {
   type Spell,
 } from './field-roles.ts';
 import { liftNestedField } from './nested-fields.ts';
-import { OUTCOME_CELLS } from './status.ts';
+import { isError, isHttpRefusal, OUTCOME_CELLS } from './status.ts';
 import { UnusedCells } from './unused-cells.ts';
 
 const VALUE_ROLES = ['value', 'input', 'output'] as const;
@@ -40,8 +44,11 @@ export class FieldReader {
   readonly #mapping: FieldMapping;
   readonly #operations: ReadonlyMap<string, string>;
   readonly #statuses: ReadonlyMap<string, WordOutcome>;
-  /** The words of `#statuses` that occurred as a status. They apply to no error or result. */
+  /** The words of `#statuses` that occurred as a status. They apply to no result. */
   readonly #foundStatuses = new Set<string>();
+  /** The results of `map` whose status comes from `#statuses`. */
+  readonly #withChosenStatus = new WeakSet<Fields>();
+  readonly #errorsOfUncertainFailures = new Set<string>();
   readonly #roles = new Map<string, FieldRole>();
   /** The mapped fields that some record has. */
   readonly #found = new Set<string>();
@@ -117,16 +124,29 @@ export class FieldReader {
         mapped.set(role, cell);
       }
     }
+    let hasChosenStatus = false;
     for (const [name, cell] of mapped) {
       if (cell === undefined || typeof cell === 'object') continue;
       const word = toWord(typeof cell === 'string' ? cell : canonicalJson(cell));
       if (COLUMNS.name.includes(name)) mapped.set(name, this.#operations.get(word) ?? cell);
       else if (COLUMNS.status.includes(name) && this.#statuses.has(word)) {
         mapped.set(name, OUTCOME_CELLS[this.#statuses.get(word)!]);
+        hasChosenStatus = true;
         if (word !== '*') this.#foundStatuses.add(word);
       }
     }
-    return Object.fromEntries(mapped);
+    const result = Object.fromEntries(mapped);
+    if (hasChosenStatus) this.#withChosenStatus.add(result);
+    return result;
+  }
+
+  /**
+   * Records an operation that failed according to its status, as opposed to an event type.
+   * @param fields The result of {@link map} that holds the status.
+   */
+  noteFailure(fields: Fields, status: unknown, error: unknown): void {
+    if (!this.#withChosenStatus.has(fields) && !isHttpRefusal(status) && !isHttpRefusal(error))
+      this.#errorsOfUncertainFailures.add(isError(error) ? formatWord(error) : '');
   }
 
   /** Records the non-empty fields that are not in `used`. */
@@ -211,7 +231,10 @@ export class FieldReader {
       this.cells.dropped === undefined
         ? columns.gaps
         : [...(columns.gaps ?? []), { missing: 'operations', cause } as const];
-    const words = [...this.#statuses].filter(([word]) => !this.#foundStatuses.has(word));
+    const words = [...this.#statuses].filter(
+      ([word]) =>
+        !this.#foundStatuses.has(word) || columns.errors.some((text) => toWord(text) === word),
+    );
     const fields = {
       ...source,
       warnings,
@@ -219,6 +242,7 @@ export class FieldReader {
       chosenRoles: [...this.#roles.values()],
       wordOutcomes: new Map(words),
       errorsWithoutStatus: this.errorsWithoutStatus,
+      errorsOfUncertainFailures: new Set(this.isOwnExport ? [] : this.#errorsOfUncertainFailures),
       isOwnExport: this.isOwnExport,
     };
     return applyWordOutcomes(new History({ ...columns, gaps, fields }, dialect));

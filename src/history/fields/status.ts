@@ -47,6 +47,13 @@ export const isStandardError = (text: string): boolean =>
   (parseStatusWord(text) ?? 'ok') !== 'ok' ||
   (/^[45]\d\d$/.test(text) && !/404|410|412/.test(text));
 
+/**
+ * Whether a status or an error shows that an operation was refused. A word such as `failed` does
+ * not, because clients also record it when they stop waiting.
+ */
+export const isHttpRefusal = (cell: unknown): boolean =>
+  ['fail', 'not-found'].includes(parseHttpStatus(cell) ?? '');
+
 export const STATUS_FIX =
   'Map it with --status VALUE=ok, fail, info or not-found. Use fail only if the operation had no effect, and info if that is unknown.';
 

@@ -55,6 +55,8 @@ export function parseStruct(fields: Fields, context: StructContext): PorcupineRe
   const status = parseOutcome(stated, plain) ?? stated;
   if (isError(error) && (findMapped('status') ?? output['status']) === undefined)
     reader.errorsWithoutStatus.add(formatWord(error));
+  if (status === 'fail')
+    reader.noteFailure(findMapped('status') === undefined ? output : fields, stated, error);
   reader.noteUnused(input, ['f' in input ? 'f' : 'op', 'key', argumentName], spellAsIn(request));
   reader.noteUnused(output, [resultName, 'status', 'error'], spellAsIn(response));
   const names = Object.keys(output);

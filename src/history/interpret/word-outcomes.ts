@@ -41,24 +41,46 @@ export function findWordOutcome(
   return words.get(word) ?? words.get(pattern);
 }
 
+const isFinding = (outcome: WordOutcome | undefined): boolean =>
+  outcome === 'not-found' || outcome === 'mismatch';
+
+/** Returns what `--status` says about the error of a failure that may have taken effect. */
+export function findFailureOutcome(history: History, text: string): WordOutcome | undefined {
+  const other = history.columns.fields!.wordOutcomes.get('*');
+  return (
+    findWordOutcome(history, text) ?? (other === 'fail' || other === 'info' ? other : undefined)
+  );
+}
+
 /** Applies `--status` to the errors and the results. */
 export function applyWordOutcomes(history: History): History {
   const { columns, values } = history;
-  const { wordOutcomes, errorsWithoutStatus } = columns.fields!;
+  const { wordOutcomes, errorsWithoutStatus, errorsOfUncertainFailures } = columns.fields!;
   if (wordOutcomes.size === 0) return history;
   const ofErrors = columns.errors.map((text, code) => {
-    const outcome = code === 0 ? undefined : findWordOutcome(history, text, true);
-    // A recorded status stays, unless the error says what the operation found.
-    const isFinding = outcome === 'not-found' || outcome === 'mismatch';
-    return isFinding || errorsWithoutStatus.has(text) ? outcome : undefined;
+    if (code === 0) return undefined;
+    const outcome = findWordOutcome(history, text, true);
+    // `*` alone replaces a recorded status only with what the operation found.
+    return isFinding(outcome) || errorsWithoutStatus.has(text)
+      ? outcome
+      : findWordOutcome(history, text);
   });
+  const ofFailures = columns.errors.map(
+    (text, code) =>
+      ofErrors[code] ??
+      (code !== 0 && errorsOfUncertainFailures.has(text)
+        ? findFailureOutcome(history, text)
+        : undefined),
+  );
   const ofResults = new Map<number, WordOutcome | undefined>();
   for (const [code, operations] of groupUncheckedResults(history)) {
     const outcome = findWordOutcome(history, formatWord(values.decode(code)));
     for (const index of operations) ofResults.set(index, outcome);
   }
   const changed = changeOutcomes(history, (index) =>
-    columns.status[index] === OK ? ofResults.get(index) : ofErrors[columns.error[index]!],
+    columns.status[index] === OK
+      ? ofResults.get(index)
+      : (columns.status[index] === FAIL ? ofFailures : ofErrors)[columns.error[index]!],
   );
   if (![...wordOutcomes.values()].includes('not-found')) return changed;
   const missing = [...countUnwrittenValues(changed).keys()].filter(

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 
 import { parseMappings } from '../../../src/cli/inputs/field-option.ts';
-import { check } from '../../../src/checker/index.ts';
+import { check, checkAll } from '../../../src/checker/index.ts';
 import { parseHistory, type HistoryMappings } from '../../../src/history/index.ts';
 
 type Fields = Readonly<Record<string, unknown>>;
@@ -144,6 +144,81 @@ it('an error without a status may say that a write had no effect', () => {
     summarize(toRows([...WRITTEN, ['put', 2, { error: 'Quota', ...response }], ['get', 2]]));
   expect(run({})).toEqual({ '--status Quota=info': 'holds', '--status Quota=fail': 'violated' });
   expect(run({ status: 'info' })).toBe('holds');
+});
+
+describe('a failed write that is read later', () => {
+  const failAndRead = (...responses: Fields[]): Step[] => [
+    ...WRITTEN,
+    ...responses.flatMap((response, n): Step[] => [
+      ['put', n + 2, response],
+      ['get', n + 2],
+    ]),
+  ];
+  const run = (...responses: Fields[]): unknown => summarize(toRows(failAndRead(...responses)));
+  const settle = (records: readonly Fields[], mappings: HistoryMappings): string =>
+    check(parseHistory(records.map((one) => JSON.stringify(one)).join('\n'), mappings).history)
+      .verdict;
+  const late = { status: 'failed', error: 'Late' };
+  const OPEN = { '--status Late=fail': 'violated', '--status Late=info': 'holds' };
+
+  it('may have had an unknown outcome if it has an error', () => {
+    expect(run(late)).toEqual(OPEN);
+    expect(run({ success: false, error: 'Late' })).toEqual(OPEN);
+    expect(run({ status: 'timeout' }, { ...late, error: 'timeout' })).toHaveProperty(
+      ['--status timeout=info'],
+      'holds',
+    );
+    expect(run({ status: 'failed', why: 'Late' })).toEqual({
+      '--field why=ignore': 'violated',
+      '--field why=error --status Late=info': 'holds',
+    });
+  });
+
+  it("does so in Porcupine's structs, and in events with a mapped status", () => {
+    const structs = failAndRead(late).map(([op, value, response], n) => ({
+      ClientId: 1,
+      Input: { op, key: 'x', ...(op === 'put' && { value }) },
+      Output: op === 'put' ? (response ?? null) : { value },
+      Call: 2 * n,
+      Return: 2 * n + 1,
+    }));
+    expect(summarize(structs)).toEqual(OPEN);
+    const events = toEvents(failAndRead({ state: 'failed', error: 'Late' }));
+    expect(settle(events, { fields: { state: 'status' } })).toBe('inconclusive');
+  });
+
+  it('violates no level, not even one that an unknown outcome leaves unchecked', () => {
+    const text = toRows(failAndRead(late)).map((row) => JSON.stringify(row));
+    const { verdicts } = checkAll(parseHistory(text.join('\n')).history);
+    expect(new Set(verdicts.map(({ verdict }) => verdict))).toEqual(
+      new Set(['inconclusive', 'not judged']),
+    );
+  });
+
+  it('names only the errors that matter', () => {
+    const busy = { ...late, error: 'Busy' };
+    expect(summarize(toRows([['put', 9, busy], ...failAndRead(late)]))).toEqual(OPEN);
+    expect(run(late, busy)).toHaveProperty(['--status Late=info --status Busy=info'], 'holds');
+    const many = [1, 2, 3, 4, 5, 6, 7].map((n) => ({ ...late, error: `timed out after ${n} s` }));
+    expect(run(...many)).toEqual({ '--status "*=fail"': 'violated', '--status "*=info"': 'holds' });
+  });
+
+  it('is a violation if the failure is definite, or another read is wrong', () => {
+    expect(run({ status: 'failed' })).toBe('violated');
+    expect(run({ status: 409, error: 'Late' })).toBe('violated');
+    expect(run(late, { status: 'failed' })).toBe('violated');
+    expect(summarize(toEvents(failAndRead({ ...late, status: 'fail' })))).toBe('violated');
+    expect(settle(toRows(failAndRead(late)), { statuses: { failed: 'fail' } })).toBe('violated');
+  });
+
+  it('gets the outcome that --status gives its error, whatever its status', () => {
+    const events = toEvents(failAndRead({ ...late, status: 'fail' }));
+    expect(settle(events, { statuses: { '*at*': 'info' } })).toBe('holds');
+    expect(settle(events, { statuses: { '*': 'info' } })).toBe('violated');
+    expect(settle(toRows(failAndRead(late)), { statuses: { '*at*': 'info' } })).toBe('holds');
+    const unknown = toRows(failAndRead({ ...late, status: 'error' }));
+    expect(settle(unknown, { statuses: { Late: 'fail' } })).toBe('violated');
+  });
 });
 
 it('a member of the result of an event may be a refusal', () => {

@@ -122,6 +122,8 @@ export class RowReader {
     // unknown.
     if (parsedStatus === undefined && isError(error))
       this.#reader.errorsWithoutStatus.add(formatWord(error));
+    if (parsedStatus === 'fail' && column !== 'type')
+      this.#reader.noteFailure(fields, fields[column!], error);
     parsedStatus ??= isError(error) || (end ?? '') === '' ? 'info' : 'ok';
     const status: Status =
       parsedStatus === 'not-found' ? (expectsResult ? 'ok' : 'fail') : parsedStatus;
