@@ -36,7 +36,7 @@ test('a violation under faults that the protocol does not tolerate comes with th
   const edited = act(openBundled('3pc-partition'), 0, (edit) => edit);
   expect(findAgreement(edited)).toMatchObject({
     verdict: 'violated',
-    sentence: expect.stringContaining('Skeen 1981'),
+    because: expect.arrayContaining([expect.stringContaining('Skeen 1981')]),
   });
 });
 

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 
 import { PROTOCOLS } from '../../src/scenario/model/registry.ts';
-import { runText } from './run-text.ts';
+import { acceptRisks, runText } from './run-text.ts';
 import { shippedProtocols } from './shipped.ts';
 
 /**
@@ -16,7 +16,7 @@ const SERVERS: Readonly<Record<string, number>> = {
   notification: 3,
 };
 
-describe('correct code with its default configuration passes all checks', () => {
+describe('correct code with its default configuration passes all checks but its known risks', () => {
   it.each(
     shippedProtocols().flatMap(({ name: protocol }) =>
       [
@@ -36,11 +36,13 @@ describe('correct code with its default configuration passes all checks', () => 
     ),
   )('$protocol under $fault', ({ protocol, fault }) => {
     const mix = PROTOCOLS[protocol]!.operations.map((f) => `${f}: 1`).join(', ');
-    const { properties } = runText(`protocol: ${protocol}
+    const { properties } = runText(
+      acceptRisks(`protocol: ${protocol}
 topology: { servers: ${SERVERS[protocol] ?? 4}, clients: 3 }
 duration: 3s
 workload: { mix: { ${mix} } }
-nemesis: { weights: { ${fault}: 1 } }`);
+nemesis: { weights: { ${fault}: 1 } }`),
+    );
     const failed = properties.filter(({ verdict }) => verdict !== 'holds');
     expect(failed.map(({ name, sentence }) => `${name}: ${sentence}`)).toEqual([]);
   });

@@ -3,7 +3,9 @@ import { describe, expect, it } from 'vitest';
 import { formatRun, PLAIN } from '../../src/report/index.ts';
 import type { RunResult } from '../../src/scenario/run/run-result.ts';
 import { matchMessage } from '../message.ts';
-import { excusedOf, runText, violatedOf } from './run-text.ts';
+import { acceptRisks, excusedOf, runText, violatedOf } from './run-text.ts';
+
+const runAccepting = (text: string, seed?: string) => runText(acceptRisks(text), seed);
 
 function getMessage({ properties }: RunResult, name: string): string {
   return properties.find((property) => property.name === name)!.sentence;
@@ -24,13 +26,13 @@ faults:
 `;
 
   it('Raft without pre-vote: a removed server may keep disrupting the leader', () => {
-    const run = runText(`${REMOVED}config: { reconfigureEvery: 60s, checkQuorum: true }`, '3');
+    const run = runAccepting(`${REMOVED}config: { reconfigureEvery: 60s, checkQuorum: true }`, '3');
     expect(violatedOf(run)).toEqual([]);
     expect(getMessage(run, 'terms-settle')).toEqual(matchMessage('n0'));
   });
 
   it('Raft with pre-vote: a removed server causes no disruption, so the property is checked', () => {
-    const run = runText(`${REMOVED}config: { reconfigureEvery: 60s, preVote: true }`, '3');
+    const run = runAccepting(`${REMOVED}config: { reconfigureEvery: 60s, preVote: true }`, '3');
     expect(violatedOf(run)).toEqual([]);
     expect(getMessage(run, 'terms-settle')).toBe('');
   });
@@ -43,13 +45,13 @@ nemesis: default
 `;
 
   it('three-phase commit: a partition is indistinguishable from a crash', () => {
-    const run = runText(PARTITIONED, '32');
+    const run = runAccepting(PARTITIONED, '32');
     expect(violatedOf(run)).toEqual([]);
     expect(getMessage(run, 'agreement')).toEqual(matchMessage('three-phase'));
   });
 
   it('a property that the scenario expects to fail is still checked', () => {
-    const run = runText(`${PARTITIONED}properties: { agreement: violated }`, '32');
+    const run = runAccepting(`${PARTITIONED}properties: { agreement: violated }`, '32');
     expect(violatedOf(run)).toContain('agreement');
   });
 });
@@ -70,19 +72,21 @@ faults:
 `;
 
   it('excuses what its node lacks at the restart, and the headline says so', () => {
-    const run = runText(RESTORED);
+    const run = runAccepting(RESTORED);
     expect([violatedOf(run), excusedOf(run)]).toEqual([[], ['recovery-is-faithful']]);
     expect(formatRun(run, PLAIN, false)[0]).toContain('excused');
   });
 
   it('does not excuse a later bug', () => {
-    expect(violatedOf(runText(`${RESTORED}bug: local-leader-read`))).toContain('reads-are-fresh');
+    expect(violatedOf(runAccepting(`${RESTORED}bug: local-leader-read`))).toContain(
+      'reads-are-fresh',
+    );
   });
 });
 
 describe('a leader whose followers reject reordered messages', () => {
   it('does not resend its whole log after every rejection', () => {
-    const { messages, operations } = runText(`protocol: raft
+    const { messages, operations } = runAccepting(`protocol: raft
 topology: { servers: 4, clients: 6 }
 config: { entriesPerAppend: 1, preVote: true, syncsInFlight: 4 }
 network: { latency: [500us, 2ms] }

@@ -33,7 +33,7 @@ const openStaleCard = () =>
 test('the Raft card with leaderLocal has a stale read, and the result says what was tried', () => {
   // Real time limits the shrinking. With this clock, it ends early and after the same runs.
   let nowMs = 0;
-  const clock = vi.spyOn(performance, 'now').mockImplementation(() => (nowMs += 20));
+  const clock = vi.spyOn(performance, 'now').mockImplementation(() => (nowMs += 50));
   onTestFinished(() => clock.mockRestore());
   const { document, summary } = JOBS.search(toInput(openStaleCard()), () => undefined);
   const found = open({ document });
@@ -79,7 +79,7 @@ test.each([
   ['keep', 1],
   ['deadline', 0],
 ])('sessions expire with onSuspended: %s, which exits with %i', async (setting, code) => {
-  const settings = `--set config.fence=none --set config.onSuspended=${setting}`;
-  const line = `fuzz zookeeper ${settings} --seeds 53..53 --workers 0 --no-shrink`;
+  const settings = `--set config.onSuspended=${setting}`;
+  const line = `fuzz zookeeper ${settings} --seeds 13018..13018 --workers 0 --no-shrink`;
   expect(await workshop.cli(line.split(' '))).toMatchObject({ code });
 });

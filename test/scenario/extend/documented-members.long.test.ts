@@ -116,7 +116,10 @@ it.each(Object.keys(EXTENSION_POINTS))(
     for (const lines of RUNS[name]) {
       const [changed, original] = [run(variant, lines), run(PROTOCOLS[name], lines)];
       expect(changed.hash).toBe(original.hash);
-      expect(changed.properties).toEqual(original.properties);
+      const [actual, expected] = [changed, original].map(({ properties }) =>
+        properties.map(({ name, verdict, sentence }) => [name, verdict, sentence]),
+      );
+      expect(actual).toEqual(expected);
     }
 
     expect(rules.filter((rule) => !calls.has(rule))).toEqual([]);

@@ -114,8 +114,8 @@ const SAFE = [
   [
     'redlock',
     ['majority-suffices'],
-    1,
-    FAULTS,
+    2,
+    `${FAULTS}assumes: [pauses are shorter than leases, messages arrive in time, servers do not crash, clocks do not jump]`,
     (RedLock) =>
       class extends RedLock {
         quorum() {

@@ -88,9 +88,9 @@ describe('a configuration that allows stale reads', () => {
     expect(findProperty(run(), 'reads-are-fresh').notJudged).toBeDefined();
   });
 
-  it('still lets a scenario declare it', () => {
+  it('does not pass it if a scenario declares it', () => {
     const result = run((text) => text.replace('state-machine-safety', 'reads-are-fresh'));
-    expect(findProperty(result, 'reads-are-fresh').verdict).toBe('holds');
+    expect(findProperty(result, 'reads-are-fresh').verdict).toBe('vacuous');
   });
 
   it('prints the declared property that holds, but not the violated one', () => {

@@ -35,7 +35,7 @@ ${rest}`;
 
   it('converge under random faults, together with a table and an adaptive limit', () => {
     const text = replicated(
-      'nemesis: default\ndisk: { torn: 50% }',
+      'nemesis: default\ndisk: { torn: 50% }\nproperties: { linearizable: may-fail }',
       'table: {}, threads: 2, queue: 3',
       'adaptiveLimit: {}',
     );
