@@ -15,7 +15,6 @@ import type { CheckCommandOptions } from './commands/check.ts';
 import type { ListOptions } from './commands/list.ts';
 import type { SweepOptions } from './commands/sweep.ts';
 import type { RunCommandOptions } from './commands/run.ts';
-import { onNextMacrotask } from '../sim/index.ts';
 import { addHelp, HELP_STYLE } from './help.ts';
 import { exitForError } from './io/exit-for-error.ts';
 import { checkFlagCombinations, getCommandPath } from './inputs/flag-combinations.ts';

@@ -38,7 +38,7 @@ export interface HistoryGap {
   readonly isByName?: true;
 }
 
-/** What `--status` can say about a word. `mismatch` is a `cas` that found another value. */
+/** A meaning that `--status` can give a word. `mismatch` is a `cas` that found another value. */
 export type WordOutcome = Status | 'not-found' | 'mismatch';
 
 /** The start and end times of operations, in any single unit. */
@@ -62,7 +62,7 @@ interface FieldUse {
   readonly hasMappedResults: boolean;
   /** The roles that the user gave to fields. */
   readonly chosenRoles: readonly string[];
-  /** What `--status` says about the words of errors and results, in lower case. @internal */
+  /** The meanings that `--status` gives the words of errors and results, in lower case. @internal */
   readonly wordOutcomes: ReadonlyMap<string, WordOutcome>;
   /** The errors that made an outcome unknown, because the record had no status. @internal */
   readonly errorsWithoutStatus: ReadonlySet<string>;

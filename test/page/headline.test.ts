@@ -46,6 +46,7 @@ describe('the headline', () => {
   it('is capitalized unless it starts with the name of a node or fault', () => {
     const getSummary = (sentence: string): string =>
       buildHeadline({ ...head, told: 0, properties: [{ ...broken, sentence }] }).summary;
+    // Not product wording: the test's own input.
     expect(getSummary('the resource took a late write.')).toBe('The resource took a late write.');
     expect(getSummary("c1's write is lost.")).toBe("c1's write is lost.");
     expect(getSummary('cut had no effect.')).toBe('cut had no effect.');

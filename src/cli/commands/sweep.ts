@@ -58,7 +58,7 @@ export async function sweep(name: string, options: SweepOptions): Promise<number
   const measure = ({ file, scenario }: (typeof rows)[number], index: number): SweepCell => {
     printWarnings(scenario);
     progress.show(`${grid[index]!.join(', ')}: ${index + 1} of ${grid.length}`);
-    const set = findOrigin(file)?.overrides ?? overrides[index]!;
+    const set = findOrigin(file).overrides;
     const subject = readSubject(readSource(file), file);
     return {
       values: Object.fromEntries(keys.map((key, axis) => [key, grid[index]![axis]!])),

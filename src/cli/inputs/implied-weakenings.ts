@@ -3,7 +3,7 @@ import { isSuite } from '../../search/index.ts';
 import type { Weakenings } from '../../upgrade/index.ts';
 import { ScenarioError } from '../../util/index.ts';
 
-/** Returns what the settings of a stored scenario used to imply. Whoever runs it reports its errors. */
+/** Returns what the settings of a stored scenario used to imply. The command that runs it reports its errors. */
 export function findImpliedWeakenings(text: string): Weakenings | null {
   try {
     const scenario = compileScenario(text, 'stored.yaml', PROTOCOLS);

@@ -4,7 +4,6 @@
 // PostgreSQL, Cassandra and others. consistency.ts derives the consistency level of a
 // configuration, which the history checker then verifies.
 
-import { selectFaults } from '../../sim/index.ts';
 import { expandSystem } from '../kit/config/system-presets.ts';
 import { defineProtocol } from '../kit/define-protocol.ts';
 import { excuseWith } from '../kit/exemption.ts';

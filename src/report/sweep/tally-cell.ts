@@ -34,7 +34,7 @@ export interface CellTally {
   readonly seeds: readonly string[];
   /** The properties that kept those runs from passing. */
   readonly reasons: readonly string[];
-  /** What the runs together did not show or exercise. */
+  /** The findings about all runs together, such as a risk that none exposed. */
   readonly messages: readonly string[];
   /** The assumptions of the runs, and the properties that may fail. */
   readonly assumed?: string | undefined;

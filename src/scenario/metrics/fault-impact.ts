@@ -76,7 +76,7 @@ export interface ClientImpact {
 
 interface Kind {
   readonly operations: string;
-  /** What they say about the system. See {@link withoutCutOffTime}. */
+  /** The effect on the system. See {@link withoutCutOffTime}. */
   readonly requests: readonly ClientRequest[];
   /** The whole requests of clients that were cut off. */
   readonly cutOff: readonly ClientRequest[];

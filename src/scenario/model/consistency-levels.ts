@@ -36,11 +36,7 @@ export const SUITE_LEVELS = {
 } as const;
 
 /** Returns the consistency levels that the protocol guarantees with this configuration. */
-export function listGuaranteedLevels({
-  subject,
-  config,
-  suiteLevel,
-}: Scenario): readonly Consistency[] {
+function listGuaranteedLevels({ subject, config, suiteLevel }: Scenario): readonly Consistency[] {
   const isEventual = !subject.selfDriven && isEventualModel(getModel(subject));
   const own = subject.consistency?.(config) ?? (isEventual ? [CONVERGENCE] : undefined);
   if (suiteLevel === undefined) return own ?? [LINEARIZABLE];

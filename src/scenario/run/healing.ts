@@ -71,7 +71,7 @@ export function selectQuorumCore(
 
 /**
  * A server with a stalled disk still answers heartbeats. If a leader needs that disk to commit,
- * because the leader reaches only a part of the core, nobody commits and nobody is elected. A real
+ * because the leader reaches only a part of the core, no server commits and none is elected. A real
  * ZooKeeper stays like that too: Leader.lead() counts itself as synced, whatever its disk does.
  * Isolating such a server leaves the core able, and so required, to make progress.
  */

@@ -125,7 +125,7 @@ export function createSearchSubject({ document, bundled, fixed }: SearchInput): 
     listTimerLimits(compileDocument(subject)).length > 0 ? ['electionTimeout', 'heartbeat'] : [];
   const own = omit(document.config ?? {}, 'logs', ...timeouts, ...(protocol.clientKeys ?? []));
   const checks = Object.keys(document.properties ?? {}).map((name) => [name, 'holds'] as const);
-  // What a bundled scenario accepts was written for its own settings.
+  // The declarations of a bundled scenario were written for its own settings.
   const properties = {
     ...(base && isSuite(base) && base.properties),
     ...Object.fromEntries(checks),

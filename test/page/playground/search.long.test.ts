@@ -53,6 +53,7 @@ test('a failure that random faults rarely cause comes from the faults of the sce
 });
 
 test('a pass names what it assumed, on the page and in the terminal', async () => {
+  // Not product wording: the name of an assumption.
   const assumes = ['pauses are shorter than leases'];
   const input = toInput({ ...openBundled('zk-happy').document, assumes });
   const { scenario } = runDefaultSearch(createSearchSubject(input)).next().value.result;
@@ -60,6 +61,7 @@ test('a pass names what it assumed, on the page and in the terminal', async () =
   const { stdout } = await workshop.cli(
     'fuzz zookeeper-defaults --seeds 1..1 --workers 0'.split(' '),
   );
+  // Not product wording: the name of an assumption.
   expect(stdout).toMatch(/assumed .*pauses are shorter than leases/);
 });
 

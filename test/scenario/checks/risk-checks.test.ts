@@ -96,6 +96,7 @@ it('a long fault outlasts a timeout that is longer than the run', () => {
 });
 
 it.each([
+  // Not product wording: the name of an assumption.
   ['assumes: [pauses are shorter then leases]', 'pauses are shorter than leases'],
   ['properties: { linearizable: may-fail, strict: may-fail }', 'strict'],
 ])('rejects %s', (line, named) => {

@@ -115,6 +115,7 @@ const SAFE = [
     'redlock',
     ['majority-suffices'],
     2,
+    // Not product wording: the name of an assumption.
     `${FAULTS}assumes: [pauses are shorter than leases, messages arrive in time, servers do not crash, clocks do not jump]`,
     (RedLock) =>
       class extends RedLock {

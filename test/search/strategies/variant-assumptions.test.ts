@@ -33,6 +33,7 @@ it.each(['2pc', 'causal', 'leaderless', 'raft', 'redlock', 'sequential', 'tcc', 
 );
 
 it.each([
+  // Not product wording: the name of an assumption.
   ['redlock', { fence: 'none' }, 'pauses are shorter than leases'],
   ['redlock', { restartDelay: '0s' }, 'servers do not crash'],
   ['raft', { sessions: false }, 'requests are not duplicated'],

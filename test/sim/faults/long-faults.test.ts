@@ -127,6 +127,7 @@ describe('the default faults', () => {
       ).map(({ action }) =>
         action.kind === 'late' ? `late except ${action.except}` : action.kind,
       );
+    // Not product wording: the name of an assumption.
     expect(new Set(list('pauses are shorter than leases, messages arrive in time'))).toEqual(
       new Set(['late except ResourceWrite', 'isolate', 'kill']),
     );

@@ -4,7 +4,7 @@
 // ghost state, which no server can see. Each planted bug in bugs/ is a subclass that overrides one
 // rule.
 
-import { selectFaults, type NodeProgram } from '../../../sim/index.ts';
+import type { NodeProgram } from '../../../sim/index.ts';
 import { electionBoundUs } from '../../kit/election-timeout.ts';
 import { excuseWith } from '../../kit/exemption.ts';
 import { noNeedlessWait } from '../../kit/needless-waits.ts';
