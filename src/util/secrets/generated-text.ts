@@ -72,9 +72,11 @@ function isGeneratedRun(run: string): boolean {
   return hasShortPieces(run);
 }
 
-/** Joined words, such as `postgresqlreplica`, rarely have two pairs of letters that no word has. */
+/** Joined words, such as `postgresqlreplica`, have many vowels and few odd pairs of letters. */
 function isRandomLetters(run: string): boolean {
-  return /[^aeiouy]{6}|^[a-f]+$/i.test(run) || run.split(NOT_IN_WORDS).length > 2;
+  const oddCount = run.split(NOT_IN_WORDS).length - 1;
+  const hasFewVowels = run.replaceAll(/[^aeiou]/gi, '').length * 4 <= run.length;
+  return /[^aeiouy]{6}|^[a-f]+$/i.test(run) || oddCount >= (hasFewVowels ? 1 : 2);
 }
 
 /** Whether a text has capitals and digits, and only the symbols of base64 and its variants. */
