@@ -185,7 +185,7 @@ describe('a reader of the playground', () => {
     const claim = await reader.read('claim');
     await reader.press('Take over');
     await page.getByRole('button', { name: 'Find a failure' }).click();
-    await expect.poll(() => reader.read('status'), { timeout: 60_000 }).toContain('assumptions');
+    await expect.poll(() => reader.read('status'), { timeout: 60_000 }).toContain('Tried');
     const enabled = page.locator('#controls :is(button, select, input):enabled:visible');
     expect(await enabled.allInnerTexts()).toEqual(['Stop searching']);
     expect(await page.getByRole('button', { name: 'Run longer' }).isDisabled()).toBe(true);

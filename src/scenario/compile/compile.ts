@@ -346,6 +346,7 @@ class Compilation {
         config === null ? [] : listOmittedFaults(subject, config, servers.length, assumes),
         this.#problems,
         subject.contract !== undefined,
+        file.assumes !== undefined,
       ),
       ...compileChecks(file, subject, clients, this.#problems),
       requireOkDuringFaults: this.#compileOkDuringFaults(subject),

@@ -51,6 +51,7 @@ export function compileNemesis(
   untolerated: readonly string[],
   problems: Pick<Problems, 'add'>,
   hasContract = false,
+  hasAssumptions = false,
 ): Scenario['nemesis'] {
   if (nemesis === undefined) return null;
   const entry = typeof nemesis === 'string' ? { profile: nemesis } : nemesis;
@@ -87,6 +88,12 @@ export function compileNemesis(
       );
     return null;
   }
+  if (isEmptied && hasAssumptions)
+    problems.add(
+      ['assumes'],
+      `the assumptions rule out every fault of the profile \`${entry.profile ?? 'default'}\``,
+      'use another profile, or remove an assumption',
+    );
   // A scenario may name a profile to show how it breaks a protocol.
   const weights = isEmptied ? base.weights : tolerated;
   if (Object.values(weights).every((weight) => weight === 0))

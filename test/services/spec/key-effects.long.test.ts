@@ -168,6 +168,7 @@ const KEYS: Record<string, [value: unknown, context?: object]> = {
   'require.metrics': [{ messages: { atMost: 0 } }],
   'require.figures': [{ messages: { atMost: 0 } }],
   properties: [{ sequential: 'violated' }],
+  assumes: [['servers do not crash'], profile],
 };
 
 function merge(base: unknown, change: unknown): unknown {
