@@ -42,6 +42,10 @@ export async function buildSimulator(checkout, files = new Map(), exports = '') 
     input,
     cwd: checkout,
     platform: 'node',
+    // The main file of this package loads its parts with a `require` that no bundler follows.
+    resolve: {
+      alias: { 'jsonc-parser': join(checkout, 'node_modules/jsonc-parser/lib/esm/main.js') },
+    },
     logLevel: 'silent',
     plugins: [
       { name: 'texts', resolveId: (id) => (id === input ? id : null), load: (id) => texts.get(id) },
