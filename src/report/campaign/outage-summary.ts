@@ -74,7 +74,8 @@ function describeOutages({
   overlappedRuns,
 }: OutageSummary): string {
   const parts = clients.map(({ operations, runs, medianUs, worstUs, seed, longestWaitUs }) => {
-    const untried = runs === allRuns ? '' : `, not tried in ${formatCount(allRuns - runs, 'run')}`;
+    const untried =
+      runs === allRuns ? '' : `, not measured in ${formatCount(allRuns - runs, 'run')}`;
     const wait = longestWaitUs === undefined ? null : formatShortDuration(longestWaitUs);
     if (worstUs === 0)
       return `${operations} ${wait === null ? 'had no outage' : `waited up to ${wait}`}${untried}`;
