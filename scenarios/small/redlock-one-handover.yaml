@@ -17,3 +17,4 @@ script:
   - { id: second, at: 10ms, client: c2, do: increment }
 require:
   outcomes: { first: ok, second: ok }
+assumes: [pauses are shorter than leases, messages arrive in time, clocks do not jump]

@@ -27,3 +27,4 @@ faults:
   - { at: 1us, kind: fire-timer, timer: election, target: n1 }
 require:
   outcomes: { first: ok, second: ok }
+assumes: [pauses are shorter than leases, messages arrive in time]

@@ -45,9 +45,7 @@ export function createFaultWorld(world: TargetContext): FaultWorld {
     linked: toIds(listLinkedNodes(subject, servers, clients)),
     replicaGroups: subject.replicaGroups?.map(toIds) ?? [],
     clientRole: createClientRole(world, moving),
-    get healUs() {
-      return world.healUs;
-    },
+    getHealUs: () => world.healUs,
     roleOf: (node) => roles.roleOf(node),
     rankOf: (node) => roles.rankOf(node),
     countSuccesses: () => world.operations.values().reduce((sum, { ok }) => sum + ok, 0),

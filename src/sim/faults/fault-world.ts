@@ -28,7 +28,7 @@ export interface FaultWorld {
   readonly quorum?: readonly NodeId[];
   readonly clientRole?: ClientRole | undefined;
   /** The planned end of the fault phase, counted from its start. */
-  readonly healUs?: number;
+  readonly getHealUs?: () => number;
   /** Returns the role that a server claims, or '' if it is not running. */
   roleOf(node: NodeId): string;
   /** Breaks ties between servers that claim the same role: the highest rank is selected. */

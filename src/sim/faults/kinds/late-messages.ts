@@ -70,7 +70,7 @@ export const LATE_MESSAGES = {
         duplicatePpm,
         delay: createLatencySampler(delay!),
         // The liveness checks assume that no fault acts after the heal.
-        lastArrivalUs: world.simulation.originUs + (world.healUs ?? Infinity),
+        lastArrivalUs: world.simulation.originUs + (world.getHealUs?.() ?? Infinity),
         stream,
         effect,
       };
