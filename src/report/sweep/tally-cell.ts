@@ -69,7 +69,8 @@ export function tallyCell(
   const tally = emptyTally();
   for (const report of reports) {
     addReport(tally, tested.document.name, report);
-    const { seed, properties, figures } = report.result;
+    const { result } = report;
+    const { seed, properties } = result;
     // An expected violation need not occur in every run.
     const counted = properties.filter(({ declared }) => declared !== 'violated');
     const outcome = getOutcome(counted);
@@ -79,8 +80,8 @@ export function tallyCell(
       const [own, label] = [(counts[property.name] ??= {}), getVerdictLabel(property)];
       own[label] = (own[label] ?? 0) + 1;
     }
-    for (const figure of figures)
-      if (names.includes(figure.name)) samples.push({ ...figure, seed });
+    for (const metric of result.figures)
+      if (names.includes(metric.name)) samples.push({ ...metric, seed });
   }
   const evaluation = evaluateCampaign(
     {

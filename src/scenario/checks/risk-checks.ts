@@ -30,7 +30,7 @@ export function nameCauses(world: World, findings: Findings): Findings {
     const added: Fact[] = cause.reasons.map((reason) =>
       because(ALLOWED_BY_SETTINGS, fact`Correct code can do this: ${reason}.`),
     );
-    if (acceptance !== null && (added.length > 0 || isUnchanged(world.scenario)))
+    if (acceptance !== null && (added.length > 0 || runsCorrectCode(world.scenario)))
       added.push(because(ALLOWED_BY_SETTINGS, acceptance));
     return [
       name,
@@ -91,7 +91,7 @@ function listChecked(scenario: Scenario, risks: readonly Risk[]): string[] {
     .filter((name) => checked.includes(name) && declared[name] !== 'violated');
 }
 
-function isUnchanged({ subject, bug }: Scenario): boolean {
+function runsCorrectCode({ subject, bug }: Scenario): boolean {
   return subject.isBuiltIn && bug === null;
 }
 
@@ -110,10 +110,10 @@ export function checkSettingsTried(scenario: Scenario): CheckResult | null {
     if (risk.faults === undefined) return isDefault;
     return listTriggers(risk).some((kind) => profile.weights[kind] && !excluded.includes(kind));
   });
-  const endless = mayOutlast(scenario)
+  const tooLong = mayOutlast(scenario)
     ? writtenTimeouts.find(({ us }) => us > MAX_OUTLASTED_US)
     : undefined;
-  if (risks.length === 0 && (endless === undefined || !isDefault)) return null;
+  if (risks.length === 0 && tooLong === undefined) return null;
   const sentence =
     risks.length > 0
       ? `these settings are not safe, although no violation showed it: ${risks.map(({ reason }) => reason).join('; ')}. Run more seeds, or accept it with ${writeAcceptance(
@@ -124,6 +124,6 @@ export function checkSettingsTried(scenario: Scenario): CheckResult | null {
             risks.filter(({ assumption }) => assumption === undefined),
           ),
         )}.`
-      : `${endless!.setting} is ${writeDuration(endless!.us)}, and no fault outlasts more than ${writeDuration(MAX_OUTLASTED_US)}. Shorten it, or accept that with ${writeAcceptance(scenario, ['no fault outlasts the run'], [])}.`;
+      : `${tooLong!.setting} is ${writeDuration(tooLong!.us)}, and no fault outlasts more than ${writeDuration(MAX_OUTLASTED_US)}. Shorten it, or accept that with ${writeAcceptance(scenario, ['no fault outlasts the run'], [])}.`;
   return { verdict: 'vacuous', sentence, procedure: 'none' };
 }

@@ -198,7 +198,7 @@ export interface Scenario {
     readonly isAuto?: boolean;
     /** True if the scenario lists the fault kinds itself, rather than naming a profile. */
     readonly hasOwnWeights?: boolean;
-    /** True for the profile `default` with its own weights. */
+    /** True for the profile `default`, unless the scenario replaces its weights. */
     readonly isDefault?: boolean;
     /** True if the scenario sets `gap` or `for`. */
     readonly hasOwnTimes?: boolean;

@@ -88,7 +88,7 @@ export interface FaultMenu extends Pick<FaultWishes, 'fromUs' | 'untilUs'> {
 }
 
 /**
- * As for random faults, explicit weights may ask for what the settings do not tolerate.
+ * As for random faults, explicit weights may ask for what an assumption rules out.
  * @param isSampled A sample leaves clocks, groups and lost disks to the random seeds.
  */
 export function createFaultMenu(

@@ -167,9 +167,7 @@ export function isAutoProfile(
   return (typeof nemesis === 'string' ? nemesis : nemesis?.profile) === AUTO_PROFILE;
 }
 
-/**
- * The named profiles that scenario files can use. Every built-in protocol must tolerate `default`.
- */
+/** The named profiles that scenario files can use. */
 export const NEMESIS_PROFILES: Readonly<Record<string, NemesisProfile>> = {
   default: {
     weights: {
