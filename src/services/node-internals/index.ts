@@ -8,8 +8,18 @@ export { createSystemError } from './fs/system-error.ts';
 export type { CallSites, TimerScope } from './library/binding-context.ts';
 export type { EventLoop } from './library/event-loop.ts';
 export { LibraryModules } from './library/library-modules.ts';
+export { LockTable } from './library/locks-binding.ts';
 export { TIMERS, type LoopPhases } from './library/loop-phases.ts';
 export { reportMissingPartsTo } from './library/missing-parts.ts';
+export { NoopRegistry, StrongRef } from './library/primordials.ts';
+export {
+  createNodeError,
+  parseFileMode,
+  receiveReadableStream,
+  receiveWritableStream,
+  sendStream,
+  validate,
+} from './library/shared-library.ts';
 export type { StreamSocketClass } from './library/stream-socket.ts';
 export type { PendingTimer, TimersBinding, WaitingInterval } from './library/timers-binding.ts';
 export { isTestedRelease, NEWEST_TESTED_RELEASES } from './releases.ts';

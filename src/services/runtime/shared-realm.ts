@@ -11,6 +11,8 @@ import { Replacements } from '../../util/index.ts';
 import { listChangedObjects, type InnerObject } from './isolation/inner-objects.ts';
 import { WatchedObject, type Patch } from './isolation/watched-object.ts';
 import { keepChangesReversible } from './isolation/reversible-changes.ts';
+import { redirectSharedMethods } from './isolation/shared-methods.ts';
+import { guardSharedMembers } from './members/shared-members.ts';
 import { serviceGlobal } from './isolation/service-global.ts';
 import { SHARED_OBJECTS } from './isolation/shared-objects.ts';
 import { hideProbes } from './modules/error-handlers/handler-coverage.ts';
@@ -60,6 +62,8 @@ export class SharedRealm implements Realm {
       redirectLocalTime(replacements, global);
     translateCallSites(replacements);
     hideProbes(replacements);
+    redirectSharedMethods(replacements);
+    guardSharedMembers(replacements);
     keepChangesReversible(replacements, (api) => {
       this.#active.owner.onLock?.(api);
     });

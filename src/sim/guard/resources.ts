@@ -14,6 +14,7 @@ interface Hook {
 interface AsyncHooks {
   createHook(callbacks: {
     readonly init: (id: number, type: string, trigger: number, resource: object) => void;
+    readonly trackPromises: boolean;
   }): Hook;
   /**
    * JavaScript code creates these to label its own work. Any real I/O behind them is detected
@@ -67,7 +68,6 @@ export function createHostWorkHook(
   if (hooks === undefined) return null;
   const { AsyncResource } = hooks;
   const init = (_id: number, type: string, _trigger: number, resource: object): void => {
-    if (type === 'PROMISE') return;
     if (LOADING.has(type) && !hasCustomLoader() && isImport(init)) {
       onStart('import()', init);
       return;
@@ -78,5 +78,6 @@ export function createHostWorkHook(
     // Only report it, because an exception in an async hook would terminate the process.
     onStart(`real async operation (${type})`, init);
   };
-  return hooks.createHook({ init });
+  // Tracking would slow down every promise, and give it properties that `inspect` shows.
+  return hooks.createHook({ init, trackPromises: false });
 }

@@ -1,7 +1,6 @@
 import { lstatSync, statSync } from 'node:fs';
 
 import { AmbientGuard, ProcessExit, type Inode } from '../../../sim/index.ts';
-import { readLibraryFile } from '../library/node-library.ts';
 import { copyFile } from './copy-file.ts';
 import { TreeCopier, type CopyOptions } from './copy-tree.ts';
 import { createFileJobs } from './file-jobs.ts';
@@ -16,12 +15,6 @@ type Binding = Readonly<Record<string, unknown>>;
 
 /** libuv's directory entry types (`UV_DIRENT_*`). */
 const KINDS = { file: 1, folder: 2, link: 3 };
-/**
- * Whether `statfs` results include the fragment size, which newer Node.js releases read after the
- * block size.
- */
-const HAS_FRAGMENT_SIZE = readLibraryFile('internal/fs/utils').includes('frsize');
-
 const toBytes = (view: ArrayBufferView): Uint8Array =>
   new Uint8Array(view.buffer, view.byteOffset, view.byteLength);
 
@@ -261,10 +254,8 @@ export function createFileBindings(calls: SystemCalls): Readonly<Record<string, 
       ),
     statfs: (path: FilePath, asBigint: unknown) => {
       const fields = calls.statFs(path);
-      return toStatArray(
-        HAS_FRAGMENT_SIZE ? fields.toSpliced(2, 0, fields[1]!) : fields,
-        asBigint === true,
-      );
+      // The fragment size follows the block size, and equals it.
+      return toStatArray(fields.toSpliced(2, 0, fields[1]!), asBigint === true);
     },
     link: (from: FilePath, to: FilePath) => {
       calls.link(from, to);

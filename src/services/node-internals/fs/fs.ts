@@ -4,6 +4,7 @@
 // file system, and `watch-handles.ts` backs `fs.watch`.
 
 import type * as nodeFs from 'node:fs';
+import { Interface } from 'node:readline';
 import { promisify } from 'node:util';
 
 import { createFileBindings } from './binding.ts';
@@ -21,12 +22,14 @@ export interface FsOptions extends Partial<FileProcess> {
   readonly process?: object;
   /** The class that `fs.openAsBlob` creates. */
   readonly Blob?: typeof Blob;
+  /** The primordials that read the clock. */
+  readonly language: Readonly<Record<string, unknown>>;
   /** Replacements for modules that the `fs` sources load, such as `timers` and `path`. */
   readonly modules?: Readonly<Record<string, unknown>>;
 }
 
 /** Creates the `fs` module of a simulated process. Its `promises` property is `fs/promises`. */
-export function createFs(context: FileContext, options: FsOptions = {}): NodeFs {
+export function createFs(context: FileContext, options: FsOptions): NodeFs {
   const user: FileProcess = {
     cwd: options.cwd ?? (() => '/'),
     umask: options.umask ?? 0o022,
@@ -43,12 +46,15 @@ export function createFs(context: FileContext, options: FsOptions = {}): NodeFs 
     modules: {
       path: createPathModule(() => user.cwd()),
       timers: createTimersModule(context),
+      // `readLines()` uses no time, and needs no class of the process.
+      'internal/readline/interface': { Interface },
       'internal/blob': {
         createBlobFromFilePath: (file: string, blobOptions: object) =>
           new (options.Blob ?? Blob)([fs.readFileSync(file)], blobOptions),
       },
       ...options.modules,
     },
+    language: options.language,
     process: options.process ?? createProcessObject(user, context),
   });
   const fs = library.require('fs') as NodeFs;

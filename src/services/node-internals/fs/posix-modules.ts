@@ -1,8 +1,8 @@
 // The parts of `path`, `url` and `fs` that would otherwise follow the host's platform or directory.
 
 import { constants } from 'node:fs';
-import { posix } from 'node:path';
-import { fileURLToPath, pathToFileURL } from 'node:url';
+import { posix, win32 } from 'node:path';
+import hostUrl, { fileURLToPath, pathToFileURL } from 'node:url';
 
 interface UrlOptions {
   readonly windows?: boolean | undefined;
@@ -26,7 +26,16 @@ export function createPathModule(cwd: () => string): typeof posix {
   };
   const relative = (from: string, to: string): string => posix.relative(resolve(from), resolve(to));
   const path = { ...posix, resolve, relative };
-  return Object.assign(path, { posix: path });
+  const resolveWindows = (...parts: string[]): string => win32.resolve(cwd(), ...parts);
+  const windows = {
+    ...win32,
+    resolve: resolveWindows,
+    relative: (from: string, to: string) =>
+      win32.relative(resolveWindows(from), resolveWindows(to)),
+  };
+  const both = { posix: path, win32: windows };
+  Object.assign(windows, both);
+  return Object.assign(path, both);
 }
 
 export function fileUrlToPosixPath(url: string | URL, options?: UrlOptions): string {
@@ -36,6 +45,8 @@ export function fileUrlToPosixPath(url: string | URL, options?: UrlOptions): str
 export function createUrlFunctions(cwd: () => string): Record<string, unknown> {
   return {
     fileURLToPath: fileUrlToPosixPath,
+    fileURLToPathBuffer: (url: string | URL, options?: UrlOptions) =>
+      hostUrl.fileURLToPathBuffer(url, { windows: options?.windows ?? false }),
     pathToFileURL: (path: string, options?: UrlOptions) => {
       const windows = options?.windows ?? false;
       const isRelative = !windows && typeof path === 'string' && !path.startsWith('/');

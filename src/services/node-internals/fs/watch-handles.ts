@@ -74,7 +74,7 @@ export function defineFsEvent(calls: SystemCalls): new () => WatchHandle {
         this.#stop = calls.files.system.watches.add({ inode, isRecursive, notify });
         this.initialized = true;
         if (!isPersistent) this.unref();
-        this.task?.begin();
+        this.task?.begin('FSEventWrap');
         calls.files.markAsyncWork();
       });
     }
@@ -107,7 +107,7 @@ export function defineStatWatcher(calls: SystemCalls): new (asBigint: boolean) =
 
     start(path: FilePath, intervalMs: number): number {
       this.#isOpen = true;
-      this.task?.begin();
+      this.task?.begin('StatWatcher');
       calls.files.markAsyncWork();
       this.#poll(pathToString(path), intervalMs);
       return 0;

@@ -5,7 +5,8 @@ import { LoopPhases } from './loop-phases.ts';
 
 /** A libuv-style handle, which keeps the process alive while it is active and referenced. */
 export interface LoopTask {
-  begin(): void;
+  /** @param kind The name of the handle in `process.getActiveResourcesInfo()`. */
+  begin(kind?: string): void;
   end(): void;
   ref(): void;
   unref(): void;
@@ -21,7 +22,9 @@ export class EventLoop {
   /** Captures the current async context for a callback that runs later. */
   readonly scope: () => Scope;
   readonly phases: LoopPhases;
-  #alive = 0;
+  #requestCount = 0;
+  /** The handles that keep the process alive. */
+  readonly #handles = new Set<{ kind: string | undefined }>();
   /**
    * The number of times that the process has been reused for another run. Handles from earlier runs
    * are ignored.
@@ -35,7 +38,8 @@ export class EventLoop {
     this.scope = scope;
     this.phases = new LoopPhases(context);
     context.onReuse(() => {
-      this.#alive = 0;
+      this.#requestCount = 0;
+      this.#handles.clear();
       this.pendingLookups = 0;
       this.reuseCount += 1;
     });
@@ -48,7 +52,11 @@ export class EventLoop {
 
   /** Whether any pending request or referenced handle keeps the process alive. */
   get isAlive(): boolean {
-    return this.#alive > 0;
+    return this.#requestCount > 0 || this.#handles.size > 0;
+  }
+
+  listHandleKinds(): string[] {
+    return [...this.#handles].flatMap(({ kind }) => kind ?? []);
   }
 
   /** Whether the process has exited or been killed. */
@@ -81,9 +89,9 @@ export class EventLoop {
    */
   pending<T extends unknown[]>(callback: (...args: T) => void): (...args: T) => void {
     const scope = this.scope();
-    this.#alive += 1;
+    this.#requestCount += 1;
     return (...args) => {
-      this.#alive -= 1;
+      this.#requestCount -= 1;
       scope(() => {
         callback(...args);
       });
@@ -91,18 +99,17 @@ export class EventLoop {
   }
 
   task(): LoopTask {
-    const state = { isUnderWay: false, hasRef: true };
+    const state = { isUnderWay: false, hasRef: true, kind: undefined as string | undefined };
     const { reuseCount } = this;
-    const count = (by: number): void => {
-      if (state.isUnderWay && state.hasRef && reuseCount === this.reuseCount) this.#alive += by;
-    };
-    const change = (key: keyof typeof state, value: boolean): void => {
-      count(-1);
+    const change = (key: 'isUnderWay' | 'hasRef', value: boolean): void => {
       state[key] = value;
-      count(1);
+      if (state.isUnderWay && state.hasRef && reuseCount === this.reuseCount)
+        this.#handles.add(state);
+      else this.#handles.delete(state);
     };
     return {
-      begin: () => {
+      begin: (kind) => {
+        state.kind = kind;
         change('isUnderWay', true);
       },
       end: () => {

@@ -7,6 +7,13 @@ import { createProcessLibrary } from './process-library.ts';
 import { createHttpBinding } from './http-binding.ts';
 import { createHttp2Parts } from './http2-parts.ts';
 import { createLazyModule } from './lazy-module.ts';
+import { createLocksBinding, type LockTable } from './locks-binding.ts';
+import {
+  createPerformanceLibrary,
+  type PerformanceLibrary,
+  type PerformanceParts,
+} from './performance-library.ts';
+import { createAmbientPrimordials, type AmbientSources } from './primordials.ts';
 import { createDnsBinding } from './dns-binding.ts';
 import { getHostBinding, readLibraryFile, type NodeLibrary } from './node-library.ts';
 import { defineJsStreamSocket, type StreamSocketClass } from './stream-socket.ts';
@@ -23,8 +30,6 @@ interface DiagnosticsChannels {
   readonly bindings: Readonly<Record<string, object>>;
   /** Replacements for members of `internal/util`. */
   readonly utilities: Readonly<Record<string, unknown>>;
-  /** Replacements for primordials. */
-  readonly language: Readonly<Record<string, unknown>>;
   readonly hasSubscribers: () => boolean;
 }
 
@@ -33,9 +38,12 @@ const noop = (): undefined => undefined;
 type Exports = Record<string, unknown>;
 
 /** The parts of a process that the Node.js library needs. */
-export interface LibraryParts {
+export interface LibraryParts extends AmbientSources {
   readonly process: NodeJS.Process;
-  readonly Date: DateConstructor;
+  /** 0 in the main thread. */
+  readonly threadId: number;
+  readonly locks: LockTable;
+  readonly cpuCount: number;
   readonly queueMicrotask: typeof queueMicrotask;
   /** Raises an uncaught exception. */
   readonly fail: (error: unknown) => void;
@@ -57,7 +65,16 @@ const UNDICI = 'internal/deps/undici/undici';
 const EXPORT_RESET =
   "\nmodule.exports.resetTimers = () => typeof require_timers === 'function' && require_timers().reset?.();";
 const MODULES =
-  /^(?:diagnostics_channel|timers|zlib|net|dns|http|https|http2|_http_\w+)(?:\/promises)?$/;
+  /^(?:diagnostics_channel|timers|zlib|net|dns|http|https|http2|readline|_http_\w+)(?:\/promises)?$/;
+const PARTS = {
+  compression: 'internal/webstreams/compression',
+  debounce: 'internal/util/debounce',
+  finalization: 'internal/process/finalization',
+  locks: 'internal/locks',
+  navigator: 'internal/navigator',
+  throttle: 'internal/util/throttle',
+  warning: 'internal/process/warning',
+} as const;
 /** Bindings that programs may load, and that are the same in all processes. */
 const HOST_BINDINGS = ['uv', 'constants', 'natives', 'util', 'config'];
 
@@ -69,18 +86,22 @@ export class LibraryModules {
   readonly hasSubscribers: () => boolean;
   /** Makes timers and I/O carry `AsyncLocalStorage` contexts from now on. */
   readonly trackContexts: () => void;
+  /** The primordials that read the clock and the seed of the process. */
+  readonly primordials: Readonly<Exports>;
   readonly #parts: LibraryParts;
   readonly #library: NodeLibrary;
   readonly #bindings: Exports;
   readonly #http2: ReturnType<typeof createHttp2Parts>;
   /** `http` and `https`, once they are loaded. */
   readonly #modulesWithAgents = new Set<Exports>();
+  #performance: PerformanceLibrary | null = null;
   #undici: Exports | null = null;
   #useNewDispatcher: (() => void) | null = null;
 
   constructor(context: BindingContext, parts: LibraryParts) {
     const { process, queueMicrotask, load } = parts;
     this.#parts = parts;
+    this.primordials = createAmbientPrimordials(parts);
     context.onReuse(() => {
       this.#forgetConnections();
     });
@@ -101,7 +122,14 @@ export class LibraryModules {
     const channels = createDiagnosticsChannels(parts.fail);
     this.hasSubscribers = channels.hasSubscribers;
     this.#library = createProcessLibrary({
-      bindings: { ...this.#bindings, ...channels.bindings, timers: this.timers },
+      bindings: {
+        ...this.#bindings,
+        ...channels.bindings,
+        timers: this.timers,
+        locks: createLocksBinding(parts.locks, loop),
+        os: { getAvailableParallelism: () => parts.cpuCount },
+        config: { getDefaultLocale: () => 'en-US' },
+      },
       modules: {
         'internal/async_hooks': hooks.module,
         'internal/process/task_queues': {
@@ -109,12 +137,20 @@ export class LibraryModules {
           nextTick: process.nextTick.bind(process),
         },
         [UNDICI]: createLazyModule(() => this.loadUndici()),
+        'internal/perf/observe': {
+          hasObserver: (type: string) => this.#record('hasObserver', type) === true,
+          startPerf: (...args: unknown[]) => this.#record('startPerf', ...args),
+          stopPerf: (...args: unknown[]) => this.#record('stopPerf', ...args),
+        },
+        'internal/process/per_thread': { platform: 'linux', arch: 'x64', version: process.version },
+        'internal/worker': { threadId: parts.threadId },
         tls: createLazyModule(() => load('tls')),
+        os: createLazyModule(() => load('os')),
         ...this.#http2.modules,
       },
       process,
       utilities: channels.utilities,
-      language: { ...channels.language, Date: parts.Date },
+      language: this.primordials,
     });
     this.timers.use(this.#library.require('internal/timers') as never);
     // Node.js caches this text behind a timer, so a process that is reused in another run would
@@ -133,6 +169,25 @@ export class LibraryModules {
     if (name === 'http2') return this.#http2.whenUsed(load);
     if (name === 'http' || name === 'https') this.#modulesWithAgents.add(load());
     return load();
+  }
+
+  /** Loads a part of a module, or a global, that Node.js keeps in a file of its own. */
+  loadPart(name: keyof typeof PARTS): Exports {
+    return this.#library.require(PARTS[name]) as Exports;
+  }
+
+  /** Creates the `perf_hooks` module, to which `net`, `dns` and `http` then report. */
+  createPerfHooks(parts: Omit<PerformanceParts, 'process' | 'setImmediate'>): Exports {
+    const { setImmediate } = this.#library.require('timers') as typeof globalThis;
+    const { process } = this.#parts;
+    this.#performance = createPerformanceLibrary({ ...parts, process, setImmediate });
+    return this.#performance.exports;
+  }
+
+  #record(name: string, ...args: unknown[]): unknown {
+    return (this.#performance?.recorder[name] as ((...args: unknown[]) => unknown) | undefined)?.(
+      ...args,
+    );
   }
 
   /** Implements `process.binding`, which old packages use to reach socket internals. */
@@ -195,11 +250,6 @@ function createDiagnosticsChannels(fail: (error: unknown) => void): DiagnosticsC
     }
   }
 
-  class SafeFinalizationRegistry {
-    readonly register = noop;
-    readonly unregister = noop;
-  }
-
   return {
     bindings: {
       errors: { triggerUncaughtException: fail },
@@ -213,7 +263,6 @@ function createDiagnosticsChannels(fail: (error: unknown) => void): DiagnosticsC
       },
     },
     utilities: { WeakReference },
-    language: { SafeFinalizationRegistry },
     hasSubscribers: () => channels.some((channel) => channel.hasSubscribers),
   };
 }

@@ -11,6 +11,7 @@ import { getOrCreate } from '../../../util/index.ts';
 import { withoutDeprecationWarnings } from '../../../sim/host/index.ts';
 import { findMissingMethods, stubMissingMethods } from './handle-methods.ts';
 import { rejectMissingPart, withMissingFunctions } from './missing-parts.ts';
+import { replaceHostPrimordials } from './primordials.ts';
 
 type Exports = Record<string, unknown>;
 type Require = (id: string) => unknown;
@@ -24,6 +25,20 @@ type File = (
 ) => void;
 
 const PARAMETERS = ['exports', 'require', 'module', 'process', 'internalBinding', 'primordials'];
+
+/** The modules that the library may take from the host, because it uses only their pure parts. */
+const PURE_MODULES = [
+  'assert',
+  'async_hooks',
+  'buffer',
+  'events',
+  'path',
+  'stream',
+  'string_decoder',
+  'util',
+  'util/types',
+  'vm',
+];
 
 interface HostProcess {
   binding(name: string): Exports;
@@ -60,15 +75,14 @@ function compile(id: string, parameters: readonly string[]): (...args: unknown[]
   return compileFunction(readLibraryFile(id), parameters, { filename: `node:${id}` }) as never;
 }
 
-/**
- * Returns the primordials: the copies of built-in functions that Node.js uses so that programs
- * cannot patch them.
- */
 function getPrimordials(): Exports {
   if (primordials !== null) return primordials;
-  primordials = {};
-  const make = compile('internal/per_context/primordials', ['exports', 'primordials']);
-  make({}, primordials);
+  const frozen = {};
+  compile('internal/per_context/primordials', ['exports', 'primordials'])({}, frozen);
+  primordials = Object.create(
+    frozen,
+    Object.getOwnPropertyDescriptors(replaceHostPrimordials(frozen)),
+  ) as Exports;
   return primordials;
 }
 
@@ -104,7 +118,7 @@ export class NodeLibrary {
   }
 
   /**
-   * Determines where a module comes from. `unlisted` is an internal file that splitbrain neither
+   * Determines where a module comes from. `unlisted` is a file that splitbrain neither
    * lists nor replaces. It runs like a listed one, because new Node.js releases split files and add
    * helpers.
    */
@@ -112,7 +126,7 @@ export class NodeLibrary {
     if (this.#isListed(id)) return 'listed';
     const replacement = this.#modules(id);
     if (replacement !== undefined) return { replacement };
-    return id.startsWith('internal/') ? 'unlisted' : 'host';
+    return PURE_MODULES.includes(id) ? 'host' : 'unlisted';
   }
 
   /** Returns undefined for a binding that splitbrain does not have. */

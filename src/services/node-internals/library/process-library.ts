@@ -1,15 +1,14 @@
 import { isUtf8 } from 'node:buffer';
-import { addAbortListener, EventEmitter } from 'node:events';
+import { addAbortListener, EventEmitter, on } from 'node:events';
 import { constants as osConstants } from 'node:os';
 
 import { BlockList, SocketAddress } from 'node:net';
-import { Interface } from 'node:readline';
-import { getDefaultHighWaterMark } from 'node:stream';
+import { Duplex, getDefaultHighWaterMark, isWritable } from 'node:stream';
 import { urlToHttpOptions } from 'node:url';
-import { format, inspect, types } from 'node:util';
+import { format, inspect, stripVTControlCharacters, types, type InspectOptions } from 'node:util';
 import { constants as zlibConstants } from 'node:zlib';
 
-import { getOrCreate } from '../../../util/index.ts';
+import { measureWidth, getOrCreate } from '../../../util/index.ts';
 import { hostNextTick, hostQueueMicrotask } from '../../../sim/host/index.ts';
 import { getHostBinding, NodeLibrary } from './node-library.ts';
 import { FILE_CONSTANTS, fileUrlToPosixPath } from '../fs/posix-modules.ts';
@@ -25,6 +24,8 @@ const SHARED = [
   'linkedlist',
   'priority_queue',
   'freelist',
+  'webidl',
+  'webstreams/transfer',
 ].map((name) => `internal/${name}`);
 
 /**
@@ -32,7 +33,7 @@ const SHARED = [
  * connection pools.
  */
 const PER_PROCESS =
-  /^(?:(?:internal\/)?(?:fs|timers|dns)(?:\/|$)|internal\/deps\/minimatch|internal\/streams\/fast-utf8-stream|internal\/stream_base_commons$|(?:internal\/)?(?:http2?|zip)(?:\/|$)|diagnostics_channel$|net$|zlib$|https?$|_http_)/;
+  /^(?:(?:internal\/)?(?:fs|timers|dns)(?:\/|$)|internal\/deps\/minimatch|internal\/streams\/fast-utf8-stream|internal\/stream_base_commons$|(?:internal\/)?(?:http2?|zip)(?:\/|$)|(?:internal\/)?readline(?:\/|$)|internal\/(?:perf|repl\/history|locks|navigator|webstreams\/compression|process\/(?:warning|finalization)|util\/(?:debounce|throttle|wrapped_function))(?:\/|$)|perf_hooks$|diagnostics_channel$|net$|zlib$|https?$|_http_)/;
 
 /**
  * Creates an object that returns a unique symbol for every name, to replace the internal symbol
@@ -80,6 +81,8 @@ const BINDINGS: Readonly<Record<string, () => object>> = {
     guessHandleType: () => 'FILE',
     defineLazyProperties: createLazyDefiner(() => ({})),
     isInsideNodeModules: () => false,
+    markPromiseAsHandled,
+    getSharedArrayBufferGrowable: (buffer: SharedArrayBuffer) => buffer.growable,
     constructSharedArrayBuffer: (bytes: number) => new SharedArrayBuffer(bytes),
   }),
   symbols: createSymbolTable,
@@ -140,12 +143,49 @@ function eventEmitterMixin(Base: new (...args: never[]) => object): unknown {
   return Mixed;
 }
 
+function markPromiseAsHandled(promise: Promise<unknown>): void {
+  promise.catch(noop);
+}
+
+/** Finds the private option with which `events.on` yields only the first argument of an event. */
+function findFirstArgumentOption(): symbol | undefined {
+  const keys: (string | symbol)[] = [];
+  const options = new Proxy({}, { get: (_, key) => void keys.push(key) });
+  on(new EventEmitter(), 'event', options);
+  return keys.find((key) => typeof key === 'symbol');
+}
+
+/** Defines a property such as `onmessage`. */
+function defineEventHandler(prototype: object, type: string): void {
+  const handlers = new WeakMap<EventTarget, () => void>();
+  Object.defineProperty(prototype, `on${type}`, {
+    get(this: EventTarget) {
+      return handlers.get(this) ?? null;
+    },
+    set(this: EventTarget, handler: unknown) {
+      this.removeEventListener(type, handlers.get(this) ?? noop);
+      handlers.delete(this);
+      if (typeof handler !== 'function') return;
+      handlers.set(this, handler as () => void);
+      this.addEventListener(type, handler as () => void);
+    },
+    enumerable: true,
+    configurable: true,
+  });
+}
+
 // Simulated objects are never transferred between threads, so the base class is empty.
 // eslint-disable-next-line @typescript-eslint/no-extraneous-class
 class NotTransferable {}
 
 const noop = (): undefined => undefined;
 const never = (): boolean => false;
+
+const callMethod =
+  (name: string) =>
+  (target: Record<string, (value: unknown) => void>, value: unknown): void => {
+    target[name]!(value);
+  };
 
 /** The default of `--max-http-header-size`. */
 export const MAX_HEADER_BYTES = 16_384;
@@ -172,7 +212,13 @@ const MODULES: Readonly<Record<string, () => unknown>> = {
     getURLOrigin: (url: string) => new URL(url).origin,
     isURL: (value: unknown) => isLikeUrl(value),
   }),
-  'internal/util/inspect': () => ({ inspect, format }),
+  'internal/util/inspect': () => ({
+    inspect,
+    format,
+    stripVTControlCharacters,
+    getStringWidth: (text: string) => measureWidth(stripVTControlCharacters(text)),
+  }),
+  'internal/events/symbols': () => ({ kFirstEventParam: findFirstArgumentOption() }),
   'internal/util/debuglog': () => ({ debuglog: () => Object.assign(noop, { enabled: false }) }),
   'internal/buffer': () => ({
     FastBuffer,
@@ -185,7 +231,6 @@ const MODULES: Readonly<Record<string, () => unknown>> = {
     getDefaultHighWaterMark,
     getUserDefaultHighWaterMark: () => getDefaultHighWaterMark(false),
   }),
-  'internal/perf/observe': () => ({ hasObserver: never, startPerf: noop, stopPerf: noop }),
   'internal/process/task_queues': () => ({
     queueMicrotask: hostQueueMicrotask,
     nextTick: hostNextTick,
@@ -214,7 +259,12 @@ const MODULES: Readonly<Record<string, () => unknown>> = {
     isAuditMode: never,
   }),
   'internal/event_target': () => ({
+    Event,
+    EventTarget,
     EventEmitterMixin: eventEmitterMixin,
+    defineEventHandler,
+    initEventTarget: (target: object) => Object.assign(target, new EventTarget()),
+    kTrustEvent: Symbol('kTrustEvent'),
     kResistStopPropagation: Symbol('kResistStopPropagation'),
   }),
   'internal/streams/destroy': () => ({
@@ -223,12 +273,13 @@ const MODULES: Readonly<Record<string, () => unknown>> = {
     },
   }),
   'internal/streams/utils': () => ({
+    isWritable,
     isIterable: (value: Record<symbol, unknown> | null | undefined) =>
       value != null && (Symbol.asyncIterator in Object(value) || Symbol.iterator in Object(value)),
   }),
-  'internal/readline/interface': () => ({ Interface }),
   'internal/worker/js_transferable': () => ({
     JSTransferable: NotTransferable,
+    structuredClone,
     markTransferMode: () => undefined,
     kClone: Symbol('kClone'),
     kDeserialize: Symbol('kDeserialize'),
@@ -240,6 +291,25 @@ const MODULES: Readonly<Record<string, () => unknown>> = {
     readableStreamCancel: (stream: ReadableStream, reason: unknown) => {
       if (!stream.locked) void stream.cancel(reason);
     },
+    readableStreamDefaultControllerEnqueue: callMethod('enqueue'),
+    readableStreamDefaultControllerClose: callMethod('close'),
+    readableStreamDefaultControllerError: callMethod('error'),
+    readableStreamPipeTo: (source: ReadableStream, target: WritableStream) => source.pipeTo(target),
+  }),
+  'internal/webstreams/writablestream': () => ({
+    WritableStream,
+    writableStreamDefaultControllerErrorIfNeeded: callMethod('error'),
+  }),
+  'internal/webstreams/util': () => ({
+    kState: Symbol('kState'),
+    setPromiseHandled: markPromiseAsHandled,
+    customInspect: (_depth: number, options: InspectOptions, name: string, data: object) =>
+      `${name} ${inspect(data, { ...options, depth: (options.depth ?? Infinity) - 1 })}`,
+  }),
+  'internal/webstreams/adapters': () => ({
+    newReadableWritablePairFromDuplex: (duplex: Duplex) => Duplex.toWeb(duplex),
+    kValidateChunk: Symbol('kValidateChunk'),
+    kDestroyOnSyncError: Symbol('kDestroyOnSyncError'),
   }),
   'internal/async_hooks': () => ({
     defaultTriggerAsyncIdScope: (
@@ -268,6 +338,9 @@ const shared = new NodeLibrary({
       ? (Object.create(process, { platform: { value: 'linux' } }) as object)
       : process,
 });
+
+/** Loads one of the library files that all processes share. */
+export const requireShared: (id: string) => unknown = shared.require;
 
 /** The per-process overrides of the shared bindings and modules. */
 export interface ProcessBindings {

@@ -90,7 +90,7 @@ export function createTcpBindings(
     static of(end: TcpEnd): Tcp {
       const handle = new Tcp();
       handle.#end = end;
-      handle.#task.begin();
+      handle.#task.begin('TCPSocketWrap');
       end.owner = handle;
       return handle;
     }
@@ -125,7 +125,7 @@ export function createTcpBindings(
         },
       );
       if (this.#listener === null) return getErrorNumber('EADDRINUSE');
-      this.#task.begin();
+      this.#task.begin('TCPServerWrap');
       return 0;
     }
 
@@ -144,7 +144,7 @@ export function createTcpBindings(
       this.#connected = loop.pending((status) => {
         request.oncomplete(status, this, request, true, true);
       });
-      this.#task.begin();
+      this.#task.begin('TCPSocketWrap');
       this.#end = context.tcp.connect(destination, port, this, localPort);
       this.#recordOrigin(true);
       return 0;

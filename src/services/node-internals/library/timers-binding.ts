@@ -106,6 +106,14 @@ export class TimersBinding {
     return this.timeoutInfo[0]! > 0 || this.immediateInfo[REF_COUNT]! > 0;
   }
 
+  /** Names each timer that keeps the process alive, as `process.getActiveResourcesInfo()` does. */
+  listKinds(): string[] {
+    return [
+      ...Array<string>(this.timeoutInfo[0]!).fill('Timeout'),
+      ...Array<string>(this.immediateInfo[REF_COUNT]!).fill('Immediate'),
+    ];
+  }
+
   *#listPending(): Generator<{ timer: TimerNode; callback: { readonly name: string } }> {
     for (const list of Object.values(this.#library!.timerListMap) as TimerNode[])
       for (let timer = list._idleNext; timer !== list; timer = timer._idleNext) {

@@ -1,10 +1,13 @@
 // Overview: Supplies each simulated process with its `node:*` modules. A module is simulated,
-// wrapped with overrides, or rejected as unsupported (`unsupported-apis.ts`).
+// wrapped with overrides, or rejected. `../members` lists what each of its members does.
 
+import type diagnostics from 'node:diagnostics_channel';
 import { createRequire } from 'node:module';
 
 import { getBlobClasses } from '../globals/blobs.ts';
-import { defineBroadcastChannel } from '../globals/broadcast-channel.ts';
+import { defineMessagePorts, type Ports } from '../globals/message-ports.ts';
+import type { Boundary } from '../isolation/boundary.ts';
+import { refuseMembers } from '../members/refuse-members.ts';
 import { createCryptoModule, type ProcessRng } from '../globals/random.ts';
 import { createDateClass, type Clocks } from '../globals/clocks.ts';
 import {
@@ -18,21 +21,23 @@ import { createAtomics } from '../globals/atomics.ts';
 import type { WorkerDeps } from '../worker-threads/child-program.ts';
 import { createFork } from './fork.ts';
 import { createWorkerExports } from '../worker-threads/worker-module.ts';
-import { createOsModule } from './os.ts';
+import { createConsole } from './console.ts';
+import { CPU_COUNT, createOsModule } from './os.ts';
+import { createUtilModule } from './util.ts';
 import { createClusterModule } from './cluster.ts';
 import { createPerfHooks } from './perf-hooks.ts';
-import { UnsupportedApis } from './unsupported-apis.ts';
+import { rejectFeature, UnsupportedApis } from './unsupported-apis.ts';
 import { createTls } from './tls.ts';
 import type { ProcessContext } from '../process-context.ts';
 import { createChildProcessModule } from './child-process.ts';
 import { copyBuiltIn } from './with-overrides.ts';
-import { Console } from 'node:console';
 
 type Exports = Record<string, unknown>;
 
 /** The parts of a process that the built-in modules depend on. */
 interface BuiltInDeps {
   readonly process: NodeJS.Process;
+  readonly boundary: Boundary;
   readonly clocks: Clocks;
   readonly chance: ProcessRng;
   readonly workers: WorkerDeps;
@@ -55,25 +60,38 @@ export class BuiltIns {
   readonly queueMicrotask: typeof queueMicrotask;
   /** Whether any diagnostics channel of the process has a subscriber. */
   readonly hasSubscribers: () => boolean;
-  readonly #library: LibraryModules;
+  /** The blobs that `URL.createObjectURL` has registered, by their URLs. */
+  readonly objectUrls: Map<string, Blob> = new Map();
+  readonly library: LibraryModules;
+  readonly #context: ProcessContext;
+  #ports: Ports | undefined;
   readonly #loaded = new Map<string, unknown>();
   readonly #factories: Readonly<Record<string, () => unknown>>;
   readonly #deps: BuiltInDeps;
 
   constructor(context: ProcessContext, deps: BuiltInDeps) {
     const { process, clocks, chance: rng } = deps;
+    const { group, thread } = deps.workers;
     this.#deps = deps;
+    this.#context = context;
+    context.onReuse(() => {
+      this.objectUrls.clear();
+    });
     this.queueMicrotask = createQueueMicrotask(context);
     const library = new LibraryModules(context, {
       process,
       Date: createDateClass(clocks),
+      random: rng.fraction,
+      threadId: thread?.threadId ?? 0,
+      locks: group.locks,
+      cpuCount: CPU_COUNT,
       queueMicrotask: this.queueMicrotask,
       fail: deps.fail,
       load: (name) => this.load(name),
       evaluate: deps.undici,
     });
     const { loop } = library;
-    this.#library = library;
+    this.library = library;
     this.loop = loop;
     this.timers = library.timers;
     this.hasSubscribers = library.hasSubscribers;
@@ -83,6 +101,7 @@ export class BuiltIns {
         cwd: () => process.cwd(),
         print: deps.print,
         loop,
+        language: library.primordials,
         Blob: this.load('buffer')['Blob'] as typeof Blob,
         modules: { timers: this.load('timers') },
       });
@@ -91,30 +110,42 @@ export class BuiltIns {
     };
     const refusals = new UnsupportedApis(context);
     const childDeps = { ...deps.workers, context, loop, process, print: deps.print };
-    const fork = createFork(childDeps, () => this.load('worker_threads') as never);
+    const fork = createFork(childDeps, () => this.ports);
+    const setTimer = (library.require('timers') as Exports)['setTimeout'] as typeof setTimeout;
     this.#factories = {
       fs,
       'fs/promises': () => this.load('fs')['promises'],
       process: () => process,
       console: () => createConsole(process),
-      buffer: () => extendHostModule('buffer', getBlobClasses(clocks)),
-      crypto: () => createCryptoModule(context, rng, clocks, later),
-      perf_hooks: () => createPerfHooks(context, clocks, loop),
+      buffer: () =>
+        extendHostModule('buffer', {
+          ...getBlobClasses(clocks),
+          resolveObjectURL: (url: unknown) => this.objectUrls.get(String(url)),
+        }),
+      crypto: () =>
+        createCryptoModule(context, { ...deps, rng, later, fs: () => this.load('fs') as never }),
+      perf_hooks: () => createPerfHooks(context, clocks, library),
+      util: () => createUtilModule(context, process, library),
+      'stream/web': () => extendHostModule('stream/web', library.loadPart('compression')),
+      _tls_common: () => pick(this.load('tls'), ['SecureContext', 'createSecureContext']),
+      _tls_wrap: () => pick(this.load('tls'), ['TLSSocket', 'Server', 'createServer', 'connect']),
       os: () => createOsModule(context, clocks),
       child_process: () => createChildProcessModule(later, refusals, fork),
       worker_threads: () =>
-        extendHostModule('worker_threads', {
-          ...createWorkerExports({
+        extendHostModule(
+          'worker_threads',
+          createWorkerExports({
             ...childDeps,
+            ports: this.ports,
+            setTimer,
+            loadLocks: () => library.loadPart('locks')['locks'],
+            publish: (name, message) => {
+              const channels = this.load('diagnostics_channel') as unknown as typeof diagnostics;
+              channels.channel(name).publish(message);
+            },
             refuse: refusals.replace('worker_threads.Worker with stdin or a data: URL'),
           }),
-          BroadcastChannel: defineBroadcastChannel(loop, (begin) => {
-            context.onReuse(begin);
-          }),
-          ...(deps.workers.thread?.group !== undefined && {
-            BroadcastChannel: refusals.replace('BroadcastChannel in a worker thread'),
-          }),
-        }),
+        ),
       cluster: () => createClusterModule(process, fork, later),
       dgram: () =>
         extendHostModule('dgram', {
@@ -132,30 +163,29 @@ export class BuiltIns {
         return deps.createModule('async_hooks');
       },
     };
-    const setTimer = this.load('timers')['setTimeout'] as typeof setTimeout;
-    this.createAtomics = () =>
-      createAtomics({ context, group: deps.workers.group, clocks, setTimer, later });
+    this.createAtomics = () => createAtomics({ context, group, clocks, setTimer, later });
     // Loading the module connects a thread or a forked process to its parent.
-    if (deps.workers.thread !== undefined) this.load('worker_threads');
+    if (thread !== undefined) this.load('worker_threads');
+  }
+
+  get ports(): Ports {
+    return (this.#ports ??= defineMessagePorts(this.loop, (feature, advice) =>
+      rejectFeature(this.#context, feature, advice),
+    ));
   }
 
   load(name: string): Exports {
-    if (!this.#loaded.has(name)) this.#loaded.set(name, this.#make(name));
+    if (!this.#loaded.has(name)) {
+      this.#loaded.set(name, this.#make(name));
+      refuseMembers(name, (root) => this.load(root), this.#deps.boundary);
+    }
     return this.#loaded.get(name) as Exports;
   }
 
   #make(name: string): unknown {
     const make = this.#factories[name];
     if (make !== undefined) return make();
-    return this.#library.require(name) ?? this.#deps.createModule(name);
-  }
-
-  binding(name: string): unknown {
-    return this.#library.binding(name);
-  }
-
-  undici(): Exports {
-    return this.#library.loadUndici();
+    return this.library.require(name) ?? this.#deps.createModule(name);
   }
 }
 
@@ -163,7 +193,6 @@ function extendHostModule(name: string, overrides: Exports): Exports {
   return copyBuiltIn(name, hostRequire(`node:${name}`) as Exports, overrides);
 }
 
-/** Creates the `console` of one process, which also serves as the `node:console` module. */
-function createConsole({ stdout, stderr }: NodeJS.Process): Console {
-  return Object.assign(new Console({ stdout, stderr }), { Console });
+function pick(exports: Exports, names: readonly string[]): Exports {
+  return Object.fromEntries(names.map((name) => [name, exports[name]]));
 }

@@ -8,12 +8,27 @@ import type { Fork, ForkedProcess, IpcEnd } from './fork.ts';
 
 type Later = (name: string, callback: () => void) => void;
 
+interface Control {
+  kill(signal?: string): void;
+  disconnect(): void;
+}
+
+const CONTROL = Symbol('control');
+
 /** A worker as its primary sees it, or as it sees itself. */
 class Worker extends EventEmitter {
   readonly id: number;
-  readonly process: Partial<Pick<ForkedProcess, 'send' | 'connected'>>;
+  readonly process: Partial<
+    Pick<ForkedProcess, 'send' | 'connected'> & Pick<NodeJS.Process, 'exit'>
+  >;
   state = 'none';
   exitedAfterDisconnect: boolean | undefined = undefined;
+
+  /** A replica that acts as a worker has no primary, so it can only exit. */
+  [CONTROL]: Control = {
+    kill: () => this.process.exit?.(0),
+    disconnect: () => undefined,
+  };
 
   constructor(id: number, process: Worker['process']) {
     super();
@@ -24,6 +39,19 @@ class Worker extends EventEmitter {
   /** A replica that acts as a worker has no primary, and its messages go nowhere. */
   send(...args: unknown[]): boolean {
     return this.process.send?.(...args) ?? true;
+  }
+
+  kill(signal?: string): void {
+    this[CONTROL].kill(signal);
+  }
+
+  destroy(signal?: string): void {
+    this.kill(signal);
+  }
+
+  disconnect(): this {
+    this[CONTROL].disconnect();
+    return this;
   }
 
   isConnected(): boolean {
@@ -44,7 +72,7 @@ addInnerObjects({ Worker }, 'cluster');
 export function createClusterModule(process: NodeJS.Process, fork: Fork, later: Later): object {
   const id = process.env['NODE_UNIQUE_ID'];
   const isWorker = id !== undefined;
-  const workers: Record<number, Worker & { disconnect(): unknown }> = {};
+  const workers: Record<number, Worker> = {};
   const initialSettings: ClusterSettings = {};
   let lastId = 0;
 
@@ -84,14 +112,14 @@ export function createClusterModule(process: NodeJS.Process, fork: Fork, later: 
     const kill = (signal?: string): void => {
       child.kill(signal);
     };
-    const disconnect = (): Worker => {
+    const disconnect = (): void => {
       worker.exitedAfterDisconnect = true;
       thread.schedule('disconnect', thread.context.host.nowUs, () => {
         leave();
       });
-      return worker;
     };
-    const worker = Object.assign(new Worker(lastId, child), { kill, destroy: kill, disconnect });
+    const worker = new Worker(lastId, child);
+    worker[CONTROL] = { kill, disconnect };
     workers[worker.id] = worker;
     child.on('error', (error) => worker.emit('error', error));
     child.on('message', (message) => {
@@ -175,7 +203,8 @@ function joinCluster(
     worker.once('disconnect', () => process.exit(0));
     leave();
   };
-  Object.assign(worker, { state: 'online', disconnect: leave, kill, destroy: kill });
+  worker.state = 'online';
+  worker[CONTROL] = { kill, disconnect: leave };
   // A listener on `process` would consume the messages that wait for the worker's own.
   worker.on('newListener', (name: string) => {
     if (name === 'message' && worker.listenerCount(name) === 0)

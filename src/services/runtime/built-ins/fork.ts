@@ -6,7 +6,6 @@ import type { ForkOptions } from 'node:child_process';
 
 import { ProcessExit } from '../../../sim/index.ts';
 import { toError } from '../../../util/index.ts';
-import { packMessage } from '../globals/message-clone.ts';
 import type { Ports } from '../globals/message-ports.ts';
 import { getSignalName } from '../process/process-object.ts';
 import {
@@ -59,7 +58,7 @@ export function createFork(deps: ChildDeps, getPorts: () => Ports): Fork {
     const pipes = findPipes(options, reject);
     const { port1, port2 } = new (getPorts().MessageChannel)();
     const task = loop.task();
-    task.begin();
+    task.begin('ProcessWrap');
     /** Signals that the child has been sent, by the exit code that they cause. */
     const signals = new Map<number, string>();
     const recordSignal = (signal: string | number): string => {
@@ -120,7 +119,7 @@ export function createFork(deps: ChildDeps, getPorts: () => Ports): Fork {
     const entry = resolve(cwd, toPath(script));
     const env = toEnv(options.env ?? process.env);
     if (prepare === undefined) delete env['NODE_UNIQUE_ID'];
-    const channel = packMessage(port2, [port2]);
+    const channel = getPorts().pack(port2, [port2]);
     const connect: ThreadStart['connect'] = (unpack, own) => {
       const [ownPid, killSelf] = [own.pid, own.kill.bind(own)];
       deliverSignal = (name) => killSelf(ownPid, name);

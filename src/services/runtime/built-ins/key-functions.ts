@@ -2,6 +2,7 @@ import hostCrypto from 'node:crypto';
 import { promisify } from 'node:util';
 
 import { AmbientGuard } from '../../../sim/index.ts';
+import { validate } from '../../node-internals/index.ts';
 import { generatePrivateJwk } from '../seeded-crypto/keys.ts';
 import type { SeededOperations } from '../seeded-crypto/seeded-operations.ts';
 
@@ -19,6 +20,8 @@ interface PairOptions {
 
 /** Asynchronous functions that have a synchronous variant whose name ends in `Sync`. */
 const ASYNC_FUNCTIONS = ['scrypt', 'pbkdf2', 'hkdf', 'argon2', 'checkPrime'];
+/** These run synchronously if they get no callback. */
+const OPTIONAL_CALLBACK = ['sign', 'verify', 'diffieHellman', 'decapsulate'];
 /** Maps OpenSSL curve names to their NIST names. */
 const CURVE_NAMES: Readonly<Record<string, string>> = {
   prime256v1: 'P-256',
@@ -36,7 +39,11 @@ export function createKeyFunctions(seeded: SeededOperations, later: Later): Reco
     (name: string, work: Work, toCallbackArgs = (value: unknown): unknown[] => [value]): Work =>
     (...args) => {
       const done = args.at(-1);
-      if (typeof done !== 'function') return work(...args);
+      if (typeof done !== 'function') {
+        // The host throws for a missing callback before it starts any work.
+        if (!OPTIONAL_CALLBACK.includes(name)) onHost(name, args);
+        return work(...args);
+      }
       const values = toCallbackArgs(work(...args.slice(0, -1)));
       later(name, () => {
         (done as Done)(null, ...values);
@@ -53,6 +60,8 @@ export function createKeyFunctions(seeded: SeededOperations, later: Later): Reco
   };
   const generateKeyPairSync: Work = (...args) => {
     const [type, options = {}] = args as [string, PairOptions?];
+    validate('String', type, 'type');
+    validate('Object', options, 'options');
     const { namedCurve = '', modulusLength, publicExponent = 0x1_0001 } = options;
     const name = type === 'ec' ? 'ECDSA' : type;
     const curve = CURVE_NAMES[namedCurve] ?? namedCurve;
@@ -82,7 +91,7 @@ export function createKeyFunctions(seeded: SeededOperations, later: Later): Reco
         resolve({ publicKey, privateKey });
       });
     });
-  const derived = ASYNC_FUNCTIONS.filter((name) => `${name}Sync` in host).flatMap((name) => {
+  const derived = ASYNC_FUNCTIONS.flatMap((name) => {
     const runSync: Work = (...args) => onHost(`${name}Sync`, args);
     return [
       [`${name}Sync`, runSync],
@@ -100,6 +109,7 @@ export function createKeyFunctions(seeded: SeededOperations, later: Later): Reco
       return seeded.sign(...(args as [string, Buffer, unknown])) ?? hostResult;
     }),
     diffieHellman: withCallback('diffieHellman', (...args) => onHost('diffieHellman', args)),
+    decapsulate: withCallback('decapsulate', (...args) => onHost('decapsulate', args)),
     verify: withCallback('verify', (...args) => onHost('verify', args)),
   };
 }

@@ -2,6 +2,7 @@
 
 import hostOs from 'node:os';
 
+import { validate } from '../../node-internals/index.ts';
 import type { Clocks } from '../globals/clocks.ts';
 import { getPlatform } from '../process/platform.ts';
 import type { ProcessContext } from '../process-context.ts';
@@ -47,7 +48,10 @@ export function createOsModule(context: ProcessContext, clocks: Clocks): typeof 
       lo: [describeInterface('127.0.0.1', true)],
       eth0: [describeInterface(context.tcp.address, false)],
     }),
-    getPriority: () => 0,
+    getPriority: (pid = 0) => {
+      validate('Int32', pid, 'pid');
+      return 0;
+    },
     setPriority: () => undefined,
   };
   // In Node.js, `${os.hostname}` gives the result of the function.

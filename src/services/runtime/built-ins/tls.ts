@@ -12,6 +12,7 @@ import {
   readConnectedHost,
   SecureContexts,
   splitPem,
+  validate,
   type Pem,
   type SimulatedTlsSocket,
   type StreamSocketClass,
@@ -32,6 +33,8 @@ export interface TlsDeps {
   readonly load: (name: string) => unknown;
 }
 
+/** The flags of `validate` that accept arrays and functions as objects. */
+const ANY_OBJECT = 0b110;
 const HANDSHAKE_TIMEOUT_MS = 120_000;
 
 /** Creates the `tls` module of one process. */
@@ -76,9 +79,10 @@ export function createTls(processContext: ProcessContext, deps: TlsDeps): object
     getCACertificates: (type = 'default') => {
       if (type === 'default') return contexts.listDefaultAuthorities();
       if (type === 'extra') return contexts.listExtraAuthorities();
-      return type === 'bundled' ? hostTls.rootCertificates : [];
+      return type === 'system' ? [] : hostTls.getCACertificates(type as 'bundled');
     },
     setDefaultCACertificates: (certificates: readonly Pem[]) => {
+      validate('Array', certificates, 'certs');
       contexts.defaultAuthorities = splitPem(certificates);
     },
   };
@@ -87,8 +91,11 @@ export function createTls(processContext: ProcessContext, deps: TlsDeps): object
     Server,
     connect,
     createServer: (...args: unknown[]): unknown => Reflect.construct(Server, args),
-    createSecureContext: (options?: SecureContextOptions) => contexts.create(options ?? {}),
-    ...Object.fromEntries(Object.entries(authorities).filter(([name]) => name in hostTls)),
+    createSecureContext: (options?: SecureContextOptions) => {
+      if (options) validate('Object', options, 'options', ANY_OBJECT);
+      return contexts.create(options ?? {});
+    },
+    ...authorities,
   });
 }
 
@@ -178,6 +185,7 @@ function defineServer(
   // Not a class: `https.Server` calls it on its own instance.
   function Server(this: TlsServer | undefined, ...args: unknown[]): unknown {
     if (this === undefined || !(this instanceof net.Server)) return Reflect.construct(Server, args);
+    if (args[0] != null) validate('Object', args[0], 'options', ANY_OBJECT);
     const options = (args.find((one) => typeof one === 'object') ?? {}) as TlsOptions;
     const listener = args.find((one) => typeof one === 'function') as (() => void) | undefined;
     servers.set(this, { main: contexts.create(options), byName: [] });

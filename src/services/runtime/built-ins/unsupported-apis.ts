@@ -6,7 +6,6 @@ import type { ProcessContext } from '../process-context.ts';
 const ADVICE = {
   'worker_threads.Worker with stdin or a data: URL':
     'Start the worker from a file, and send its input with postMessage.',
-  'BroadcastChannel in a worker thread': 'Use parentPort or a MessageChannel instead.',
   'dgram.createSocket': 'Only TCP is simulated: use net or http.',
   'dgram.Socket': 'Only TCP is simulated: use net or http.',
 } as const;

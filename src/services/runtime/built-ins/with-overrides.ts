@@ -10,21 +10,21 @@ export function copyBuiltIn<T extends object>(
 ): T {
   if (!copied.has(host)) addInnerObjects(host, name, Object.keys(overrides));
   copied.add(host);
-  return withOverrides(host, overrides);
+  const copy = withOverrides(host, overrides);
+  // An earlier release of Node.js 26 lacks some exports.
+  for (const key of Object.keys(overrides)) if (!(key in host)) Reflect.deleteProperty(copy, key);
+  return copy;
 }
 
-/** Copies a module of the host and overrides some exports. Lazy getters stay lazy. */
+/** Copies a module of the host and overrides some exports. Getters of either stay lazy. */
 export function withOverrides<T extends object>(
   host: T,
   overrides: Readonly<Record<string, unknown>>,
 ): T {
   const inherited = Object.getOwnPropertyDescriptors(host);
-  const replaced = Object.entries(overrides).map(([name, value]) => [
-    name,
-    { value, enumerable: true, configurable: true, writable: true },
-  ]);
+  const replaced = Object.getOwnPropertyDescriptors(overrides);
   return Object.create(Object.getPrototypeOf(host) as object, {
     ...inherited,
-    ...(Object.fromEntries(replaced) as PropertyDescriptorMap),
+    ...replaced,
   }) as T;
 }

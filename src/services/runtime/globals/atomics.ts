@@ -1,3 +1,5 @@
+import { types } from 'node:util';
+
 import type { ProcessContext } from '../process-context.ts';
 import type { ThreadGroup, Waiter } from '../worker-threads/thread-group.ts';
 import { rejectFeature } from '../built-ins/unsupported-apis.ts';
@@ -23,6 +25,17 @@ const getByteOffset = (cells: Cells, index: number): number =>
   cells.byteOffset + index * cells.BYTES_PER_ELEMENT;
 const getMemory = (buffer: object): object => findSharedMemory(buffer) ?? buffer;
 
+/** Checks the arguments of a wait as the host does, and compares the cell with `expected`. */
+function holds(cells: Cells, index: number, expected: unknown): boolean {
+  Atomics.notify(cells as Int32Array, index, 0);
+  if (!types.isSharedArrayBuffer(cells.buffer))
+    throw new TypeError(`[object ${cells.constructor.name}] is not a shared typed array.`);
+  const [converted] = types.isInt32Array(cells)
+    ? Int32Array.of(expected as number)
+    : BigInt64Array.of(expected as bigint);
+  return Atomics.load(cells as Int32Array, index) === converted;
+}
+
 /** Creates the `Atomics` of one thread. Its waits take simulated time. */
 export function createAtomics({ context, group, clocks, setTimer, later }: AtomicsDeps): Atomics {
   const { waiters } = group;
@@ -35,7 +48,7 @@ export function createAtomics({ context, group, clocks, setTimer, later }: Atomi
     group.threads.size > 0 && findSharedMemory(buffer) !== null;
 
   const wait = (cells: Cells, index: number, expected: unknown, timeoutMs = Infinity): string => {
-    if (Atomics.load(cells as Int32Array, index) !== expected) return 'not-equal';
+    if (!holds(cells, index, expected)) return 'not-equal';
     const forUs = Number.isNaN(timeoutMs) ? Infinity : Math.max(0, Math.ceil(timeoutMs * 1_000));
     if (forUs === 0 || !isShared(cells)) {
       clocks.wait(forUs);
@@ -56,8 +69,7 @@ export function createAtomics({ context, group, clocks, setTimer, later }: Atomi
     }
   };
   const waitAsync = (cells: Cells, index: number, expected: unknown, timeoutMs = Infinity) => {
-    if (Atomics.load(cells as Int32Array, index) !== expected)
-      return { async: false, value: 'not-equal' };
+    if (!holds(cells, index, expected)) return { async: false, value: 'not-equal' };
     if (timeoutMs <= 0) return { async: false, value: 'timed-out' };
     const { promise, resolve } = createDirectPromise(context !== group.main);
     const waiter = addWaiter(cells, index, (notifier) => {
@@ -76,6 +88,8 @@ export function createAtomics({ context, group, clocks, setTimer, later }: Atomi
     return { async: true, value: promise };
   };
   const notify = (cells: Cells, index: number, count = Infinity): number => {
+    // The host throws the error for an invalid argument.
+    Atomics.notify(cells as Int32Array, index, 0);
     const [memory, byteOffset] = [getMemory(cells.buffer), getByteOffset(cells, index)];
     const woken = [...waiters]
       .filter((waiter) => getMemory(waiter.memory) === memory && waiter.byteOffset === byteOffset)

@@ -32,8 +32,7 @@ for (const [name, read] of Object.entries({
   stream: streamBlob,
   textStream: (blob: Blob) => streamBlob(blob).pipeThrough(new TextDecoderStream()),
 })) {
-  const original = Reflect.get(Blob.prototype, name) as Method | undefined;
-  if (original === undefined) continue;
+  const original = Reflect.get(Blob.prototype, name) as Method;
   const method: Method = function () {
     return AmbientGuard.programGlobals === null ? original.call(this) : read(this);
   };
@@ -53,8 +52,9 @@ function defineFile(clocks: Clocks): typeof HostFile {
     constructor(...args: ConstructorParameters<typeof HostFile>) {
       const [parts, name, options] = args;
       const lastModified = options?.lastModified ?? clocks.nowMs();
-      // Node.js reports missing arguments by their count.
-      const all: typeof args = args.length < 2 ? args : [parts, name, { ...options, lastModified }];
+      // Node.js must see invalid arguments as they are.
+      const isValid = args.length >= 2 && (options == null || Object(options) === options);
+      const all: typeof args = !isValid ? args : [parts, name, { ...options, lastModified }];
       super(...all);
     }
 

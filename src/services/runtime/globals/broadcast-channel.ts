@@ -1,32 +1,51 @@
-import type { EventLoop } from '../../node-internals/index.ts';
+import { createNodeError, type EventLoop } from '../../node-internals/index.ts';
+import { hostStructuredClone } from './message-clone.ts';
 
 type Handler = ((event: MessageEvent) => unknown) | null;
 type Listener = Parameters<EventTarget['addEventListener']>[1];
 
+/** An open channel, as the other threads of its process see it. */
+export interface Subscription {
+  readonly name: string;
+  readonly deliver: (data: unknown) => void;
+}
+
+/** The messages that each channel has not dispatched yet. */
+export const BROADCAST_INBOXES: WeakMap<object, unknown[]> = new WeakMap();
+
 /**
- * Creates the `BroadcastChannel` class of one process. Each channel with the same name receives a
+ * Creates the `BroadcastChannel` class of one thread. Each channel with the same name receives a
  * message in a separate event.
+ * @param open The channels of all threads of the process.
  */
 export function defineBroadcastChannel(
   loop: EventLoop,
-  onReuse: (begin: () => void) => void,
+  open: Set<Subscription>,
 ): new (name: string) => EventTarget {
-  const open = new Set<BroadcastChannel>();
-  onReuse(() => {
-    open.clear();
-  });
-
-  class BroadcastChannel extends EventTarget {
-    readonly name: string;
+  return class BroadcastChannel extends EventTarget {
     readonly #task = loop.task();
     readonly #handlers = new Map<string, Handler>();
+    readonly #subscription: Subscription;
 
-    constructor(name: unknown) {
+    constructor(...args: unknown[]) {
+      if (args.length === 0) throw createNodeError('ERR_MISSING_ARGS', 'name');
       super();
-      this.name = String(name);
-      this.#task.ref();
-      this.#task.begin();
-      open.add(this);
+      const inbox: unknown[] = [];
+      const deliver = (data: unknown): void => {
+        inbox.push(data);
+        loop.scheduleCallback('message', () => {
+          if (open.has(this.#subscription) && inbox.length > 0)
+            this.dispatchEvent(new MessageEvent('message', { data: inbox.shift() }));
+        });
+      };
+      this.#subscription = { name: String(args[0]), deliver };
+      BROADCAST_INBOXES.set(this, inbox);
+      this.#task.begin('MessagePort');
+      open.add(this.#subscription);
+    }
+
+    get name(): string {
+      return this.#subscription.name;
     }
 
     get onmessage(): Handler {
@@ -52,20 +71,18 @@ export function defineBroadcastChannel(
       if (handler !== null) this.addEventListener(type, handler as Listener);
     }
 
-    postMessage(value: unknown): void {
-      if (!open.has(this))
+    postMessage(...args: unknown[]): void {
+      if (args.length === 0) throw createNodeError('ERR_MISSING_ARGS', 'message');
+      if (!open.has(this.#subscription))
         throw new DOMException('BroadcastChannel is closed.', 'InvalidStateError');
-      for (const other of open) {
-        if (other === this || other.name !== this.name) continue;
-        const data: unknown = structuredClone(value);
-        loop.scheduleCallback('message', () => {
-          if (open.has(other)) other.dispatchEvent(new MessageEvent('message', { data }));
-        });
-      }
+      const message: unknown = hostStructuredClone(args[0]);
+      for (const other of open)
+        if (other !== this.#subscription && other.name === this.name && !loop.hasExited)
+          other.deliver(hostStructuredClone(message));
     }
 
     close(): void {
-      if (open.delete(this)) this.#task.end();
+      if (open.delete(this.#subscription)) this.#task.end();
     }
 
     ref(): this {
@@ -77,6 +94,5 @@ export function defineBroadcastChannel(
       this.#task.unref();
       return this;
     }
-  }
-  return BroadcastChannel;
+  };
 }

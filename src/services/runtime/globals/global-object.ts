@@ -1,6 +1,7 @@
 import { serviceGlobal } from '../isolation/service-global.ts';
 import { SHARED_GLOBALS } from '../isolation/shared-globals.ts';
 import { SHARED_OBJECTS } from '../isolation/shared-objects.ts';
+import { isUnlistedGlobal, readUnlistedGlobal } from '../members/shared-members.ts';
 
 type Values = Record<PropertyKey, unknown>;
 
@@ -19,9 +20,11 @@ const TRAPS = [
 const ADDITIONS: object = new Proxy(
   {},
   {
-    has: (plain, key) => key in plain || findAddition(key) !== undefined,
+    has: (plain, key) => key in plain || findAddition(key) !== undefined || isUnlistedGlobal(key),
     get: (plain, key, receiver) =>
-      (findAddition(key)?.value ?? Reflect.get(plain, key, receiver)) as unknown,
+      isUnlistedGlobal(key)
+        ? readUnlistedGlobal(key)
+        : ((findAddition(key)?.value ?? Reflect.get(plain, key, receiver)) as unknown),
   },
 );
 
@@ -41,6 +44,7 @@ function findAddition(key: PropertyKey): PropertyDescriptor | undefined {
  */
 export function createGlobalObject(
   overrides: Readonly<Values>,
+  lazyNames: ReadonlySet<string>,
   onAssign: (name: string, value: unknown) => void,
 ): object {
   const names = Object.create(ADDITIONS, {
@@ -63,19 +67,32 @@ export function createGlobalObject(
   for (const trap of TRAPS)
     handler[trap] = (...args: unknown[]): unknown => {
       for (const each of TRAPS) Reflect.deleteProperty(handler, each);
-      populate(names, overrides);
+      populate(names, overrides, lazyNames);
       const owner = (trap in permanent ? permanent : Reflect) as Values;
       return (owner[trap] as (...all: unknown[]) => unknown)(...args);
     };
   return new Proxy(names, handler);
 }
 
-function populate(names: object, overrides: Readonly<Values>): void {
+function populate(
+  names: object,
+  overrides: Readonly<Values>,
+  lazyNames: ReadonlySet<string>,
+): void {
   const define = (name: string, value: unknown): void => {
     Object.defineProperty(names, name, { value, writable: true, configurable: true });
   };
   const host = globalThis as unknown as Values;
   for (const name of SHARED_GLOBALS)
     if (name in host && !(name in overrides)) define(name, host[name]);
-  for (const [name, value] of Object.entries(overrides)) define(name, value);
+  for (const name of Object.keys(overrides))
+    if (lazyNames.has(name))
+      Object.defineProperty(names, name, {
+        get: () => overrides[name],
+        set(this: object, value: unknown) {
+          Object.defineProperty(this, name, { value, writable: true, configurable: true });
+        },
+        configurable: true,
+      });
+    else define(name, overrides[name]);
 }

@@ -88,7 +88,7 @@ const METHODS: Readonly<Record<string, LocalMethod>> = {
   ...Object.fromEntries(FIELDS.map((field) => [`set${field}`, createSetter(field)])),
   getYear: (date, args, zone) => (METHODS['getFullYear']!(date, args, zone) as number) - 1900,
   setYear: (date, [value], zone) => {
-    const year = Math.trunc(Number(value));
+    const year = Math.trunc(value as number);
     return METHODS['setFullYear']!(date, [year >= 0 && year <= 99 ? 1900 + year : year], zone);
   },
   getTimezoneOffset: (date, _args, zone) =>

@@ -1,5 +1,16 @@
 import { types } from 'node:util';
 
+import { getOrCreate } from '../../../util/index.ts';
+import { createNodeError } from '../../node-internals/index.ts';
+import { serviceGlobal } from '../isolation/service-global.ts';
+import {
+  attachStream,
+  detachStream,
+  isStream,
+  substitute,
+  type CreateChannel,
+} from './transferred-streams.ts';
+
 /** One end of a channel. It stays the same when its port is transferred to another thread. */
 export interface Endpoint {
   readonly inbox: PackedMessage[];
@@ -17,13 +28,30 @@ export interface Endpoint {
 /** A cloned value. The receiver creates the transferred ports and puts them in their places. */
 export interface PackedMessage {
   readonly root: { value: unknown };
-  readonly ports: ReadonlyMap<Endpoint, readonly ((port: object) => void)[]>;
+  readonly ports: ReadonlyMap<Endpoint, readonly Place[]>;
+  /** The places of the transferred streams, by the clone of what stands in for each. */
+  readonly streams: ReadonlyMap<object, readonly Place[]>;
+  /** The endpoints of the ports that the sender listed. */
+  readonly listed: readonly Endpoint[];
 }
 
-export type Transfer = readonly unknown[] | { readonly transfer?: readonly unknown[] };
+type Place = (value: object) => void;
 
+/** The thread that sends a message. */
+export interface Sender {
+  readonly createChannel: CreateChannel;
+  /** Makes the run inconclusive, and returns the error to throw. */
+  readonly reject: (feature: string, advice: string) => Error;
+}
+
+export type Transfer = Iterable<unknown> | { readonly transfer?: Iterable<unknown> } | null;
+
+/** During a run, reading the global asks who the caller is. */
+export const hostStructuredClone: typeof structuredClone = serviceGlobal.structuredClone;
 /** The endpoint of every simulated `MessagePort`. */
 export const ENDPOINTS: WeakMap<object, Endpoint> = new WeakMap();
+/** The `process.env` objects, which are proxies that the host cannot clone. */
+export const ENVIRONMENTS: WeakSet<object> = new WeakSet();
 /** A clone of a `SharedArrayBuffer` is another object, so this maps each to the first one. */
 const originals = new WeakMap<object, object>();
 
@@ -32,18 +60,61 @@ export function findSharedMemory(buffer: object): object | null {
   return originals.get(buffer) ?? null;
 }
 
-export function packMessage(value: unknown, transfer: Transfer = []): PackedMessage {
-  const list = ('length' in transfer ? transfer : transfer.transfer) ?? [];
-  const ports = new Map<Endpoint, ((port: object) => void)[]>();
-  for (const item of list) {
-    const endpoint = ENDPOINTS.get(item as object);
-    if (endpoint !== undefined) ports.set(endpoint, []);
+function readTransferList(transfer: Transfer | undefined): unknown[] {
+  if (transfer == null) return [];
+  if (typeof transfer !== 'object')
+    throw createNodeError('ERR_INVALID_ARG_TYPE', 'transferList', 'Iterable', transfer);
+  const list = [...(Symbol.iterator in transfer ? transfer : (transfer.transfer ?? []))];
+  if (new Set(list).size < list.length)
+    throw new DOMException('Transfer list contains a duplicate', 'DataCloneError');
+  return list;
+}
+
+/** Node.js can also transfer signals, file handles and sockets. */
+function isUnsupported(item: unknown): item is object {
+  if (typeof item !== 'object' || item === null || ENDPOINTS.has(item)) return false;
+  return item instanceof AbortSignal || 'fd' in item || 'address' in item;
+}
+
+function cloneValue(value: unknown, standIns: ReadonlyMap<object, object>, buffers: unknown[]) {
+  const clone = (source: unknown): { source: unknown; root: { value: unknown } } => ({
+    source,
+    root: hostStructuredClone({ value: source }, { transfer: buffers as ArrayBuffer[] }),
+  });
+  const find = (one: object): object | undefined =>
+    ENVIRONMENTS.has(one) ? { ...one } : standIns.get(one);
+  try {
+    if (standIns.size === 0) return clone(value);
+  } catch {
+    // Copying is slow, and few messages contain `process.env`.
   }
-  const buffers = list.filter((item) => !ENDPOINTS.has(item as object)) as ArrayBuffer[];
-  const root = structuredClone({ value }, { transfer: buffers });
+  return clone(substitute(value, find));
+}
+
+export function packMessage(sender: Sender, value: unknown, transfer?: Transfer): PackedMessage {
+  const list = readTransferList(transfer);
+  const unsupported = list.find(isUnsupported);
+  if (unsupported !== undefined)
+    throw sender.reject(
+      `the transfer of a ${unsupported.constructor.name}`,
+      'Keep it in its thread, and send messages about it.',
+    );
+  const standIns = new Map(
+    list.filter(isStream).map((one) => [one as object, detachStream(one, sender.createChannel)]),
+  );
+  const findEndpoints = (items: readonly unknown[]): Endpoint[] =>
+    items.flatMap((item) => ENDPOINTS.get(item as object) ?? []);
+  const listed = findEndpoints(list);
+  const streamPorts = findEndpoints([...standIns.values()].flatMap(Object.values));
+  const ports = new Map<Endpoint, Place[]>([...listed, ...streamPorts].map((one) => [one, []]));
+  const buffers = list.filter((item) => !ENDPOINTS.has(item as object) && !isStream(item));
+  const { source, root } = cloneValue(value, standIns, buffers);
+  const isStandIn = new Set<object>(standIns.values());
+  const streams = new Map<object, Place[]>();
   const seen = new Set<object>();
-  const visit = (original: unknown, clone: unknown, replace: (port: object) => void): void => {
+  const visit = (original: unknown, clone: unknown, replace: Place): void => {
     if (typeof original !== 'object' || original === null) return;
+    if (isStandIn.has(original)) getOrCreate(streams, clone as object, () => []).push(replace);
     const endpoint = ENDPOINTS.get(original);
     if (endpoint !== undefined) {
       const places = ports.get(endpoint);
@@ -63,23 +134,41 @@ export function packMessage(value: unknown, transfer: Transfer = []): PackedMess
       visitChildren(original, clone as object, visit);
     }
   };
-  visit(value, root.value, (port) => (root.value = port));
+  visit(source, root.value, (port) => (root.value = port));
   for (const endpoint of ports.keys()) {
     endpoint.owner?.onTransfer();
     endpoint.owner = null;
   }
-  return { root, ports };
+  return { root, ports, streams, listed };
+}
+
+/** Returns the value of a message and its listed ports, which `createPort` makes in the receiver. */
+export function unpackMessage<Port extends object>(
+  { root, ports, streams, listed }: PackedMessage,
+  createPort: (endpoint: Endpoint) => Port,
+): { readonly data: unknown; readonly ports: Port[] } {
+  const created = new Map(ports.keys().map((endpoint) => [endpoint, createPort(endpoint)]));
+  for (const [endpoint, places] of ports) for (const place of places) place(created.get(endpoint)!);
+  for (const [standIn, places] of streams) {
+    const stream = attachStream(standIn);
+    for (const place of places) place(stream);
+  }
+  return { data: root.value, ports: listed.map((endpoint) => created.get(endpoint)!) };
 }
 
 function visitChildren(
   original: object,
   clone: object,
-  visit: (original: unknown, clone: unknown, replace: (port: object) => void) => void,
+  visit: (original: unknown, clone: unknown, replace: Place) => void,
 ): void {
   if (types.isMap(original) && types.isMap(clone)) {
     const values = [...original.values()];
     for (const [index, [key, value]] of [...clone].entries())
       visit(values[index], value, (port) => clone.set(key, port));
+  } else if (types.isSet(original) && types.isSet(clone)) {
+    const values = [...original];
+    for (const [index, value] of [...clone].entries())
+      visit(values[index], value, (port) => clone.delete(value) && clone.add(port));
   } else
     for (const [key, value] of Object.entries(clone))
       if (typeof value === 'object')

@@ -1,11 +1,14 @@
 import { MessagePort as HostPort } from 'node:worker_threads';
 
-import type { EventLoop } from '../../node-internals/index.ts';
+import { createNodeError, type EventLoop } from '../../node-internals/index.ts';
+import { BROADCAST_INBOXES } from './broadcast-channel.ts';
 import {
   ENDPOINTS,
   packMessage,
+  unpackMessage,
   type Endpoint,
   type PackedMessage,
+  type Sender,
   type Transfer,
 } from './message-clone.ts';
 
@@ -24,6 +27,7 @@ export interface Ports {
   readonly MessageChannel: new () => { readonly port1: Port; readonly port2: Port };
   readonly MessagePort: new () => Port;
   readonly receiveMessageOnPort: (port: unknown) => { readonly message: unknown } | undefined;
+  readonly pack: (value: unknown, transfer?: Transfer) => PackedMessage;
   /** Returns the value of a message, with ports of this thread for the transferred ones. */
   readonly unpack: (message: PackedMessage) => unknown;
 }
@@ -34,24 +38,30 @@ export interface Ports {
 interface NodeTarget extends EventTarget {
   emit(type: string, value?: unknown): boolean;
   on(type: string, listener: (value: unknown) => void): this;
+  once(type: string, listener: (value: unknown) => void): this;
   listenerCount(type: string): number;
 }
 const NodeEventTarget = Object.getPrototypeOf(HostPort) as new () => NodeTarget;
 
+/** The method that makes the event for listeners of `addEventListener` and `onmessage`. */
+const CREATE_EVENT: unique symbol = Object.getOwnPropertySymbols(HostPort.prototype).find(
+  ({ description }) => description === 'kCreateEvent',
+) as never;
+const createHostEvent = Reflect.get(HostPort.prototype, CREATE_EVENT) as (
+  data: unknown,
+  type: string,
+) => Event;
+
 /** Defines `MessageChannel` for one thread. Each message is delivered in a separate event. */
-export function defineMessagePorts(loop: EventLoop): Ports {
+export function defineMessagePorts(loop: EventLoop, reject: Sender['reject']): Ports {
   const construction: { endpoint: Endpoint | null } = { endpoint: null };
   const createPort = (endpoint: Endpoint): MessagePort => {
     construction.endpoint = endpoint;
     return new MessagePort();
   };
-  const unpack = ({ root, ports }: PackedMessage): unknown => {
-    for (const [endpoint, places] of ports) {
-      const port = createPort(endpoint);
-      for (const place of places) place(port);
-    }
-    return root.value;
-  };
+  const sender = { createChannel: () => new MessageChannel(), reject };
+  const pack: Ports['pack'] = (value, transfer) => packMessage(sender, value, transfer);
+  const unpack: Ports['unpack'] = (message) => unpackMessage(message, createPort).data;
 
   class MessagePort extends NodeEventTarget implements Port {
     #endpoint: Endpoint;
@@ -59,6 +69,8 @@ export function defineMessagePorts(loop: EventLoop): Ports {
     readonly #task = loop.task();
     #isStarted = false;
     #isListening = false;
+    /** The ports of the message that is being dispatched. */
+    #receivedPorts: readonly MessagePort[] = [];
 
     constructor() {
       const { endpoint } = construction;
@@ -70,7 +82,7 @@ export function defineMessagePorts(loop: EventLoop): Ports {
       super();
       this.#endpoint = endpoint;
       this.#task.unref();
-      this.#task.begin();
+      this.#task.begin('MessagePort');
       ENDPOINTS.set(this, endpoint);
       const onClose = (): void => {
         loop.scheduleCallback('close', () => {
@@ -99,12 +111,14 @@ export function defineMessagePorts(loop: EventLoop): Ports {
       return message === undefined ? undefined : { message: unpack(message) };
     }
 
-    postMessage(value: unknown, transfer?: Transfer | null): void {
-      const message = packMessage(value, transfer ?? []);
+    postMessage(...args: [value: unknown, transfer?: Transfer]): true | undefined {
+      if ((args as unknown[]).length === 0) throw createNodeError('ERR_MISSING_ARGS', 'value');
+      const message = pack(...args);
       const { other } = this.#endpoint;
-      if (other === null || loop.hasExited) return;
+      if (other === null || loop.hasExited) return undefined;
       (other.owner?.getInbox() ?? other.inbox).push(message);
       other.owner?.onMessage();
+      return true;
     }
 
     /** A package may hold a port across runs, so messages from an earlier run are discarded. */
@@ -116,11 +130,19 @@ export function defineMessagePorts(loop: EventLoop): Ports {
 
     #deliverOne(): void {
       loop.scheduleCallback('message', () => {
-        const received = this.#isStarted ? MessagePort.take(this) : undefined;
-        if (received === undefined) return;
-        this.emit('message', received.message);
+        const message = this.#isStarted ? this.#getInbox().shift() : undefined;
+        if (message === undefined) return;
+        const { data, ports } = unpackMessage(message, createPort);
+        this.#receivedPorts = ports;
+        this.emit('message', data);
         this.#updateListening();
       });
+    }
+
+    [CREATE_EVENT](data: unknown, type: string): Event {
+      const event = createHostEvent.call(this, data, type);
+      const value = Object.freeze(this.#receivedPorts);
+      return type === 'message' ? Object.defineProperty(event, 'ports', { value }) : event;
     }
 
     start(): void {
@@ -129,7 +151,8 @@ export function defineMessagePorts(loop: EventLoop): Ports {
       for (let left = this.#getInbox().length; left > 0; left -= 1) this.#deliverOne();
     }
 
-    close(): void {
+    close(onClose?: () => void): void {
+      if (typeof onClose === 'function') this.once('close', onClose);
       const { other, inbox } = this.#endpoint;
       if (other === null) return;
       inbox.length = 0;
@@ -190,13 +213,16 @@ export function defineMessagePorts(loop: EventLoop): Ports {
       this.port2 = createPort(other);
     }
   }
+  Object.defineProperty(MessageChannel.prototype, Symbol.toStringTag, { value: 'MessageChannel' });
   const receiveMessageOnPort = (port: unknown): { readonly message: unknown } | undefined => {
     if (port instanceof MessagePort) return MessagePort.take(port);
+    const inbox = BROADCAST_INBOXES.get(port as object);
+    if (inbox !== undefined) return inbox.length === 0 ? undefined : { message: inbox.shift() };
     throw Object.assign(new TypeError('The "port" argument must be a MessagePort instance'), {
       code: 'ERR_INVALID_ARG_TYPE',
     });
   };
-  return { MessageChannel, MessagePort, receiveMessageOnPort, unpack };
+  return { MessageChannel, MessagePort, receiveMessageOnPort, pack, unpack };
 }
 
 function createEndpoint(): Endpoint {

@@ -2,32 +2,23 @@
 // virtual time, randomness comes from the seed, and asynchronous work becomes simulation events.
 
 import { getOrCreate } from '../../../util/index.ts';
+import { createNodeError, NoopRegistry, StrongRef, validate } from '../../node-internals/index.ts';
 import type { BuiltIns } from '../built-ins/built-ins.ts';
-import { CPU_COUNT } from '../built-ins/os.ts';
 import { createDateClass, type Clocks } from './clocks.ts';
 import { getBlobClasses } from './blobs.ts';
-import { defineCompressionStreams } from './compression-streams.ts';
 import { createWebAssembly } from './web-assembly.ts';
+import { createWebStorage, type WebStorage } from './web-storage.ts';
 import { createMath, type ProcessRng } from './random.ts';
 import { createGlobalObject } from './global-object.ts';
 import { withOverrides } from '../built-ins/with-overrides.ts';
+import type { Boundary } from '../isolation/boundary.ts';
 import { addInnerObjects } from '../isolation/inner-objects.ts';
+import { PERFORMANCE_CLASSES } from '../isolation/shared-globals.ts';
+import { refuseMembers } from '../members/refuse-members.ts';
 import { registerZoneSource } from './local-time.ts';
+import { hostStructuredClone, type Transfer } from './message-clone.ts';
 
-/** The part of Temporal that is used here; TypeScript has no types for it yet. */
-interface Temporal {
-  readonly Now: object;
-  readonly Instant: {
-    fromEpochMilliseconds(ms: number): {
-      toZonedDateTimeISO(
-        zone: unknown,
-      ): Record<'toPlainDateTime' | 'toPlainDate' | 'toPlainTime', () => unknown>;
-    };
-  };
-}
-
-const hostTemporal = Reflect.get(globalThis, 'Temporal') as Temporal | undefined;
-const hostNavigator = Reflect.get(globalThis, 'navigator') as { userAgent: string } | undefined;
+const hostTemporal = Temporal;
 
 type Class = (new (...args: unknown[]) => object) & { readonly prototype: object };
 
@@ -41,7 +32,8 @@ const UNDICI_GLOBALS = [
   'FormData',
   'WebSocket',
   'EventSource',
-  ...['CloseEvent', 'ErrorEvent'].filter((name) => name in globalThis),
+  'CloseEvent',
+  'ErrorEvent',
 ] as const;
 
 const COMPRESSION_STREAMS = ['CompressionStream', 'DecompressionStream'] as const;
@@ -50,12 +42,28 @@ const TIMERS = ['Timeout', 'Interval', 'Immediate'].flatMap((kind) => [
   `clear${kind}`,
 ]);
 const CHANNELS = ['MessageChannel', 'MessagePort', 'BroadcastChannel'] as const;
+/** Reading one of these loads a module, so they are getters of the global object. */
+const LAZY_GLOBALS: ReadonlySet<string> = new Set([
+  'crypto',
+  'localStorage',
+  'navigator',
+  'Navigator',
+  'performance',
+  'sessionStorage',
+  'Storage',
+  ...CHANNELS,
+  ...COMPRESSION_STREAMS,
+  ...PERFORMANCE_CLASSES,
+]);
 
 export interface GlobalDeps {
   readonly clocks: Clocks;
   readonly chance: ProcessRng;
   readonly process: NodeJS.Process;
-  readonly builtIns: Pick<BuiltIns, 'createAtomics' | 'load' | 'queueMicrotask' | 'undici'>;
+  readonly builtIns: BuiltIns;
+  readonly boundary: Boundary;
+  /** Registers a callback for when the process is reused in another run. */
+  readonly onReuse: (reset: () => void) => void;
   /** Called when the process assigns a global. */
   readonly assign: (name: string, value: unknown) => void;
 }
@@ -69,7 +77,19 @@ export function createProcessGlobals(deps: GlobalDeps): Values {
   const { clocks, process, builtIns } = deps;
   // A copy, because a program may patch the module before it reads a global.
   const timers = { ...builtIns.load('timers') };
-  const undici = (): Values => builtIns.undici();
+  const loadGlobals = (root: 'undici' | 'navigator', load: () => Values): (() => Values) =>
+    once(() => {
+      const exports = load();
+      refuseMembers(root, () => exports, deps.boundary);
+      return exports;
+    });
+  const undici = loadGlobals('undici', () => builtIns.library.loadUndici());
+  const navigator = loadGlobals('navigator', () => builtIns.library.loadPart('navigator'));
+  const storage = once((): WebStorage => {
+    const created = createWebStorage();
+    deps.onReuse(created.clear);
+    return created;
+  });
   const factories: Record<string, () => unknown> = {
     process: () => process,
     Date: () => createDateClass(clocks),
@@ -78,15 +98,19 @@ export function createProcessGlobals(deps: GlobalDeps): Values {
     // reflect-metadata adds a dozen properties here, too many to swap at every event.
     Reflect: () => withOverrides(Reflect, {}),
     performance: () => builtIns.load('perf_hooks')['performance'],
-    PerformanceObserver: () => builtIns.load('perf_hooks')['PerformanceObserver'],
     console: () => builtIns.load('console'),
     crypto: () => builtIns.load('crypto')['webcrypto'],
     queueMicrotask: () => builtIns.queueMicrotask,
     Blob: () => getBlobClasses(clocks).Blob,
     File: () => getBlobClasses(clocks).File,
-    // These two exist only in newer Node.js releases.
-    ...(hostTemporal && { Temporal: () => createTemporal(hostTemporal, clocks) }),
-    ...(hostNavigator && { navigator: () => createNavigator(hostNavigator.userAgent) }),
+    Temporal: () => createTemporal(clocks),
+    navigator: () => navigator()['navigator'],
+    Navigator: () => navigator()['Navigator'],
+    Storage: () => storage().Storage,
+    sessionStorage: () => storage().sessionStorage,
+    // It needs `--localstorage-file`.
+    localStorage: () => undefined,
+    structuredClone: () => createStructuredClone(builtIns),
     AbortSignal: () => createAbortSignalClass(timers['setTimeout'] as typeof setTimeout),
     fetch: () => fetch,
     WebAssembly: createWebAssembly,
@@ -97,8 +121,8 @@ export function createProcessGlobals(deps: GlobalDeps): Values {
   };
   const fetch = (...args: unknown[]): unknown =>
     (undici()['fetch'] as (...all: unknown[]) => unknown)(...args);
-  for (const name of COMPRESSION_STREAMS)
-    factories[name] = () => defineCompressionStreams(() => builtIns.load('zlib') as never)[name];
+  for (const name of COMPRESSION_STREAMS) factories[name] = () => builtIns.load('stream/web')[name];
+  for (const name of PERFORMANCE_CLASSES) factories[name] = () => builtIns.load('perf_hooks')[name];
   for (const name of TIMERS) factories[name] = () => timers[name];
   for (const name of CHANNELS) factories[name] = () => builtIns.load('worker_threads')[name];
   for (const name of UNDICI_GLOBALS) factories[name] = () => createLazyClass(() => undici()[name]);
@@ -107,13 +131,37 @@ export function createProcessGlobals(deps: GlobalDeps): Values {
   const globals: Values = new Proxy(factories, {
     get: (_, name: string) => getOrCreate(values, name, factories[name]!),
   });
-  const globalObject = createGlobalObject(globals, deps.assign);
+  const globalObject = createGlobalObject(globals, LAZY_GLOBALS, deps.assign);
   registerZoneSource(globalObject, clocks);
   return globals;
 }
 
+function once<T>(create: () => T): () => T {
+  let created: T | undefined;
+  return () => (created ??= create());
+}
+
+/** The host's function cannot transfer simulated ports, and would transfer streams in real time. */
+function createStructuredClone(builtIns: BuiltIns): unknown {
+  return function clone(
+    ...args: [value?: unknown, options?: { transfer?: Transfer } | null]
+  ): unknown {
+    const [value, options] = args;
+    if (args.length === 0) throw createNodeError('ERR_MISSING_ARGS', 'value');
+    try {
+      if (options?.transfer === undefined) return hostStructuredClone(value, options as never);
+    } catch (error) {
+      // A message may contain `process.env`.
+      if ((error as Error).name !== 'DataCloneError') throw error;
+    }
+    const { pack, unpack } = builtIns.ports;
+    return unpack(pack(value, options?.transfer));
+  };
+}
+
 function createAbortSignalClass(wait: typeof setTimeout): typeof AbortSignal {
   const timeout = (delayMs: number): AbortSignal => {
+    validate('Uint32', delayMs, 'delay');
     const controller = new AbortController();
     wait(() => {
       controller.abort(
@@ -125,29 +173,6 @@ function createAbortSignalClass(wait: typeof setTimeout): typeof AbortSignal {
   const get = (signal: typeof AbortSignal, key: string | symbol): unknown =>
     key === 'timeout' ? timeout : (Reflect.get(signal, key) as unknown);
   return new Proxy(AbortSignal, { get });
-}
-
-/** Replaces `WeakRef`. Observable garbage collection would make runs nondeterministic. */
-class StrongRef<T> {
-  readonly #value: T;
-
-  constructor(value: T) {
-    this.#value = value;
-  }
-
-  deref(): T {
-    return this.#value;
-  }
-}
-
-class NoopRegistry {
-  register(): void {
-    // Finalizers never run, because garbage collection is nondeterministic.
-  }
-
-  unregister(): boolean {
-    return false;
-  }
 }
 
 addInnerObjects({ WeakRef: StrongRef, FinalizationRegistry: NoopRegistry }, 'globalThis');
@@ -185,27 +210,18 @@ function createLazyClass(loadClass: () => unknown): unknown {
   return proxy;
 }
 
-function createTemporal(host: Temporal, clocks: Clocks): Temporal {
-  const instant = () => host.Instant.fromEpochMilliseconds(clocks.nowMs());
-  const zonedDateTimeISO = (zone: unknown = clocks.zone.name) => instant().toZonedDateTimeISO(zone);
-  const Now = withOverrides(host.Now, {
+function createTemporal(clocks: Clocks): object {
+  const instant = (): Temporal.Instant =>
+    hostTemporal.Instant.fromEpochMilliseconds(clocks.nowMs());
+  const zonedDateTimeISO = (zone: string = clocks.zone.name): Temporal.ZonedDateTime =>
+    instant().toZonedDateTimeISO(zone);
+  const Now = withOverrides(hostTemporal.Now, {
     instant,
     zonedDateTimeISO,
     timeZoneId: () => clocks.zone.name,
-    plainDateTimeISO: (zone?: unknown) => zonedDateTimeISO(zone).toPlainDateTime(),
-    plainDateISO: (zone?: unknown) => zonedDateTimeISO(zone).toPlainDate(),
-    plainTimeISO: (zone?: unknown) => zonedDateTimeISO(zone).toPlainTime(),
+    plainDateTimeISO: (zone?: string) => zonedDateTimeISO(zone).toPlainDateTime(),
+    plainDateISO: (zone?: string) => zonedDateTimeISO(zone).toPlainDate(),
+    plainTimeISO: (zone?: string) => zonedDateTimeISO(zone).toPlainTime(),
   });
-  return withOverrides(host, { Now });
-}
-
-function createNavigator(userAgent: string): object {
-  return {
-    userAgent,
-    hardwareConcurrency: CPU_COUNT,
-    language: 'en-US',
-    languages: Object.freeze(['en-US']),
-    platform: 'Linux x86_64',
-    [Symbol.toStringTag]: 'Navigator',
-  };
+  return withOverrides(hostTemporal, { Now });
 }

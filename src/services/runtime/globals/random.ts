@@ -1,11 +1,16 @@
 // Functions that involve no randomness come from the host's modules.
 
 import hostCrypto from 'node:crypto';
+import type * as nodeFs from 'node:fs';
 
 import { AmbientGuard, type RandomStream } from '../../../sim/index.ts';
+import { validate } from '../../node-internals/index.ts';
 import type { Clocks } from './clocks.ts';
+import { acceptKeyUrls, createKeyLoader } from '../built-ins/key-urls.ts';
+import type { Boundary } from '../isolation/boundary.ts';
+import { noteHostRandomness } from '../isolation/shared-methods.ts';
 import { createKeyFunctions } from '../built-ins/key-functions.ts';
-import { copyBuiltIn } from '../built-ins/with-overrides.ts';
+import { copyBuiltIn, withOverrides } from '../built-ins/with-overrides.ts';
 import { createKeyAgreement } from '../seeded-crypto/key-agreement.ts';
 import { SeededOperations } from '../seeded-crypto/seeded-operations.ts';
 import { createSigningExports } from '../seeded-crypto/signing.ts';
@@ -18,7 +23,6 @@ type Done = (error: Error | null, value?: unknown) => void;
 export type Later = (name: string, callback: () => void) => void;
 
 const UUID_GROUPS = [8, 12, 16, 20];
-const MAX_RANDOM_VALUES_BYTES = 65_536;
 const BYTE_RANGE = 256;
 const UINT32_RANGE = 0x1_0000_0000;
 
@@ -72,41 +76,36 @@ export function createMath({ fraction }: ProcessRng): Math {
   });
 }
 
-/**
- * Passes invalid arguments to the host's function, so that the error is that of this Node.js
- * release.
- */
-function throwAsNode(call: () => unknown): void {
-  AmbientGuard.runUnguarded(call);
+/** Calls the host's function, so that invalid arguments throw the error of this Node.js release. */
+function checkOnHost(name: keyof typeof hostCrypto, args: readonly unknown[]): void {
+  AmbientGuard.runUnguarded(() => Reflect.apply(hostCrypto[name] as () => void, hostCrypto, args));
+}
+
+const hostWebCrypto = hostCrypto.webcrypto;
+/** The guard replaces the methods of the instance. */
+const WEB_CRYPTO = Object.getPrototypeOf(hostWebCrypto) as typeof hostWebCrypto;
+
+export interface CryptoDeps {
+  readonly rng: ProcessRng;
+  readonly clocks: Clocks;
+  readonly later: Later;
+  readonly boundary: Boundary;
+  readonly fs: () => typeof nodeFs;
 }
 
 /**
  * Creates a `crypto` module that uses the process's RNG. Thread pool work runs synchronously, and
  * its callback fires in a later event.
  */
-export function createCryptoModule(
-  context: ProcessContext,
-  rng: ProcessRng,
-  clocks: Clocks,
-  later: Later,
-): typeof hostCrypto {
-  const returnOrCallBack = <T>(
-    work: () => T,
-    done: Done | undefined,
-    name: string,
-  ): T | undefined => {
-    if (done === undefined) return work();
-    // As in Node.js, invalid arguments throw synchronously.
-    const value = work();
+export function createCryptoModule(context: ProcessContext, deps: CryptoDeps): typeof hostCrypto {
+  const { rng, clocks, later } = deps;
+  const returnOrCallBack = <T>(value: T, done: unknown, name: string): T | undefined => {
+    if (done === undefined) return value;
+    validate('Function', done, 'callback');
     later(name, () => {
-      done(null, value);
+      (done as Done)(null, value);
     });
     return undefined;
-  };
-  const randomBytes = (size: number, done?: Done): Buffer | undefined => {
-    const bytes = Buffer.alloc(size);
-    rng.fill(bytes);
-    return returnOrCallBack(() => bytes, done, 'randomBytes');
   };
   const fill = <T extends ArrayBufferView | ArrayBuffer>(
     target: T,
@@ -118,51 +117,67 @@ export function createCryptoModule(
       : new Uint8Array(target);
     // The offset and the size are in elements, not bytes.
     const width = (target as { readonly BYTES_PER_ELEMENT?: number }).BYTES_PER_ELEMENT ?? 1;
-    if (offset < 0 || (offset + (size ?? 0)) * width > bytes.length)
-      throwAsNode(() => hostCrypto.randomFillSync(target as never, offset, size));
     rng.fill(bytes.subarray(offset * width, size === undefined ? size : (offset + size) * width));
     return target;
   };
+  const getRandomBytes = (size: number): Buffer => fill(Buffer.alloc(size));
+  const randomBytes = (size: number, done?: Done): Buffer | undefined => {
+    checkOnHost('randomBytes', [size]);
+    return returnOrCallBack(getRandomBytes(size), done, 'randomBytes');
+  };
+  const randomFillSync = (...args: [ArrayBufferView, number?, number?]): unknown => {
+    checkOnHost('randomFillSync', args);
+    return fill(...args);
+  };
   const randomFill = (target: ArrayBufferView, ...rest: unknown[]): void => {
-    const done = rest.pop() as Done;
-    returnOrCallBack(() => fill(target, ...(rest as [number?, number?])), done, 'randomFill');
+    const position = rest.findIndex((one) => typeof one === 'function');
+    const range = rest.slice(0, position < 0 ? 2 : position) as [number?, number?];
+    // Without a callback, the host throws before it starts any work.
+    if (position < 0) checkOnHost('randomFill', [target, ...rest]);
+    returnOrCallBack(randomFillSync(target, ...range), rest[position], 'randomFill');
   };
   const randomInt = (first: number, second?: number | Done, third?: Done): number | undefined => {
-    const done = typeof second === 'function' ? second : third;
-    const [from, to] = typeof second === 'number' ? [first, second] : [0, first];
-    if (!(to > from && Number.isSafeInteger(from) && Number.isSafeInteger(to)))
-      throwAsNode(() => hostCrypto.randomInt(from, to));
-    return returnOrCallBack(() => rng.integer(from, to), done, 'randomInt');
+    const hasMinimum = second !== undefined && typeof second !== 'function';
+    const [from, to] = hasMinimum ? [first, second] : [0, first];
+    checkOnHost('randomInt', hasMinimum ? [from, to] : [to]);
+    return returnOrCallBack(rng.integer(from, to), hasMinimum ? third : second, 'randomInt');
   };
-  const getRandomValues = <T extends ArrayBufferView>(target: T): T => {
-    if (target.byteLength > MAX_RANDOM_VALUES_BYTES)
-      throw new DOMException('The requested length exceeds 65,536 bytes', 'QuotaExceededError');
-    return fill(target);
+  const getRandomValues = (...args: [Uint8Array<ArrayBuffer>]): unknown => {
+    AmbientGuard.runUnguarded(() => WEB_CRYPTO.getRandomValues.apply(hostWebCrypto, args));
+    return fill(args[0]);
   };
-  const randomUUID = (): string => rng.uuid();
-  const getRandomBytes = (size: number): Buffer => randomBytes(size)!;
+  const createUuid =
+    (name: string, readTimeMs?: () => number) =>
+    (options?: object): string => {
+      if (options !== undefined) checkOnHost(name as 'randomUUID', [options]);
+      return rng.uuid(readTimeMs?.());
+    };
   const seeded = new SeededOperations(getRandomBytes, (operation) => {
-    context.host.simulation.limits.note({
-      kind: 'host-randomness',
-      message: `${context.env.name} uses ${operation}, which takes randomness from the host. A run that depends on the result may not be reproducible.`,
-    });
+    noteHostRandomness(deps.boundary, operation);
   });
   const subtle = createSubtleCrypto(seeded, later);
+  const webMethods = { getRandomValues, randomUUID: () => rng.uuid(), subtle };
+  const loadKey = createKeyLoader(context, deps.fs);
+  const keyFunctions = createKeyFunctions(seeded, later);
   return copyBuiltIn('crypto', hostCrypto, {
-    ...createKeyFunctions(seeded, later),
-    ...createSigningExports(seeded),
-    ...createKeyAgreement(context, seeded),
-    ...('randomUUIDv7' in hostCrypto && { randomUUIDv7: () => rng.uuid(clocks.nowMs()) }),
+    ...keyFunctions,
+    ...acceptKeyUrls(keyFunctions, loadKey),
+    ...createSigningExports(seeded, loadKey),
+    ...createKeyAgreement(seeded),
     randomBytes,
     pseudoRandomBytes: randomBytes,
     rng: randomBytes,
     prng: randomBytes,
     randomFill,
-    randomFillSync: fill,
+    randomFillSync,
     randomInt,
-    randomUUID,
-    getRandomValues,
+    randomUUID: createUuid('randomUUID'),
+    randomUUIDv7: createUuid('randomUUIDv7', clocks.nowMs),
+    getRandomValues: (target: Uint8Array<ArrayBuffer>) => getRandomValues(target),
     subtle,
-    webcrypto: { getRandomValues, randomUUID, subtle, [Symbol.toStringTag]: 'Crypto' },
+    webcrypto: Object.create(
+      withOverrides(Object.create(WEB_CRYPTO) as object, webMethods),
+    ) as object,
+    getFips: () => 0,
   });
 }

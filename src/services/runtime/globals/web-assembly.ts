@@ -1,3 +1,5 @@
+import { createNodeError } from '../../node-internals/index.ts';
+
 interface Types {
   readonly Module: new (bytes: unknown) => object;
   readonly Instance: new (module: object, imports?: unknown) => object;
@@ -18,8 +20,6 @@ export function createWebAssembly(): object {
     const module = new Module(source);
     return Promise.resolve({ module, instance: new Instance(module, imports) });
   };
-  const readBody = async (response: unknown): Promise<unknown> =>
-    ((await response) as { arrayBuffer(): Promise<ArrayBuffer> }).arrayBuffer();
   const overrides = {
     compile,
     instantiate,
@@ -31,4 +31,21 @@ export function createWebAssembly(): object {
     ...Object.getOwnPropertyDescriptors(host),
     ...Object.getOwnPropertyDescriptors(overrides),
   }) as object;
+}
+
+async function readBody(source: unknown): Promise<ArrayBuffer> {
+  const response = (await source) as Response;
+  if (Object.prototype.toString.call(response) !== '[object Response]')
+    throw createNodeError(
+      'ERR_INVALID_ARG_TYPE',
+      'source',
+      ['Response', 'Promise resolving to Response'],
+      response,
+    );
+  const { headers, ok, status } = response;
+  const type = headers.get('content-type');
+  if (type !== 'application/wasm')
+    throw createNodeError('ERR_WEBASSEMBLY_RESPONSE', `has unsupported MIME type '${type}'`);
+  if (!ok) throw createNodeError('ERR_WEBASSEMBLY_RESPONSE', `has status code ${status}`);
+  return response.arrayBuffer();
 }

@@ -5,6 +5,7 @@ import asyncHooks from 'node:async_hooks';
 import { promiseHooks } from 'node:v8';
 
 import { suspendStorages } from '../../../sim/host/index.ts';
+import { getOrCreate, mapValues } from '../../../util/index.ts';
 import { copyBuiltIn } from '../built-ins/with-overrides.ts';
 
 type Callback = (...args: never[]) => unknown;
@@ -13,15 +14,29 @@ type Callbacks = Readonly<Record<string, Callback | undefined>>;
 /** Installs a hook in the thread, and returns the function that removes it. */
 type Install = () => () => void;
 
+/** Above every id of the host, so that an id which a program passes back is recognized. */
+const FIRST_ASYNC_ID = 1e12;
+
 /** The async hooks of one process. They are installed only while that process is active. */
 export class ProcessHooks {
   readonly #isRunning: () => boolean;
   readonly #enabled = new Map<Install, (() => void) | null>();
+  readonly #asyncIds = new Map<number, number>();
   readonly #storages: object[] = [];
   #resumeStorages = (): void => undefined;
 
   constructor(isRunning: () => boolean) {
     this.#isRunning = isRunning;
+  }
+
+  /** The host's ids depend on what it has done before, so a process numbers those that it sees. */
+  readonly toAsyncId = (hostId: number): number =>
+    hostId <= 0 || hostId >= FIRST_ASYNC_ID
+      ? hostId
+      : getOrCreate(this.#asyncIds, hostId, () => FIRST_ASYNC_ID + this.#asyncIds.size);
+
+  forgetAsyncIds(): void {
+    this.#asyncIds.clear();
   }
 
   get isEmpty(): boolean {
@@ -42,9 +57,24 @@ export class ProcessHooks {
   }
 
   createAsyncHooksModule(): object {
-    const createHook = ({ init, before, after, promiseResolve }: Callbacks): object => {
+    const { toAsyncId } = this;
+    const createHook = (callbacks: Callbacks & { readonly trackPromises?: boolean }): object => {
+      // The host throws the error for an invalid argument.
+      asyncHooks.createHook(callbacks);
       // `destroy` is left out, because garbage collection decides when it is called.
-      const hook = asyncHooks.createHook(this.#scope({ init, before, after, promiseResolve }));
+      const { init, before, after, promiseResolve, trackPromises } = callbacks;
+      const withIds = (callback: Callback | undefined): Callback | undefined =>
+        callback &&
+        ((...args: unknown[]) =>
+          Reflect.apply(
+            callback,
+            handle,
+            args.map((one) => (typeof one === 'number' ? toAsyncId(one) : one)),
+          ) as unknown);
+      const hook = asyncHooks.createHook({
+        ...this.#scope(mapValues({ init, before, after, promiseResolve }, withIds)),
+        ...(trackPromises === undefined ? {} : { trackPromises }),
+      });
       const install: Install = () => {
         hook.enable();
         return () => hook.disable();
@@ -68,7 +98,12 @@ export class ProcessHooks {
         storages.push(this);
       }
     }
-    return copyBuiltIn('async_hooks', asyncHooks, { createHook, AsyncLocalStorage });
+    return copyBuiltIn('async_hooks', asyncHooks, {
+      createHook,
+      AsyncLocalStorage,
+      executionAsyncId: () => toAsyncId(asyncHooks.executionAsyncId()),
+      triggerAsyncId: () => toAsyncId(asyncHooks.triggerAsyncId()),
+    });
   }
 
   /** Creates `v8.promiseHooks`. */

@@ -57,6 +57,7 @@ export function createDomainModule(onUse: () => void): object {
 
   const create = (): Domain => new Domain();
   return {
+    _stack: stack,
     Domain,
     create,
     createDomain: create,

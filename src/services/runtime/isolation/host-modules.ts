@@ -2,11 +2,12 @@
 // patches do not leak. Functions that would reach the real machine throw an error that names them.
 
 import { createRequire } from 'node:module';
-import type util from 'node:util';
 
-import wildcardMatch from 'wildcard-match';
-
+import { mapValues } from '../../../util/index.ts';
 import { copyBuiltIn } from '../built-ins/with-overrides.ts';
+import { REAL_MACHINE, REMOVE } from '../members/advice.ts';
+import { findRoot } from '../members/refuse-members.ts';
+import { prepareStub } from '../members/stubs.ts';
 import type { Boundary } from './boundary.ts';
 import { createPathModule, createUrlFunctions } from '../../node-internals/index.ts';
 
@@ -14,22 +15,6 @@ type Exports = Record<string, unknown>;
 
 const hostRequire = createRequire(import.meta.url);
 
-/**
- * Modules that involve no time, randomness or I/O. Any other module is rejected when it is used.
- */
-const PURE =
-  /^(?:assert|constants|events|path|punycode|querystring|readline|stream|string_decoder|url|util|zlib)(?:\/|$)|^_(?:stream|tls)_/;
-
-const REMOVE = 'Turn it off in the simulation, for example with an environment variable.';
-const PROFILING = `It would measure the simulator's heap or CPU, and may write a real file. ${REMOVE}`;
-const V8_PROFILING: readonly string[] = [
-  'writeHeapSnapshot',
-  'getHeapSnapshot',
-  'queryObjects',
-  'GCProfiler',
-  'startCpuProfile',
-  'startHeapProfile',
-];
 /**
  * These functions only configure output that a simulated process never produces, so they are
  * no-ops.
@@ -84,13 +69,12 @@ export class HostModules {
       case 'sys':
         return load('util');
       case 'path/posix':
-        return load('path')['posix'];
+      case 'path/win32':
+        return load('path')[name.slice('path/'.length)];
       case 'path':
         return createPathModule(cwd);
       case 'url':
         return copyHostModule(name, createUrlFunctions(cwd));
-      case 'util':
-        return this.#createUtil();
       case 'v8':
         return this.#createV8();
       case 'inspector':
@@ -104,47 +88,13 @@ export class HostModules {
         // Loading the host's module would install `domain` for all processes.
         return { Recoverable: SyntaxError, ...this.#reject(name, ['start', 'REPLServer'], REMOVE) };
       default:
-        return PURE.test(name) ? copyHostModule(name, {}) : this.#createRejected(name);
+        return findRoot(name) === null ? this.#createRejected(name) : copyHostModule(name, {});
     }
-  }
-
-  #createUtil(): Exports {
-    const process = this.#deps.process();
-    const host = loadHost('util') as unknown as typeof util;
-    const debuglog = (section: string, onReady?: (log: unknown) => void): unknown => {
-      const sections = (process.env['NODE_DEBUG'] ?? '').split(',');
-      const enabled = wildcardMatch(sections, { separator: false, flags: 'i' })(section);
-      const state = { isReady: false };
-      const write = (...args: unknown[]): void => {
-        if (enabled)
-          process.stderr.write(
-            `${section.toUpperCase()} ${process.pid}: ${host.format(...args)}\n`,
-          );
-      };
-      const log = (...args: unknown[]): void => {
-        if (!state.isReady) onReady?.(Object.assign(write, { enabled }));
-        state.isReady = true;
-        write(...args);
-      };
-      return Object.assign(log, { enabled });
-    };
-    const styleText = (format: unknown, text: unknown, options?: object): unknown =>
-      Reflect.apply(host.styleText, host, [format, text, { stream: process.stdout, ...options }]);
-    const timed = ['debounce', 'throttle'].filter((name) => name in host);
-    const advice = 'It would use real timers. Use setTimeout() or a package such as lodash.';
-    return copyHostModule('util', {
-      ...this.#reject('util', timed, advice),
-      debuglog,
-      debug: debuglog,
-      styleText,
-    });
   }
 
   #createV8(): Exports {
     const { boundary, promiseHooks } = this.#deps;
-    const host = loadHost('v8');
-    const replaced = {
-      ...this.#reject('v8', V8_PROFILING, PROFILING),
+    return copyHostModule('v8', {
       ...Object.fromEntries(V8_WITHOUT_EFFECT.map((name) => [name, noop])),
       getHeapStatistics: () => ({ ...HEAP }),
       getHeapSpaceStatistics: () => [],
@@ -159,30 +109,24 @@ export class HostModules {
           `${boundary.node} sets the V8 flags ${flags}, which have no effect in the simulation.`,
         );
       },
-    };
-    return copyBuiltIn(
-      'v8',
-      host,
-      Object.fromEntries(Object.entries(replaced).filter(([name]) => name in host)),
-    );
+    });
   }
 
   #createInspector(name: string): Exports {
-    const { boundary, load } = this.#deps;
-    const connect = (): never =>
-      boundary.reject('inspector.Session', `It would inspect the simulator itself. ${REMOVE}`);
-    // Packages create a session early and connect it only when profiling is requested.
-    class Session extends (loadHost(name)['Session'] as new () => object) {
-      connect = connect;
-      connectToMainThread = connect;
-    }
+    const { load } = this.#deps;
     return copyHostModule(name, {
-      Session,
       open: noop,
       close: noop,
       url: noop,
       waitForDebugger: noop,
       console: load('console'),
+      // These send events to the inspector of the host.
+      ...Object.fromEntries(
+        ['Network', 'NetworkResources', 'DOMStorage'].map((domain) => [
+          domain,
+          mapValues(loadHost(name)[domain] as Exports, () => noop),
+        ]),
+      ),
     });
   }
 
@@ -198,16 +142,22 @@ export class HostModules {
   }
 
   /**
-   * Stubs out `node:wasi`, `node:test`, `node:trace_events` and any module that a later release
+   * Stubs out a module that has no list of members, such as `node:wasi` or one that a later release
    * adds.
    */
   #createRejected(name: string): unknown {
     const host = loadHost(name);
-    const advice = `It would use the real machine. ${REMOVE}`;
-    const names = Object.keys(host).filter((key) => typeof host[key] === 'function');
-    const stubs = { ...host, ...this.#reject(name, names, advice) };
+    const advice = REAL_MACHINE;
+    const stubs = {};
+    for (const key of Object.keys(host))
+      Object.defineProperty(
+        stubs,
+        key,
+        prepareStub(host, key)(() => this.#deps.boundary.reject(`${name}.${key}`, advice)),
+      );
     if (typeof host !== 'function') return stubs;
-    return Object.assign(() => this.#deps.boundary.reject(`node:${name}`, advice), stubs);
+    const call = (): never => this.#deps.boundary.reject(`node:${name}`, advice);
+    return Object.defineProperties(call, Object.getOwnPropertyDescriptors(stubs));
   }
 
   /** Returns functions that reject their use, with or without `new`. */

@@ -7,7 +7,7 @@ import { AmbientGuard, captureCallerFrames, type Callee } from '../../../sim/ind
 import { isServiceScript } from '../modules/service-script.ts';
 import type { Replacements } from '../../../util/index.ts';
 import { serviceGlobal } from './service-global.ts';
-import { SHARED_GLOBALS } from './shared-globals.ts';
+import { PERFORMANCE_CLASSES, SHARED_GLOBALS } from './shared-globals.ts';
 
 type Values = Record<string, unknown>;
 type IsCaller = (frame: NodeJS.CallSite) => boolean;
@@ -22,7 +22,10 @@ const REDIRECTED: readonly string[] = [
   'navigator',
   'queueMicrotask',
   'performance',
-  'PerformanceObserver',
+  ...PERFORMANCE_CLASSES,
+  'Navigator',
+  'Storage',
+  'structuredClone',
   'Temporal',
   'localStorage',
   'sessionStorage',

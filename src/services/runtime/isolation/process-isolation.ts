@@ -33,6 +33,7 @@ export interface IsolationDeps extends Pick<SqliteDeps, 'clocks' | 'loop'> {
 export class ProcessIsolation implements Boundary {
   readonly addOns: NativeAddOns;
   readonly threadWork: ThreadWork;
+  readonly toAsyncId: ProcessHooks['toAsyncId'];
   readonly #context: ProcessContext;
   readonly #deps: IsolationDeps;
   readonly #patches: RealmPatches;
@@ -63,6 +64,7 @@ export class ProcessIsolation implements Boundary {
       () => !context.hasEnded && AmbientGuard.programGlobals === deps.globals(),
     );
     this.#hooks = hooks;
+    this.toAsyncId = hooks.toAsyncId;
     this.#hostModules = new HostModules({
       ...deps,
       boundary: this,
@@ -83,6 +85,7 @@ export class ProcessIsolation implements Boundary {
       },
     });
     context.onReuse(() => {
+      hooks.forgetAsyncIds();
       for (const [message, kind] of this.#notes) this.note(kind, message);
     });
     // The process is about to copy shared objects, which must not contain another process's patches.

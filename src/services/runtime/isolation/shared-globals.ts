@@ -1,55 +1,22 @@
-import { createContext, runInContext } from 'node:vm';
+import { GLOBAL_MEMBERS } from '../members/global-members.ts';
+import { splitNames } from '../members/member-lists.ts';
 
-/** The standard globals of every JavaScript realm. */
-const LANGUAGE: readonly string[] = runInContext(
-  'Object.getOwnPropertyNames(globalThis)',
-  createContext(),
-) as string[];
+/** The language's own globals of which a process has a copy or a wrapper. */
+const WRAPPED =
+  'Atomics console Date FinalizationRegistry globalThis Math Reflect Temporal WeakRef WebAssembly';
 
-/** Globals of Node.js that involve no time, randomness or I/O. */
-const WEB = [
-  'AbortController',
-  'Buffer',
-  'ByteLengthQueuingStrategy',
-  'CountQueuingStrategy',
-  'CryptoKey',
-  'CustomEvent',
-  'DOMException',
-  'Event',
-  'EventTarget',
-  'MessageEvent',
-  'PerformanceEntry',
-  'PerformanceMark',
-  'PerformanceMeasure',
-  'ReadableByteStreamController',
-  'ReadableStream',
-  'ReadableStreamBYOBReader',
-  'ReadableStreamBYOBRequest',
-  'ReadableStreamDefaultController',
-  'ReadableStreamDefaultReader',
-  'TextDecoder',
-  'TextDecoderStream',
-  'TextEncoder',
-  'TextEncoderStream',
-  'TransformStream',
-  'TransformStreamDefaultController',
-  'URL',
-  'URLPattern',
-  'URLSearchParams',
-  'WritableStream',
-  'WritableStreamDefaultController',
-  'WritableStreamDefaultWriter',
-  'Crypto',
-  'SubtleCrypto',
-  'Navigator',
-  'QuotaExceededError',
-  'Performance',
-  'PerformanceObserverEntryList',
-  'PerformanceResourceTiming',
-  'atob',
-  'btoa',
-  'structuredClone',
-] as const;
+/** The globals that come from the process's own `perf_hooks`. */
+export const PERFORMANCE_CLASSES: readonly string[] = [
+  '',
+  'Entry',
+  'Mark',
+  'Measure',
+  'Observer',
+  'ObserverEntryList',
+  'ResourceTiming',
+].map((name) => `Performance${name}`);
 
 /** Globals that a process takes from the host, unless it has a version of its own. */
-export const SHARED_GLOBALS: readonly string[] = [...LANGUAGE, ...WEB];
+export const SHARED_GLOBALS: readonly string[] = splitNames(
+  `${GLOBAL_MEMBERS['']!.pure!} ${WRAPPED}`,
+).filter((name) => !name.startsWith('@'));

@@ -1,10 +1,9 @@
 import assert from 'node:assert';
 import { AsyncLocalStorage, AsyncResource } from 'node:async_hooks';
-import { Blob, File } from 'node:buffer';
+import buffer, { Blob, File } from 'node:buffer';
 import { Console } from 'node:console';
 import crypto from 'node:crypto';
 import { EventEmitter } from 'node:events';
-import { Interface } from 'node:readline';
 import stream from 'node:stream';
 import { StringDecoder } from 'node:string_decoder';
 import { inspect } from 'node:util';
@@ -43,7 +42,6 @@ function listSharedObjects(): object[] {
     AsyncResource,
     Blob,
     File,
-    Interface,
     ...[crypto, Intl].flatMap(listClasses),
     stream,
     Readable,
@@ -99,6 +97,7 @@ export const SHARED_SETTINGS: readonly SharedSetting[] = [
   accessor(EventEmitter, 'defaultMaxListeners'),
   accessor(EventEmitter, 'captureRejections'),
   accessor(serviceGlobal.Error, 'prepareStackTrace'),
+  accessor(buffer, 'INSPECT_MAX_BYTES'),
   highWaterMark(false),
   highWaterMark(true),
   ...Object.keys(inspect.defaultOptions).map((key) => accessor(inspect.defaultOptions, key)),

@@ -2,6 +2,7 @@ import vm from 'node:vm';
 
 import { copyBuiltIn } from '../built-ins/with-overrides.ts';
 import { markServiceScript } from '../modules/service-script.ts';
+import { refuseInContext } from '../members/shared-members.ts';
 import type { Boundary } from './boundary.ts';
 import { pinDefaultLocale } from '../../../sim/index.ts';
 import { Replacements } from '../../../util/index.ts';
@@ -31,8 +32,8 @@ const PRELUDE = new vm.Script(
     define(ContextDate.prototype, 'constructor', SimulatedDate);
     define(globalThis, 'Date', SimulatedDate);
     define(Math, 'random', own.Math.random);
-    for (const name of ['Atomics', 'WeakRef', 'FinalizationRegistry', 'Temporal'])
-      if (name in globalThis) define(globalThis, name, own[name]);
+    for (const name of ['Atomics', 'WeakRef', 'FinalizationRegistry', 'Temporal', 'WebAssembly'])
+      define(globalThis, name, own[name]);
     define(Intl, 'DateTimeFormat', own.Intl.DateTimeFormat);
     return globalThis;
   }`,
@@ -51,6 +52,7 @@ const PRELUDE_NAMES: readonly string[] = [
   'WeakRef',
   'FinalizationRegistry',
   'Temporal',
+  'WebAssembly',
 ];
 
 export interface VmDeps {
@@ -78,6 +80,7 @@ export function createVmModule({ boundary, globals, exposesGc, onLoad }: VmDeps)
     const global = prepare(globals());
     pinDefaultLocale(new Replacements(), global);
     redirectDateClass(new Replacements(), global.Date);
+    refuseInContext(global, boundary);
     hidden.undo();
     if (exposesGc()) Reflect.defineProperty(context, 'gc', { value: () => undefined });
     return context;
@@ -130,7 +133,6 @@ export function createVmModule({ boundary, globals, exposesGc, onLoad }: VmDeps)
       markServiceScript(options?.filename ?? '');
       return vm.compileFunction(code, parameters, withoutHostLoader(options));
     },
-    measureMemory: () => boundary.reject('vm.measureMemory', 'Use process.memoryUsage() instead.'),
   });
 }
 

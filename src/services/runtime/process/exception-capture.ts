@@ -1,3 +1,5 @@
+import { createNodeError, validate } from '../../node-internals/index.ts';
+
 type Capture = (error: unknown) => unknown;
 
 /** The callbacks that receive an uncaught exception instead of the `uncaughtException` event. */
@@ -9,18 +11,13 @@ export class ExceptionCapture {
   readonly api: Readonly<Record<string, unknown>> = {
     hasUncaughtExceptionCaptureCallback: () => this.#main !== null,
     setUncaughtExceptionCaptureCallback: (capture: Capture | null) => {
-      if (capture !== null) validate(capture);
-      if (capture !== null && this.#main !== null) {
-        const message =
-          '`process.setupUncaughtExceptionCapture()` was called while a capture callback was already active';
-        throw Object.assign(new Error(message), {
-          code: 'ERR_UNCAUGHT_EXCEPTION_CAPTURE_ALREADY_SET',
-        });
-      }
+      if (capture !== null) validate('Function', capture, 'fn');
+      if (capture !== null && this.#main !== null)
+        throw createNodeError('ERR_UNCAUGHT_EXCEPTION_CAPTURE_ALREADY_SET');
       this.#main = capture;
     },
     addUncaughtExceptionCaptureCallback: (capture: Capture) => {
-      validate(capture);
+      validate('Function', capture, 'fn');
       this.#added.unshift(capture);
     },
   };
@@ -36,11 +33,4 @@ export class ExceptionCapture {
     this.#main = null;
     this.#added = [];
   }
-}
-
-function validate(capture: unknown): void {
-  if (typeof capture === 'function') return;
-  throw Object.assign(new TypeError('The "fn" argument must be of type function'), {
-    code: 'ERR_INVALID_ARG_TYPE',
-  });
 }

@@ -84,6 +84,7 @@ export class ProcessLifecycle {
     if (this.#isExiting || this.#hasEnded) return;
     this.#isExiting = true;
     const { process, threads } = this.#deps;
+    Object.assign(process, { _exiting: true });
     if (threads === null || threads.startedCount === 0) this.#emit('exit', code);
     else
       for (const listener of process.rawListeners('exit'))

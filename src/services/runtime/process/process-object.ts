@@ -6,9 +6,15 @@ import type * as nodeFs from 'node:fs';
 import { isBuiltin } from 'node:module';
 import { resolve } from 'node:path/posix';
 import { Readable, Writable } from 'node:stream';
-import { format, inspect, parseEnv } from 'node:util';
+import { format, parseEnv } from 'node:util';
 
-import { hostNextTick } from '../../../sim/host/index.ts';
+import {
+  createNodeError,
+  parseFileMode,
+  validate,
+  type LibraryModules,
+} from '../../node-internals/index.ts';
+import { ENVIRONMENTS } from '../globals/message-clone.ts';
 import type { Clocks } from '../globals/clocks.ts';
 import { ExceptionCapture } from './exception-capture.ts';
 import { definePlatform } from './platform.ts';
@@ -25,17 +31,9 @@ const NAMES = new Set(
 );
 
 interface Warning extends Error {
-  code?: string;
-  detail?: string;
-}
-
-interface WarningOptions {
-  readonly type?: string;
   readonly code?: string;
-  readonly detail?: string;
+  readonly detail?: unknown;
 }
-
-type Warned = Pick<NodeJS.Process, 'emit' | 'pid'> & { readonly noDeprecation?: boolean };
 
 export interface ProcessStart {
   readonly argv: readonly string[];
@@ -55,21 +53,10 @@ export interface ProcessDeps {
   /** Records an unsupported feature, and returns the error to throw. */
   reject(feature: string, advice: string): Error;
   builtIn(name: string): unknown;
-  /** Implements `process.binding`. */
-  binding(name: string): unknown;
+  readonly library: () => LibraryModules;
 }
 
 const NS = 1_000n;
-
-/** Members of `process` that only newer Node.js releases have, and this one lacks. */
-const ABSENT = [
-  'addUncaughtExceptionCaptureCallback',
-  'execve',
-  'finalization',
-  'ref',
-  'threadCpuUsage',
-  'unref',
-].filter((name) => !(name in process));
 
 export interface ProcessObject {
   /**
@@ -97,8 +84,11 @@ export function createProcessObject(start: ProcessStart, deps: ProcessDeps): Pro
     const us = clocks.monotonicUs;
     const [seconds, nanos] = [Math.floor(us / 1e6), (us % 1e6) * 1e3];
     if (from === undefined) return [seconds, nanos];
+    validate('Array', from, 'time');
+    const { length } = from as readonly number[];
+    if (length !== 2) throw createNodeError('ERR_OUT_OF_RANGE', 'time', 2, length);
     const since = (seconds - from[0]) * 1e9 + nanos - from[1];
-    return [Math.floor(since / 1e9), since % 1e9];
+    return [Math.floor(since / 1e9), ((since % 1e9) + 1e9) % 1e9];
   };
   const self = Object.create(Object.getPrototypeOf(process) as object) as NodeJS.Process;
   Reflect.apply(EventEmitter, self, []);
@@ -115,6 +105,7 @@ export function createProcessObject(start: ProcessStart, deps: ProcessDeps): Pro
     uptime: () => clocks.uptimeUs / 1e6,
     cwd: () => state.cwd,
     chdir: (folder: string) => {
+      validate('String', folder, 'directory');
       const path = resolve(state.cwd, folder);
       // The trailing slash makes it fail for a file.
       fs().statSync(`${path}/`);
@@ -122,45 +113,57 @@ export function createProcessObject(start: ProcessStart, deps: ProcessDeps): Pro
     },
     umask: (mask?: number | string) => {
       const before = state.umask;
-      state.umask = typeof mask === 'string' ? Number.parseInt(mask, 8) : (mask ?? before);
+      if (mask !== undefined) state.umask = parseFileMode(mask, 'mask') & 0o777;
       return before;
     },
-    emitWarning: createEmitWarning(self, (text) => {
-      deps.print(2, Buffer.from(text));
-    }),
+    emitWarning: (...args: unknown[]) =>
+      (deps.library().loadPart('warning')['emitWarning'] as (...all: unknown[]) => void)(...args),
     exit: (code?: number) => deps.exit(code),
     reallyExit: (code?: number) => deps.exit(code),
     abort: () => {
       deps.signal('SIGABRT');
     },
     kill: (pid: number, signal: string | number = 'SIGTERM') => {
-      if (pid !== deps.pid)
+      // eslint-disable-next-line eqeqeq -- Node.js accepts a string of digits
+      if (pid != (pid | 0)) throw createNodeError('ERR_INVALID_ARG_TYPE', 'pid', 'number', pid);
+      if (signal !== 0) getSignalName(signal);
+      if (Number(pid) !== deps.pid)
         throw Object.assign(new Error('kill ESRCH'), { code: 'ESRCH', errno: -3, syscall: 'kill' });
       if (signal !== 0) deps.signal(getSignalName(signal));
       return true;
     },
     getBuiltinModule: (name: string) => {
+      validate('String', name, 'id');
       const bare = name.replace(/^node:/, '');
       return isBuiltin(name) ? deps.builtIn(bare) : undefined;
     },
     binding: (name: string) =>
-      getLegacyBinding(name, deps.binding.bind(deps), deps.reject.bind(deps)),
+      getLegacyBinding(name, (one) => deps.library().binding(one), deps.reject.bind(deps)),
     ...capture.api,
-    loadEnvFile: (path: nodeFs.PathLike = '.env') => {
-      for (const [name, value] of Object.entries(parseEnv(fs().readFileSync(path, 'utf8'))))
+    loadEnvFile: (path?: nodeFs.PathLike | null) => {
+      // `readFileSync` would take a number for a descriptor.
+      if (path != null && typeof path !== 'object') validate('String', path, 'path');
+      for (const [name, value] of Object.entries(
+        parseEnv(fs().readFileSync(path ?? '.env', 'utf8')),
+      ))
         self.env[name] ??= value as string;
     },
     ref: createRefCaller('ref'),
     unref: createRefCaller('unref'),
-    execve: () => {
-      throw deps.reject('process.execve', 'Use the other program as the entry of the service.');
-    },
+    domain: null,
+    _exiting: false,
+    _preload_modules: [],
     openStdin: () => self.stdin.resume(),
     _rawDebug: (...variables: unknown[]) => {
       deps.print(2, Buffer.from(`${format(...variables)}\n`));
     },
-    finalization: { register: noop, registerBeforeExit: noop, unregister: noop },
-    setSourceMapsEnabled: noop,
+    setSourceMapsEnabled: (isEnabled: unknown) => {
+      validate('Boolean', isEnabled, 'enabled');
+    },
+    getActiveResourcesInfo: () => {
+      const { loop, timers } = deps.library();
+      return [...loop.listHandleKinds(), ...timers.listKinds()];
+    },
     stdout: outputStream(1, deps),
     stderr: outputStream(2, deps),
   };
@@ -168,17 +171,35 @@ export function createProcessObject(start: ProcessStart, deps: ProcessDeps): Pro
   // Packages such as @fastify/autoload load .ts files only if the runtime says that it can.
   if (/\.[cm]?tsx?$/.test(start.argv[1] ?? ''))
     members['features'] = { ...process.features, typescript: 'transform' };
-  for (const name of ABSENT) Reflect.deleteProperty(members, name);
   Object.assign(self, members);
   Object.defineProperty(self, Symbol.toStringTag, { value: 'process', writable: true });
   defineExitCode(self);
   definePlatform(self);
   Object.defineProperty(self, 'stdin', { get: lazily(createEmptyStdin), configurable: true });
+  Object.defineProperty(self, 'allowedNodeEnvironmentFlags', {
+    get: () => process.allowedNodeEnvironmentFlags,
+    enumerable: true,
+    configurable: true,
+  });
+  const createFinalization = (): unknown =>
+    (deps.library().loadPart('finalization')['createFinalization'] as () => unknown)();
+  let getFinalization = lazily(createFinalization);
+  Object.defineProperty(self, 'finalization', {
+    get: () => getFinalization(),
+    enumerable: true,
+    configurable: true,
+  });
+  const onWarning = (warning: unknown): void => {
+    if (isPrinted(warning, self)) deps.print(2, Buffer.from(formatWarning(warning, self.pid)));
+  };
+  self.on('warning', onWarning);
   const reset = (properties: PropertyDescriptorMap): void => {
     for (const key of Reflect.ownKeys(self))
       if (!(key in properties)) Reflect.deleteProperty(self, key);
     Object.defineProperties(self, { ...properties, _events: { value: undefined, writable: true } });
     Reflect.apply(EventEmitter, self, []);
+    self.on('warning', onWarning);
+    getFinalization = lazily(createFinalization);
     self.exitCode = undefined;
     self.argv.splice(0, Infinity, ...start.argv);
     for (const name of Object.keys(env)) Reflect.deleteProperty(env, name);
@@ -190,8 +211,6 @@ export function createProcessObject(start: ProcessStart, deps: ProcessDeps): Pro
   const save = (): (() => void) => reset.bind(null, Object.getOwnPropertyDescriptors(self));
   return { process: self, capture, save };
 }
-
-const noop = (): undefined => undefined;
 
 function createRefCaller(name: 'ref' | 'unref'): (target?: Record<PropertyKey, unknown>) => void {
   return (target) => {
@@ -206,7 +225,7 @@ function createEnv(variables: Record<string, string>, clocks: Clocks): Record<st
     if (name === 'TZ') clocks.setTimeZone(String(value));
     return Reflect.set(target, name, String(value));
   };
-  return new Proxy<Record<string, string>>(variables, {
+  const env = new Proxy<Record<string, string>>(variables, {
     set,
     defineProperty: (target, name: string, { value }) => set(target, name, value),
     deleteProperty: (target, name) => {
@@ -214,6 +233,8 @@ function createEnv(variables: Record<string, string>, clocks: Clocks): Record<st
       return Reflect.deleteProperty(target, name);
     },
   });
+  ENVIRONMENTS.add(env);
+  return env;
 }
 
 /** As in Node.js, `exitCode` accepts integers and strings that contain an integer. */
@@ -221,13 +242,7 @@ function defineExitCode(self: object): void {
   const state: { code: unknown } = { code: undefined };
   const set = (code: unknown): void => {
     const number = typeof code === 'string' && code !== '' ? Number(code) : code;
-    if (code != null && !Number.isInteger(number)) {
-      const isNumber = typeof number === 'number' && typeof code === 'number';
-      const message = `The "code" argument must be an integer. Received ${inspect(code)}`;
-      throw isNumber
-        ? Object.assign(new RangeError(message), { code: 'ERR_OUT_OF_RANGE' })
-        : Object.assign(new TypeError(message), { code: 'ERR_INVALID_ARG_TYPE' });
-    }
+    if (code != null) validate('Integer', Number.isNaN(number) ? code : number, 'code');
     state.code = number ?? undefined;
   };
   Object.defineProperty(self, 'exitCode', { get: () => state.code, set, enumerable: true });
@@ -241,8 +256,7 @@ export function toExitStatus(code: unknown): number {
 export function getSignalName(signal: string | number): string {
   const found = Object.entries(SIGNALS).find(([name, number]) => [name, number].includes(signal));
   if (found !== undefined) return found[0];
-  const error = new TypeError(`Unknown signal: ${signal}`);
-  throw Object.assign(error, { code: 'ERR_UNKNOWN_SIGNAL' });
+  throw createNodeError('ERR_UNKNOWN_SIGNAL', signal);
 }
 
 function lazily<T>(make: () => T): () => T {
@@ -267,37 +281,13 @@ function outputStream(descriptor: number, { print }: ProcessDeps): Writable {
   return Object.assign(stream, { fd: descriptor, isTTY: undefined, columns: undefined });
 }
 
-/**
- * Creates `process.emitWarning`, which prints to the simulated process's stderr and notifies its
- * listeners.
- */
-function createEmitWarning(
-  process: Warned,
-  print: (text: string) => void,
-): NodeJS.Process['emitWarning'] {
-  return (input: string | Error, ...rest: unknown[]): void => {
-    const [first, code] = rest;
-    const options: WarningOptions =
-      typeof first === 'object' && first !== null
-        ? first
-        : {
-            ...(typeof first === 'string' ? { type: first } : {}),
-            ...(typeof code === 'string' ? { code } : {}),
-          };
-    const warning = typeof input === 'string' ? (new Error(input) as Warning) : (input as Warning);
-    if (typeof input === 'string') {
-      warning.name = options.type ?? 'Warning';
-      if (options.code !== undefined) warning.code = options.code;
-      if (options.detail !== undefined) warning.detail = options.detail;
-    }
-    if (warning.name === 'DeprecationWarning' && process.noDeprecation === true) return;
-    hostNextTick(() => {
-      const label = warning.code === undefined ? '' : `[${warning.code}] `;
-      const detail = warning.detail === undefined ? '' : `${warning.detail}\n`;
-      print(`(node:${process.pid}) ${label}${warning.name}: ${warning.message}\n${detail}`);
-      process.emit('warning', warning);
-    });
-  };
+function isPrinted(warning: unknown, { noDeprecation }: NodeJS.Process): warning is Warning {
+  return Error.isError(warning) && !(warning.name === 'DeprecationWarning' && noDeprecation);
+}
+
+function formatWarning({ code, name, message, detail }: Warning, pid: number): string {
+  const label = code === undefined ? '' : `[${code}] `;
+  return `(node:${pid}) ${label}${name}: ${message}\n${typeof detail === 'string' ? `${detail}\n` : ''}`;
 }
 
 /**

@@ -1,5 +1,6 @@
 // Fixed values for the machine information on `process`, so that runs are identical on every host.
 
+import { createNodeError, validate } from '../../node-internals/index.ts';
 import type { Clocks } from '../globals/clocks.ts';
 
 const MEMORY = {
@@ -24,6 +25,18 @@ const RESOURCE_COUNTERS = [
   'voluntaryContextSwitches',
   'involuntaryContextSwitches',
 ];
+const REPORT_SETTINGS = {
+  directory: '',
+  filename: '',
+  compact: false,
+  excludeEnv: false,
+  excludeNetwork: false,
+  signal: 'SIGUSR2',
+  reportOnFatalError: false,
+  reportOnSignal: false,
+  reportOnUncaughtException: false,
+};
+const hostCpuUsage = process.cpuUsage.bind(process);
 const USER = 1000;
 const AVAILABLE_BYTES = 4_000_000_000;
 
@@ -36,9 +49,15 @@ export const RELEASE_PROPERTIES = ['version', 'versions', 'release', 'features']
 /** The process does not run as root, so it can only keep its user and group. */
 function createIdSetter(syscall: string): (id: number | string) => void {
   return (id) => {
+    if (typeof id !== 'number' && typeof id !== 'string')
+      throw createNodeError('ERR_INVALID_ARG_TYPE', 'id', ['number', 'string'], id);
     if (id === USER || id === 'node') return;
-    throw Object.assign(new Error('EPERM, Operation not permitted'), { code: 'EPERM', syscall });
+    throw createPermissionError(syscall);
   };
+}
+
+function createPermissionError(syscall: string): Error {
+  return Object.assign(new Error('EPERM, Operation not permitted'), { code: 'EPERM', syscall });
 }
 
 export function createSystemInfo(clocks: Clocks): Readonly<Record<string, unknown>> {
@@ -49,14 +68,15 @@ export function createSystemInfo(clocks: Clocks): Readonly<Record<string, unknow
     glibcVersionRuntime: '2.36',
     glibcVersionCompiler: '2.28',
   };
-  const cpuUsage = (previous?: NodeJS.CpuUsage): NodeJS.CpuUsage => ({
-    user: clocks.cpuUs - (previous?.user ?? 0),
-    system: 0,
-  });
+  const cpuUsage = (previous?: NodeJS.CpuUsage): NodeJS.CpuUsage => {
+    // The host throws the error for an invalid argument.
+    if (previous) hostCpuUsage(previous);
+    return { user: clocks.cpuUs - (previous?.user || 0), system: 0 };
+  };
   return {
     arch: 'x64',
     platform: 'linux',
-    config: { target_defaults: {}, variables: { napi_build_version: '9' } },
+    config: { target_defaults: {}, variables: { napi_build_version: process.versions['napi'] } },
     execPath: '/usr/local/bin/node',
     argv0: 'node',
     title: 'node',
@@ -65,8 +85,13 @@ export function createSystemInfo(clocks: Clocks): Readonly<Record<string, unknow
     ppid: 1,
     sourceMapsEnabled: false,
     moduleLoadList: [],
-    allowedNodeEnvironmentFlags: new Set(),
-    report: { getReport: () => ({ header, sharedObjects: [] }), writeReport: () => '' },
+    report: {
+      ...REPORT_SETTINGS,
+      getReport: (error: unknown = {}) => {
+        validate('Object', error, 'err');
+        return { header, sharedObjects: [] };
+      },
+    },
     memoryUsage: Object.assign(() => ({ ...MEMORY }), { rss: () => MEMORY.rss }),
     constrainedMemory: () => 0,
     availableMemory: () => AVAILABLE_BYTES,
@@ -83,10 +108,15 @@ export function createSystemInfo(clocks: Clocks): Readonly<Record<string, unknow
     getgid: () => USER,
     getegid: () => USER,
     getgroups: () => [USER],
+    setgroups: () => {
+      throw createPermissionError('setgroups');
+    },
+    initgroups: () => {
+      throw createPermissionError('initgroups');
+    },
     ...Object.fromEntries(
       ['setuid', 'seteuid', 'setgid', 'setegid'].map((name) => [name, createIdSetter(name)]),
     ),
-    getActiveResourcesInfo: () => [],
     _getActiveHandles: () => [],
     _getActiveRequests: () => [],
   };

@@ -1,28 +1,19 @@
 import hostCrypto from 'node:crypto';
 
-import { rejectFeature } from '../built-ins/unsupported-apis.ts';
-import type { ProcessContext } from '../process-context.ts';
 import type { SeededOperations } from './seeded-operations.ts';
+import { wrapClass } from './wrap-class.ts';
 
 type Encoding = BufferEncoding;
 
-/** Functions whose randomness comes from inside OpenSSL and cannot be seeded. */
-const UNSEEDED: Readonly<Record<string, string>> = {
-  generatePrime: 'Use a fixed prime in the simulation.',
-  generatePrimeSync: 'Use a fixed prime in the simulation.',
-  encapsulate: 'Use X25519 with crypto.diffieHellman() in the simulation.',
-};
-
 /**
- * Creates the key agreement functions of `crypto`. ECDH keys are derived from the seed, and
- * functions that cannot be seeded are rejected or reported.
+ * Creates the key agreement functions of `crypto`. ECDH keys are derived from the seed, and the
+ * others are reported.
  */
-export function createKeyAgreement(
-  context: ProcessContext,
-  { random, onUnseeded }: SeededOperations,
-): Record<string, unknown> {
-  const createECDH = (curve: string): hostCrypto.ECDH => {
-    const ecdh = hostCrypto.createECDH(curve);
+export function createKeyAgreement({
+  random,
+  onUnseeded,
+}: SeededOperations): Record<string, unknown> {
+  const seedKeys = (ecdh: hostCrypto.ECDH): hostCrypto.ECDH => {
     const generateKeys = (encoding?: Encoding, format?: hostCrypto.ECDHKeyFormat): unknown => {
       // The length of any public key gives the size of the curve.
       ecdh.setPrivateKey(Buffer.of(1));
@@ -38,22 +29,24 @@ export function createKeyAgreement(
     };
     return Object.defineProperty(ecdh, 'generateKeys', { value: generateKeys, writable: true });
   };
-  const rejected = Object.entries(UNSEEDED)
-    .filter(([name]) => name in hostCrypto)
-    .map(([name, advice]): [string, () => never] => [
-      name,
-      () => {
-        throw rejectFeature(context, `crypto.${name}`, advice);
-      },
-    ]);
   const noted = (
-    ['createDiffieHellman', 'createDiffieHellmanGroup', 'getDiffieHellman'] as const
+    [
+      'DiffieHellman',
+      'DiffieHellmanGroup',
+      'createDiffieHellman',
+      'createDiffieHellmanGroup',
+      'getDiffieHellman',
+    ] as const
   ).map((name): [string, unknown] => [
     name,
-    (...args: unknown[]): unknown => {
+    wrapClass(hostCrypto[name], (exchange: object) => {
       onUnseeded(`crypto.${name}`);
-      return Reflect.apply(hostCrypto[name], hostCrypto, args);
-    },
+      return exchange;
+    }),
   ]);
-  return { createECDH, ...Object.fromEntries([...rejected, ...noted]) };
+  return {
+    ECDH: wrapClass(hostCrypto.ECDH, seedKeys),
+    createECDH: wrapClass(hostCrypto.createECDH, seedKeys),
+    ...Object.fromEntries(noted),
+  };
 }

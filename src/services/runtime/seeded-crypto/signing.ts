@@ -1,9 +1,13 @@
 import hostCrypto from 'node:crypto';
 
+import type { LoadKey } from '../built-ins/key-urls.ts';
 import { toBuffer, type SeededOperations } from './seeded-operations.ts';
 
 /** The exports of `crypto` that sign a stream or encrypt with a public key. */
-export function createSigningExports(seeded: SeededOperations): Record<string, unknown> {
+export function createSigningExports(
+  seeded: SeededOperations,
+  loadKey: LoadKey,
+): Record<string, unknown> {
   /** Buffers the signed data, because the host's `Sign` object does not expose its digest. */
   function createSign(algorithm: string, options?: object): hostCrypto.Sign {
     const host = hostCrypto.createSign(algorithm, options);
@@ -17,7 +21,8 @@ export function createSigningExports(seeded: SeededOperations): Record<string, u
       update(data, encoding);
       done();
     };
-    const sign = (key: hostCrypto.KeyObject, encoding?: BufferEncoding | 'buffer'): unknown => {
+    const sign = (input: unknown, encoding?: BufferEncoding | 'buffer'): unknown => {
+      const key = loadKey(input);
       const hostResult = Reflect.apply(Reflect.get(hostCrypto.Sign.prototype, 'sign'), host, [
         key,
       ]) as Buffer;
@@ -31,5 +36,10 @@ export function createSigningExports(seeded: SeededOperations): Record<string, u
     const hostResult = hostCrypto.publicEncrypt(key, data);
     return seeded.encrypt(key, data) ?? hostResult;
   };
-  return { createSign, publicEncrypt };
+  const create = (args: unknown[]): hostCrypto.Sign => createSign(...(args as [string]));
+  const Sign = new Proxy(hostCrypto.Sign, {
+    apply: (_type, _self, args) => create(args),
+    construct: (_type, args) => create(args),
+  });
+  return { Sign, createSign, publicEncrypt };
 }

@@ -5,11 +5,17 @@ import hostCrypto, { type webcrypto } from 'node:crypto';
 
 import { HostThread } from '../../threads/index.ts';
 import { workerUrl } from '../../../util/index.ts';
+import { GLOBAL_MEMBERS } from '../members/global-members.ts';
+import { splitNames } from '../members/member-lists.ts';
 import { generateSeededKey } from '../seeded-crypto/keys.ts';
 import type { SeededOperations } from '../seeded-crypto/seeded-operations.ts';
 import type { SubtleResult, SubtleCall, SubtleFailure } from './thread.ts';
 
 type Later = (name: string, callback: () => void) => void;
+
+const METHODS = splitNames(GLOBAL_MEMBERS['SubtleCrypto']!.simulated)
+  .map((name) => name.slice('#'.length))
+  .filter((name) => name in hostCrypto.webcrypto.subtle);
 
 /** The worker thread is stateless, so all processes and runs share it. */
 const shared: { thread: HostThread | null } = { thread: null };
@@ -33,8 +39,7 @@ export function createSubtleCrypto(seeded: SeededOperations, later: Later): webc
       privateKey: callInWorker('importKey', imports.privateKey),
     };
   };
-  const methods = Object.getOwnPropertyNames(host).filter((name) => name !== 'constructor');
-  const descriptors = methods.map((method) => {
+  const descriptors = METHODS.map((method) => {
     const value = (...args: unknown[]): Promise<unknown> =>
       new Promise((resolve, reject) => {
         const settled = captureOutcome(() => compute(method, args));

@@ -17,6 +17,8 @@ export interface ThreadStart {
   readonly context: ProcessContext;
   /** Undefined for a forked process, which has its own threads. */
   readonly group?: ThreadGroup;
+  /** Undefined for a forked process, whose main thread has the ID 0. */
+  readonly threadId?: number;
   readonly print: Print;
   /** The code of a worker with `eval: true`. */
   readonly source?: string | undefined;

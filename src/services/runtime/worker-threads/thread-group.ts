@@ -7,6 +7,9 @@ import { promiseHooks } from 'node:v8';
 
 import { hostNextTick } from '../../../sim/host/index.ts';
 import { drainMicrotasks, ProcessExit } from '../../../sim/index.ts';
+import { LockTable } from '../../node-internals/index.ts';
+import type { Subscription } from '../globals/broadcast-channel.ts';
+import type { Mailbox } from './thread-messages.ts';
 import type { Clocks } from '../globals/clocks.ts';
 import { handledLate } from '../isolation/host-redirects.ts';
 import type { ProcessContext } from '../process-context.ts';
@@ -63,6 +66,10 @@ export class ThreadGroup implements ThreadScheduler {
   readonly tasks: Set<ThreadTask> = new Set();
   readonly threads: Set<WorkerThread> = new Set();
   readonly waiters: Set<Waiter> = new Set();
+  readonly locks: LockTable = new LockTable();
+  readonly broadcasts: Set<Subscription> = new Set();
+  /** The receiver of `postMessageToThread` in each thread, by its ID. */
+  readonly mailboxes: Map<number, Mailbox> = new Map();
   current: WorkerThread | null = null;
   /** The number of workers that have been started, which is also the last thread ID. */
   startedCount = 0;
@@ -73,6 +80,10 @@ export class ThreadGroup implements ThreadScheduler {
   constructor(main: ProcessContext, clocks: Clocks) {
     this.main = main;
     this.clocks = clocks;
+    main.onReuse(() => {
+      this.locks.clear();
+      this.broadcasts.clear();
+    });
   }
 
   add(onEnd: ConstructorParameters<typeof WorkerThread>[1]): WorkerThread {
@@ -85,7 +96,10 @@ export class ThreadGroup implements ThreadScheduler {
       this.current?.fail(error, origin, promise);
       return this.current !== null || this.#exit === 'deferred';
     };
-    return new WorkerThread(this, onEnd);
+    return new WorkerThread(this, (...ending) => {
+      this.locks.dropExited();
+      onEnd(...ending);
+    });
   }
 
   /** Blocks the main thread until `isWoken` returns true or `timeoutUs` has passed. */

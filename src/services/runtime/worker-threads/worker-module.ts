@@ -5,35 +5,59 @@ import { SHARE_ENV, type WorkerOptions } from 'node:worker_threads';
 
 import { ProcessExit } from '../../../sim/index.ts';
 import { findCaller } from '../caller.ts';
-import { packMessage } from '../globals/message-clone.ts';
-import { defineMessagePorts, type Ports } from '../globals/message-ports.ts';
+import { defineBroadcastChannel } from '../globals/broadcast-channel.ts';
+import type { Ports } from '../globals/message-ports.ts';
 import type { ProcessContext } from '../process-context.ts';
 import { createChildPrint, NO_PRELOADS, toEnv, type ChildDeps } from './child-program.ts';
 import type { WorkerThread } from './worker-thread.ts';
-import { fileUrlToPosixPath } from '../../node-internals/index.ts';
+import { defineThreadMessages } from './thread-messages.ts';
+import { createNodeError, fileUrlToPosixPath, validate } from '../../node-internals/index.ts';
+
+/** The limits that Node.js reports for a worker on a machine with the simulated memory. */
+const DEFAULT_LIMITS = {
+  maxYoungGenerationSizeMb: 192,
+  maxOldGenerationSizeMb: 4_096,
+  codeRangeSizeMb: 0,
+  stackSizeMb: 4,
+};
 
 interface ModuleDeps extends ChildDeps {
   /** Throws the error for a kind of worker that is not simulated. */
   readonly refuse: () => never;
+  readonly ports: Ports;
+  readonly setTimer: typeof setTimeout;
+  readonly loadLocks: () => unknown;
+  /** Publishes a message on a diagnostics channel of the thread. */
+  readonly publish: (channel: string, message: object) => void;
 }
 
 /** Creates the exports of `node:worker_threads` that depend on the thread. */
 export function createWorkerExports(deps: ModuleDeps): Record<string, unknown> {
-  const { unpack, ...ports } = defineMessagePorts(deps.loop);
+  const { MessageChannel, MessagePort, receiveMessageOnPort, unpack } = deps.ports;
+  const threadId = deps.thread?.threadId ?? 0;
   const { environment = new Map<unknown, unknown>(), ...own } = (deps.thread?.connect(
     unpack,
     deps.process,
   ) ?? {}) as { readonly environment?: Map<unknown, unknown> };
   return {
-    ...ports,
+    MessageChannel,
+    MessagePort,
+    receiveMessageOnPort,
+    BroadcastChannel: defineBroadcastChannel(deps.loop, deps.group.broadcasts),
+    postMessageToThread: defineThreadMessages(deps, deps.ports, { ...deps, threadId }),
+    get locks() {
+      return deps.loadLocks();
+    },
     // The host's values differ in a campaign, which runs in a real worker.
     isMainThread: true,
-    threadId: 0,
+    isInternalThread: false,
+    threadId,
+    threadName: '',
     parentPort: null,
     workerData: null,
     resourceLimits: {},
     ...own,
-    Worker: defineWorker(deps, ports.MessageChannel, environment),
+    Worker: defineWorker(deps, environment),
     getEnvironmentData: (key: unknown) => environment.get(key),
     setEnvironmentData: (key: unknown, value: unknown) => {
       if (value === undefined) environment.delete(key);
@@ -42,19 +66,25 @@ export function createWorkerExports(deps: ModuleDeps): Record<string, unknown> {
   };
 }
 
-function defineWorker(
-  deps: ModuleDeps,
-  MessageChannel: Ports['MessageChannel'],
-  environment: ReadonlyMap<unknown, unknown>,
-): unknown {
+function defineWorker(deps: ModuleDeps, environment: ReadonlyMap<unknown, unknown>): unknown {
   const { context, group, loop, process } = deps;
+  const { MessageChannel, pack } = deps.ports;
 
   return class Worker extends EventEmitter {
-    threadId: number;
-    readonly stdin = null;
-    readonly stdout = new PassThrough();
-    readonly stderr = new PassThrough();
-    readonly resourceLimits = {};
+    readonly performance = {
+      eventLoopUtilization: (...args: []) =>
+        this.#thread.program === null || this.#id === -1
+          ? { idle: 0, active: 0, utilization: 0 }
+          : this.#thread.program.process
+              .getBuiltinModule('perf_hooks')
+              .performance.eventLoopUtilization(...args),
+    };
+    /** -1 once the thread has exited. */
+    #id: number;
+    readonly #name: string;
+    readonly #stdout = new PassThrough();
+    readonly #stderr = new PassThrough();
+    readonly #resourceLimits: object;
     readonly #thread: WorkerThread;
     readonly #port: InstanceType<Ports['MessagePort']>;
     readonly #task = loop.task();
@@ -62,17 +92,22 @@ function defineWorker(
     constructor(script: string | URL, options: WorkerOptions = {}) {
       super();
       if (context.hasEnded) throw new ProcessExit('the process has ended');
-      if (options.stdin === true || String(script).startsWith('data:')) deps.refuse();
+      validateOptions(script, options);
+      if (options.stdin === true || (script as URL).protocol === 'data:') deps.refuse();
       const isEval = options.eval === true;
       const cwd = process.cwd();
       const entry = isEval ? resolve(cwd, '[worker eval].cjs') : resolveScript(script, cwd);
       const { port1, port2 } = new MessageChannel();
-      this.threadId = group.startedCount + 1;
+      const threadId = group.startedCount + 1;
+      this.#id = threadId;
+      this.#name = options.name ? options.name.trim() : 'WorkerThread';
+      this.#resourceLimits = { ...DEFAULT_LIMITS, ...options.resourceLimits };
       const { workerData } = options as { readonly workerData?: unknown };
-      const exports = packMessage(
+      const exports = pack(
         {
           isMainThread: false,
-          threadId: this.threadId,
+          threadName: this.#name,
+          resourceLimits: this.#resourceLimits,
           parentPort: port2,
           workerData,
           environment,
@@ -97,7 +132,7 @@ function defineWorker(
       thread.schedule('worker start', context.host.nowUs, () => {
         if (context.hasEnded) return;
         const connect = (unpack: Ports['unpack']): object => unpack(exports) as object;
-        const start = { context: thread.context, group, print, source, connect };
+        const start = { context: thread.context, group, threadId, print, source, connect };
         const program = deps.createProgram({ entry, argv, env, cwd, preloads: NO_PRELOADS }, start);
         thread.program = program;
         // Signals go to the whole process.
@@ -106,6 +141,54 @@ function defineWorker(
         loop.scheduleCallback('worker online', () => this.emit('online'));
         void program.onStart?.();
       });
+      process.nextTick(() => process.emit('worker', this as never));
+      deps.publish('worker_threads', { worker: this });
+    }
+
+    get threadId(): number {
+      return this.#id;
+    }
+
+    get threadName(): string | null {
+      return this.#id === -1 ? null : this.#name;
+    }
+
+    get stdin(): null {
+      return null;
+    }
+
+    get stdout(): PassThrough {
+      return this.#stdout;
+    }
+
+    get stderr(): PassThrough {
+      return this.#stderr;
+    }
+
+    get resourceLimits(): object {
+      return this.#id === -1 ? {} : { ...this.#resourceLimits };
+    }
+
+    cpuUsage(previous?: NodeJS.CpuUsage): Promise<unknown> {
+      const usage = process.cpuUsage(previous);
+      return this.#ask((own) => own?.threadCpuUsage(previous) ?? usage);
+    }
+
+    getHeapStatistics(): Promise<unknown> {
+      return this.#ask(() => process.getBuiltinModule('v8').getHeapStatistics());
+    }
+
+    /** Answers in a later event, as the thread would. */
+    async #ask(answer: (own: NodeJS.Process | undefined) => unknown): Promise<unknown> {
+      if (this.#id === -1) throw createNodeError('ERR_WORKER_NOT_RUNNING');
+      await new Promise<void>((resolve) => {
+        loop.scheduleCallback('message', resolve);
+      });
+      return answer(this.#thread.program?.process);
+    }
+
+    async [Symbol.asyncDispose](): Promise<void> {
+      await this.terminate();
     }
 
     /** As in Node.js, a `message` listener keeps the parent alive, unless `unref` follows it. */
@@ -129,7 +212,7 @@ function defineWorker(
         this.#port.close();
         this.stdout.end();
         this.stderr.end();
-        this.threadId = -1;
+        this.#id = -1;
         this.emit('exit', exitCode);
       });
     }
@@ -139,7 +222,7 @@ function defineWorker(
     }
 
     terminate(): Promise<number | undefined> {
-      if (this.threadId === -1) return Promise.resolve(undefined);
+      if (this.#id === -1) return Promise.resolve(undefined);
       loop.scheduleCallback('worker terminate', () => {
         this.#thread.end(1);
       });
@@ -158,11 +241,29 @@ function defineWorker(
   };
 }
 
+function validateOptions(
+  script: unknown,
+  { execArgv, argv, env, name, eval: isEval }: WorkerOptions,
+): void {
+  if (execArgv) validate('Array', execArgv, 'options.execArgv');
+  if (argv) validate('Array', argv, 'options.argv');
+  if (isEval && typeof script !== 'string')
+    throw createNodeError(
+      'ERR_INVALID_ARG_VALUE',
+      'options.eval',
+      isEval,
+      "must be false when 'filename' is not a string",
+    );
+  if (typeof script !== 'string' && !(script instanceof URL))
+    throw createNodeError('ERR_INVALID_ARG_TYPE', 'filename', ['string', 'URL'], script);
+  if (env != null && env !== SHARE_ENV) validate('Object', env, 'options.env');
+  if (name) validate('String', name, 'options.name');
+}
+
 function resolveScript(script: string | URL, cwd: string): string {
   if (typeof script !== 'string') return fileUrlToPosixPath(script);
   if (isAbsolute(script) || /^\.\.?[\\/]/.test(script)) return resolve(cwd, script);
-  const message = `The worker script or module filename must be an absolute path or a relative path starting with './' or '../'. Received ${JSON.stringify(script)}`;
-  throw Object.assign(new TypeError(message), { code: 'ERR_WORKER_PATH' });
+  throw createNodeError('ERR_WORKER_PATH', script);
 }
 
 function noteLimits({ host }: ProcessContext, { execArgv, resourceLimits }: WorkerOptions): void {

@@ -1,8 +1,11 @@
 // The errors of `node:sqlite`, and its validation of arguments.
 
+import { types } from 'node:util';
+
 import type { SqlValue } from '../../engine/c-api.ts';
 import type { Driver } from '../../engine/connection.ts';
 import type { UserFunction } from '../../engine/functions.ts';
+import { toSqlValue } from '../../engine/values.ts';
 
 export const NODE_SQLITE: Driver = {
   name: 'node:sqlite',
@@ -69,8 +72,8 @@ export class Options {
   readonly #options: object;
 
   constructor(options: unknown = {}, name = 'options') {
-    if (typeof options !== 'object' || options === null) throw createTypeError(name, 'an object');
-    this.#options = options;
+    if (Object(options) !== options) throw createTypeError(name, 'an object');
+    this.#options = options as object;
   }
 
   get(name: string): unknown {
@@ -100,6 +103,11 @@ export class Options {
     const value = this.get(name);
     return value === undefined ? undefined : read(value, `options.${name}`);
   }
+}
+
+/** Returns undefined if SQLite has no type for the value. */
+export function fromJavaScript(value: unknown): SqlValue | undefined {
+  return toSqlValue(types.isAnyArrayBuffer(value) ? new Uint8Array(value) : value);
 }
 
 export function toJavaScript(value: SqlValue, usesBigInts: boolean): unknown {

@@ -7,11 +7,12 @@ import {
   type FunctionOptions,
 } from '../../engine/functions.ts';
 import { EXTENSION_ADVICE } from '../../engine/missing-features.ts';
-import { toSqlValue } from '../../engine/values.ts';
 import type { SqliteHost } from '../../host.ts';
 import {
+  createNodeError,
   createStateError,
   createTypeError,
+  fromJavaScript,
   NODE_SQLITE,
   Options,
   readBoolean,
@@ -101,7 +102,7 @@ export function defineDatabaseClass(
   host: SqliteHost,
   { StatementSync, Session }: { StatementSync: StatementClass; Session: SessionClass },
 ): object {
-  return class DatabaseSync {
+  return class Database {
     readonly #connect: () => Connection;
     readonly #settings: StatementSettings;
     readonly #allowsExtensions: boolean;
@@ -187,8 +188,15 @@ export function defineDatabaseClass(
       defineAggregate(connection, declared, { start, step, inverse, result });
     }
 
-    createTagStore(capacity = DEFAULT_TAG_CAPACITY): SQLTagStore {
+    createTagStore(capacity: unknown = DEFAULT_TAG_CAPACITY): SQLTagStore {
       getConnection(this);
+      if (typeof capacity !== 'number') throw createTypeError('maxSize', 'a number');
+      if (!Number.isInteger(capacity) || capacity < 1)
+        throw createNodeError(
+          'ERR_OUT_OF_RANGE',
+          'The "maxSize" argument must be a positive integer.',
+          RangeError,
+        );
       return new SQLTagStore(this, capacity);
     }
 
@@ -286,7 +294,7 @@ function readFunctionOptions(
 }
 
 function convertResult(result: unknown): SqlValue {
-  const value = toSqlValue(result ?? null);
+  const value = fromJavaScript(result ?? null);
   if (value !== undefined) return value;
   const unconvertible =
     result instanceof Promise

@@ -39,6 +39,7 @@ export function createNodeSqliteModule(host: SqliteHost): object {
     );
   const pool = new ThreadPool(host);
   const StatementSync = defineStatementClass();
+  Object.defineProperty(StatementSync, 'name', { value: 'Statement' });
   const Session = defineSessionClass();
   const DatabaseSync = defineDatabaseClass(host, { StatementSync, Session });
 

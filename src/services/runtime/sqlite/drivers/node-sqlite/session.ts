@@ -2,7 +2,7 @@
 
 import type { Connection } from '../../engine/connection.ts';
 import { OK } from '../../engine/result-codes.ts';
-import { createStateError, type Options } from './arguments.ts';
+import { createNodeError, createStateError, Options } from './arguments.ts';
 
 export type SessionClass = new (connection: Connection, options: Options) => object;
 
@@ -15,6 +15,8 @@ export function defineSessionClass(): SessionClass {
     #pointer: number;
 
     constructor(connection: Connection, options: Options) {
+      if (!(options instanceof Options))
+        throw createNodeError('ERR_ILLEGAL_CONSTRUCTOR', 'Illegal constructor');
       const { engine, c, pointer } = connection;
       const table = options.string('table');
       connection.check(

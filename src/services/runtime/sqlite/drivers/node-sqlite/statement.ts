@@ -1,8 +1,16 @@
+import { types } from 'node:util';
+
 import type { SqlValue } from '../../engine/c-api.ts';
 import type { Connection } from '../../engine/connection.ts';
 import type { Statement } from '../../engine/statement.ts';
-import { fromSqlValue, toSqlValue } from '../../engine/values.ts';
-import { createNodeError, createStateError, readBoolean, toJavaScript } from './arguments.ts';
+import { fromSqlValue } from '../../engine/values.ts';
+import {
+  createNodeError,
+  createStateError,
+  fromJavaScript,
+  readBoolean,
+  toJavaScript,
+} from './arguments.ts';
 
 export interface StatementSettings {
   readBigInts: boolean;
@@ -28,7 +36,7 @@ export function defineStatementClass(): StatementClass {
     readonly #settings: StatementSettings;
 
     constructor(connection: Connection, statement: Statement | null, settings?: StatementSettings) {
-      if (settings === undefined)
+      if (settings?.readBigInts === undefined)
         throw createNodeError('ERR_ILLEGAL_CONSTRUCTOR', 'Illegal constructor');
       this.#connection = connection;
       this.#prepared = statement;
@@ -116,14 +124,6 @@ export function defineStatementClass(): StatementClass {
       this.#set('returnArrays', isOn);
     }
 
-    stat(): never {
-      return this.#connection.reject('statement.stat()', 'Skip the call in simulations.');
-    }
-
-    resetStats(): never {
-      return this.#connection.reject('statement.resetStats()', 'Skip the call in simulations.');
-    }
-
     close(): void {
       this.#require().finalize();
     }
@@ -148,7 +148,7 @@ export function defineStatementClass(): StatementClass {
       statement.reset();
       statement.clearBindings();
       const [first] = args;
-      if (Object(first) === first && !ArrayBuffer.isView(first))
+      if (Object(first) === first && !ArrayBuffer.isView(first) && !types.isAnyArrayBuffer(first))
         bindNamed(statement, args.shift() as object, this.#settings);
       let position = 0;
       for (const value of args) {
@@ -193,7 +193,7 @@ function bindNamed(statement: Statement, values: object, settings: StatementSett
 function convertParameter(value: unknown, position: number): SqlValue {
   if (value === undefined || typeof value === 'boolean')
     return value === undefined ? null : BigInt(value);
-  const converted = toSqlValue(value);
+  const converted = fromJavaScript(value);
   if (converted !== undefined) return converted;
   if (typeof value === 'bigint')
     throw createNodeError('ERR_INVALID_ARG_VALUE', 'BigInt value is too large to bind.', TypeError);
