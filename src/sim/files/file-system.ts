@@ -53,7 +53,7 @@ export interface FileSync {
  *
  * - Everything that a completed `fsync` covered survives: the file's data, and the journal up to the
  *   last change of that file or directory. For `fdatasync`, only its creation and its size count.
- *   Metadata older than 5 s and data older than 35 s survive without a sync.
+ *   Metadata older than 30 s and data older than 35 s survive without a sync.
  * - A random prefix of the newer metadata changes survives, because they are written atomically and
  *   in order.
  * - A random prefix of appended data survives, independently of metadata, because of delayed

@@ -1,8 +1,11 @@
 import { CHECK_INVARIANTS, invariant } from '../engine/invariant.ts';
 import type { RandomStream } from '../engine/random.ts';
 
-/** ext4 commits journal entries of this age (`commit=5`). */
-const COMMIT_AFTER_US = 5_000_000;
+/**
+ * XFS forces its log every 30 s (`fs.xfs.xfssyncd_centisecs` in Documentation/admin-guide/xfs.rst).
+ * ext4 commits sooner, after 5 s.
+ */
+const COMMIT_AFTER_US = 30_000_000;
 
 /** One atomic change of directory entries or file attributes. */
 export class JournalEntry {

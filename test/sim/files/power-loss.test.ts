@@ -213,6 +213,19 @@ describe('after a power loss', () => {
     expect(listOutcomes(setup, names)).toEqual(['', 'a', 'ab', 'abc']);
   });
 
+  it.each([
+    [29, ['new', null]],
+    [30, ['new']],
+  ])('XFS can undo an unsynced rename for 30 s: after %d s', (seconds, outcomes) => {
+    const setup = (disk: Disk): void => {
+      disk.write('/a.tmp', 'new');
+      disk.sync('/a.tmp');
+      disk.system.rename('/a.tmp', '/a');
+      disk.nowUs += seconds * 1_000_000;
+    };
+    expect(listOutcomes(setup, readA)).toEqual(outcomes);
+  });
+
   it('old data survives without a sync', () => {
     const setup = (disk: Disk): void => {
       disk.write('/a', 'text');
