@@ -4,7 +4,7 @@ import { gateway } from 'splitbrain/services';
 /**
  * One of three replicas fails every request immediately, so it always has the fewest requests in
  * flight. A least-requests load balancer sends it most of the traffic, unless outlier ejection is
- * on.
+ * on. nginx ejects it because it drops connections: it would not eject it for a status of 500.
  */
 function shopWith(name, ejection) {
   let failed = 0;

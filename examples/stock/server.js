@@ -1,11 +1,10 @@
-// Returns the stock level after 20 ms. Without a database, it fails immediately.
+// Returns the stock level after 20 ms. Without a database, it drops the connection immediately.
 import { createServer } from 'node:http';
 import { setTimeout as sleep } from 'node:timers/promises';
 
-createServer(async (_request, response) => {
+createServer(async (request, response) => {
   if (process.env.DATABASE === undefined) {
-    response.statusCode = 500;
-    response.end();
+    request.socket.destroy();
     return;
   }
   await sleep(20);

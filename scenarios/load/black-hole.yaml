@@ -2,28 +2,29 @@
 name: black-hole
 title: 'Black hole: least-requests load balancing favors a server that fails fast'
 claim: >
-  One of four servers rejects requests immediately. It usually has the fewest requests in progress,
+  One of ten servers rejects requests immediately. It usually has the fewest requests in progress,
   so the load balancer sends it more than half of the traffic.
 source: 'classic: a server that fails fast'
 tags: [load-balancing, least-requests, outlier-ejection]
 protocol: tiers
-topology: { servers: [shop, stock1, stock2, stock3, stock4, db], clients: 1 }
+topology:
+  servers:
+    [shop, stock1, stock2, stock3, stock4, stock5, stock6, stock7, stock8, stock9, stock10, db]
+  clients: 1
 config:
-  {
-    tiers:
-      {
-        shop: { asks: { stock: { balancer: least-requests, ejection: none } } },
-        stock: { servers: [stock1, stock2, stock3, stock4], asks: { db: {} } },
-      },
-  }
+  tiers:
+    shop: { asks: { stock: { balancer: least-requests, ejection: none } } }
+    stock:
+      servers: [stock1, stock2, stock3, stock4, stock5, stock6, stock7, stock8, stock9, stock10]
+      asks: { db: {} }
 network: { latency: 1ms }
 capacity:
-  { nodes: { shop: none, stock4: { service: 10s, queue: 0 }, db: { slots: 50, service: 20ms } } }
-duration: 20s
+  { nodes: { shop: none, stock10: { service: 10s, queue: 0 }, db: { slots: 50, service: 20ms } } }
+duration: 5s
 liveness: none
-workload: { mix: { read: 1 }, keys: 20, arrivals: { perSecond: 400 } }
+workload: { mix: { read: 1 }, keys: 20, arrivals: { perSecond: 1600 } }
 require:
   metrics:
     requests: { atLeast: 7600, atMost: 8400 }
-    stock4-requests: { atLeast: 4000, atMost: 4700 }
+    stock10-requests: { atLeast: 4000, atMost: 4700 }
     availability: { atLeast: 42, atMost: 50 }

@@ -44,16 +44,23 @@ export class Balancer {
     this.#ejection = ejection === null ? null : new OutlierEjection(servers, ejection, nowUs);
   }
 
+  /** Whether requests must fail because every server is ejected, as in nginx. */
+  rejectsRequests(): boolean {
+    return this.#ejection?.rejectsRequests() ?? false;
+  }
+
   /** Chooses the server for a request and counts it as in progress until `end()` is called. */
   begin(): number {
     const server = this.#choose(this.#pool());
     this.active[server]! += 1;
+    this.#ejection?.chosen(server);
     return server;
   }
 
-  end(server: number, wentWell: boolean): void {
+  /** @param hasResponded Whether a failure was an error response, which nginx does not count. */
+  end(server: number, wentWell: boolean, hasResponded = false): void {
     this.active[server]! -= 1;
-    this.#ejection?.called(server, wentWell);
+    this.#ejection?.called(server, wentWell, hasResponded);
   }
 
   /** Returns the servers that are not ejected, or all servers if all are ejected. */

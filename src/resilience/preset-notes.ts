@@ -41,14 +41,16 @@ export const BREAKER_NOTES: NotesOf<typeof BREAKER_PRESETS> = {
 export const EJECTION_NOTES: NotesOf<typeof EJECTION_PRESETS> = {
   envoy: {
     description:
-      'five consecutive failures eject a server for 30 s, longer each time; at most 10% of the servers',
-    source: 'Envoy, outlier_detection.proto',
+      'five consecutive failures eject a server for n times 30 s, until the next 10 s check; n grows with each ejection, and falls with each healthy check; at most 10% of the servers',
+    source: 'Envoy, outlier_detection.proto and outlier_detection_impl.cc',
     lacks: 'ejection by success rate or failure percentage',
   },
   nginx: {
-    description: 'one failure ejects a server for 10 s',
-    source: 'nginx, ngx_http_upstream.c',
-    lacks: 'weights, slow start, health checks',
+    description:
+      'one connection error or timeout, but no error response, ejects a server for 10 s; one probe; requests fail while all of two or more servers are ejected',
+    source: 'nginx, ngx_http_upstream_round_robin.c',
+    lacks:
+      'weights, slow start, health checks, passing a failed request to the next server (`attempts` retries it)',
   },
   twemproxy: {
     description: 'two consecutive failures eject a server for 30 s',

@@ -36,6 +36,7 @@ export class CacheServers {
       request.key,
       ejection === null ? undefined : (one) => ejection.isOut(one),
     );
+    ejection?.chosen(server);
     const result = yield* this.#env.call<Reply>(this.#ids[server]!, request, this.#timeoutUs);
     ejection?.called(server, result.ok);
     return result.ok ? result.message : fallback;

@@ -203,10 +203,11 @@ export class Caller {
   }
 
   *#callAny(request: Request): Task<TierResponse> {
+    if (this.#balancer.rejectsRequests()) return createRejection('server');
     const server = this.#balancer.begin();
     const result = yield* this.#call(server, request);
     const response = getResponse(result);
-    this.#balancer.end(server, response.status === 'ok');
+    this.#balancer.end(server, response.status === 'ok', result.ok);
     return response;
   }
 

@@ -5,7 +5,7 @@
 // metrics.
 
 import type { Consistency } from '../../checker/index.ts';
-import { BREAKER_PRESETS, EJECTION_PRESETS } from '../../resilience/index.ts';
+import { BREAKER_PRESETS, EJECTION_PRESETS, type EjectionOptions } from '../../resilience/index.ts';
 import { defineProtocol } from '../kit/define-protocol.ts';
 import { validateStoreValue } from '../kit/operation-values.ts';
 import type { ProtocolDefinition, RecoveryContext, Wait } from '../kit/protocol.ts';
@@ -126,11 +126,14 @@ function recovery({ timeoutUs, tiers }: TiersConfig, context: RecoveryContext): 
       ...(breaker === 'none' ? [] : [wait(`${name}: breaker`, BREAKER_PRESETS[breaker].openUs)]),
       ...(ejection === 'none'
         ? []
-        : [wait(`${name}: ejection`, EJECTION_PRESETS[ejection].baseUs)]),
+        : [wait(`${name}: ejection`, getFirstEjectionUs(EJECTION_PRESETS[ejection]))]),
     ]),
     wait('timeout', timeoutUs, 1 + countFinalReads(context)),
   ];
 }
+
+const getFirstEjectionUs = ({ baseUs, intervalUs = 0 }: EjectionOptions): number =>
+  baseUs + intervalUs;
 
 function getConsistency({ tiers }: TiersConfig): Consistency[] {
   const all = Object.values(tiers);

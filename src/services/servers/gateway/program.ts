@@ -53,12 +53,17 @@ const isSuccess = (outcome: Outcome): boolean =>
   typeof outcome === 'object' && outcome.statusCode! < 500;
 
 function forwardOnce({ method, url, headers }: IncomingMessage, body: Buffer): Promise<Outcome> {
+  if (servers.rejectsRequests()) return Promise.resolve('broken');
   const server = servers.begin();
   const { hostname, port } = origins[server]!;
   return new Promise((resolve) => {
+    let hasEnded = false;
     const end = (outcome: Outcome): void => {
+      // The connection can still fail after the headers of the response.
+      if (hasEnded) return;
+      hasEnded = true;
       resolve(outcome);
-      servers.end(server, isSuccess(outcome));
+      servers.end(server, isSuccess(outcome), typeof outcome === 'object');
     };
     const upstream = ask(
       { hostname, port, method, path: url, headers, agent, timeout: timeoutMs },

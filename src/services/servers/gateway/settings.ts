@@ -11,7 +11,7 @@ export interface GatewayOptions {
   readonly balancer?: BalancerPolicy;
   /**
    * Outlier ejection: temporarily removes failing replicas, using the defaults of Envoy or nginx.
-   * Defaults to `none`.
+   * nginx counts only connection errors and timeouts. Defaults to `none`.
    */
   readonly ejection?: keyof typeof EJECTION_PRESETS | 'none';
   /** A circuit breaker with the default settings of the named library. Defaults to `none`. */
