@@ -13,7 +13,7 @@ import { WatchedObject, type Patch } from './isolation/watched-object.ts';
 import { keepChangesReversible } from './isolation/reversible-changes.ts';
 import { redirectSharedMethods } from './isolation/shared-methods.ts';
 import { guardSharedMembers } from './members/shared-members.ts';
-import { serviceGlobal } from './isolation/service-global.ts';
+import { bridgeRealms, serviceGlobal } from './isolation/service-global.ts';
 import { SHARED_OBJECTS } from './isolation/shared-objects.ts';
 import { hideProbes } from './modules/error-handlers/handler-coverage.ts';
 import { redirectLocalTime } from './globals/local-time.ts';
@@ -55,6 +55,7 @@ export class SharedRealm implements Realm {
     // The guard switches to UTC on the first use of local time, which must not look like a patch.
     new Date(0).getTimezoneOffset();
     const replacements = this.#replacements;
+    bridgeRealms(replacements);
     redirectHost(replacements);
     for (const name of this.#assignedNames) redirectAssigned(replacements, name);
     pinDefaultLocale(replacements, serviceGlobal);

@@ -6,6 +6,7 @@ import { rejectFeature } from '../built-ins/unsupported-apis.ts';
 import { withOverrides } from '../built-ins/with-overrides.ts';
 import type { Clocks } from './clocks.ts';
 import { findSharedMemory } from './message-clone.ts';
+import { serviceGlobal } from '../isolation/service-global.ts';
 
 type Cells = Int32Array | BigInt64Array;
 
@@ -114,7 +115,7 @@ export function createAtomics({ context, group, clocks, setTimer, later }: Atomi
       'Threads take turns between callbacks, so use Atomics.waitAsync or a message instead.',
     );
   };
-  return withOverrides(Atomics, { wait, waitAsync, notify, load });
+  return withOverrides(serviceGlobal.Atomics, { wait, waitAsync, notify, load });
 }
 
 /**

@@ -1,5 +1,5 @@
 import { ProcessExit } from '../../../sim/index.ts';
-import { HostDate } from '../../../sim/host/index.ts';
+import { ServiceDate } from '../isolation/service-global.ts';
 import type { ProcessContext } from '../process-context.ts';
 import { TimeZone } from '../../../util/index.ts';
 import { toTimeMs } from './local-time.ts';
@@ -133,10 +133,10 @@ export function createDateClass(clocks: Clocks): DateConstructor {
   };
   const apply = (date: DateConstructor): string => new date(nowMs()).toString();
   // If `Date.now` has any other value, the process has patched it.
-  const hostNow: unknown = Reflect.get(HostDate, 'now');
+  const hostNow: unknown = Reflect.get(ServiceDate, 'now');
   const get = (date: DateConstructor, key: string | symbol): unknown => {
     const value: unknown = Reflect.get(date, key);
     return value === hostNow ? nowMs : value;
   };
-  return new Proxy(HostDate, { construct, apply, get });
+  return new Proxy(ServiceDate, { construct, apply, get });
 }

@@ -82,7 +82,7 @@ function populate(
   const define = (name: string, value: unknown): void => {
     Object.defineProperty(names, name, { value, writable: true, configurable: true });
   };
-  const host = globalThis as unknown as Values;
+  const host = serviceGlobal as unknown as Values;
   for (const name of SHARED_GLOBALS)
     if (name in host && !(name in overrides)) define(name, host[name]);
   for (const name of Object.keys(overrides))

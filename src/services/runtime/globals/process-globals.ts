@@ -16,9 +16,10 @@ import { addInnerObjects } from '../isolation/inner-objects.ts';
 import { PERFORMANCE_CLASSES } from '../isolation/shared-globals.ts';
 import { refuseMembers } from '../members/refuse-members.ts';
 import { registerZoneSource } from './local-time.ts';
+import { serviceGlobal } from '../isolation/service-global.ts';
 import { hostStructuredClone, type Transfer } from './message-clone.ts';
 
-const hostTemporal = Temporal;
+const hostTemporal = serviceGlobal.Temporal;
 
 type Class = (new (...args: unknown[]) => object) & { readonly prototype: object };
 
@@ -96,7 +97,7 @@ export function createProcessGlobals(deps: GlobalDeps): Values {
     Math: () => createMath(deps.chance),
     Atomics: builtIns.createAtomics,
     // reflect-metadata adds a dozen properties here, too many to swap at every event.
-    Reflect: () => withOverrides(Reflect, {}),
+    Reflect: () => withOverrides(serviceGlobal.Reflect, {}),
     performance: () => builtIns.load('perf_hooks')['performance'],
     console: () => builtIns.load('console'),
     crypto: () => builtIns.load('crypto')['webcrypto'],

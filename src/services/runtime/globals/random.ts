@@ -16,6 +16,7 @@ import { SeededOperations } from '../seeded-crypto/seeded-operations.ts';
 import { createSigningExports } from '../seeded-crypto/signing.ts';
 import type { ProcessContext } from '../process-context.ts';
 import { createSubtleCrypto } from '../web-crypto/subtle.ts';
+import { serviceGlobal } from '../isolation/service-global.ts';
 
 type Done = (error: Error | null, value?: unknown) => void;
 
@@ -68,7 +69,10 @@ export class ProcessRng {
 
 /** Creates a copy of `Math` whose `random` uses the process's RNG. */
 export function createMath({ fraction }: ProcessRng): Math {
-  const math = Object.create(Object.prototype, Object.getOwnPropertyDescriptors(Math)) as Math;
+  const math = Object.create(
+    Object.prototype,
+    Object.getOwnPropertyDescriptors(serviceGlobal.Math),
+  ) as Math;
   return Object.defineProperty(math, 'random', {
     value: fraction,
     writable: true,

@@ -1,4 +1,5 @@
 import { createNodeError } from '../../node-internals/index.ts';
+import { serviceGlobal } from '../isolation/service-global.ts';
 
 interface Types {
   readonly Module: new (bytes: unknown) => object;
@@ -11,7 +12,7 @@ interface Types {
  * threads take real time.
  */
 export function createWebAssembly(): object {
-  const host = (globalThis as unknown as { readonly WebAssembly: Types }).WebAssembly;
+  const host = (serviceGlobal as unknown as { readonly WebAssembly: Types }).WebAssembly;
   const { Module, Instance } = host;
   // These functions are async so that errors become rejections, as on the host.
   const compile = async (bytes: unknown): Promise<object> => Promise.resolve(new Module(bytes));

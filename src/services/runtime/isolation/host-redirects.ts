@@ -109,7 +109,7 @@ function redirect(
 export function redirectAssigned(replacements: Replacements, name: string): void {
   if (REDIRECTED.includes(name)) return;
   const isShared = SHARED_GLOBALS.includes(name);
-  const shared = isShared ? (Reflect.get(globalThis, name) as unknown) : undefined;
+  const shared = isShared ? (Reflect.get(serviceGlobal, name) as unknown) : undefined;
   redirect(replacements, serviceGlobal, name, (callee, isWrite) => {
     const globals = AmbientGuard.programGlobals as Values | null;
     if (globals === null || isWrite) return globals;

@@ -9,7 +9,7 @@ import { StringDecoder } from 'node:string_decoder';
 import { inspect } from 'node:util';
 
 import { HostDate } from '../../../sim/host/index.ts';
-import { serviceGlobal } from './service-global.ts';
+import { ServiceDate, serviceGlobal } from './service-global.ts';
 import { SHARED_GLOBALS } from './shared-globals.ts';
 import { WatchedObject } from './watched-object.ts';
 
@@ -32,6 +32,7 @@ function listSharedObjects(): object[] {
     ...roots.flatMap((root) => names.map((name) => root[name])),
     ...HIDDEN_PROTOTYPES,
     HostDate,
+    ServiceDate,
     AbortSignal,
     EventEmitter,
     StringDecoder,
