@@ -1,9 +1,7 @@
 // Selects the implementation of the five protocols. Folders are listed with their exclusions, so
 // that a new file is measured by default.
-import { readFileSync } from 'node:fs';
-import { join } from 'node:path';
-
-import { globSync } from 'tinyglobby';
+import { globSync, readFileSync } from 'node:fs';
+import { join, sep } from 'node:path';
 
 export const SUITES = ['raft', 'redlock', 'zookeeper', '2pc', 'tcc'];
 /** The suites of `replication`, which get no mechanical mutants. Older checkouts lack them. */
@@ -47,7 +45,9 @@ const EXCLUDED = [
 export function readSources(checkout) {
   const suitesByFile = new Map();
   for (const [pattern, suites] of SOURCES) {
-    const files = globSync(pattern, { cwd: join(checkout, 'src'), ignore: EXCLUDED });
+    const files = globSync(pattern, { cwd: join(checkout, 'src'), exclude: EXCLUDED })
+      .filter((file) => file.endsWith('.ts'))
+      .map((file) => file.replaceAll(sep, '/'));
     if (files.length === 0)
       throw new Error(`src/${pattern} matches no file in ${checkout}: update sources.mjs`);
     for (const file of files) if (!suitesByFile.has(file)) suitesByFile.set(file, suites);

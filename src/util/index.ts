@@ -19,7 +19,7 @@ export {
 export { loadBuiltIn } from './load-built-in.ts';
 export { addToGroup, getOrCreate } from './maps.ts';
 export { findNearest, suggest } from './nearest.ts';
-export { mapValues, omit, omitUndefined, withFields } from './objects.ts';
+export { mapValues, omit, omitUndefined } from './objects.ts';
 export {
   addInputs,
   checkOutput,
@@ -93,6 +93,7 @@ export { addFileSecrets, addFolderSecrets, addTestFileSecrets } from './secrets/
 export { hashFnv, hashKey, hashWithSeed, mixFnv, rehash, sortByHash } from './seeded-hash.ts';
 export { compareText } from './text/compare.ts';
 export { decodeLeniently, decodeText, readTextFile, TextError } from './text/decode-text.ts';
+export { escapePattern } from './text/escape-pattern.ts';
 export { fromPosixPath, isInside, nodePath, realPath, toPosixPath } from './text/paths.ts';
 export {
   capitalizeUnlessName,

@@ -20,15 +20,3 @@ export function mapValues<Value, Result>(
 ): Record<string, Result> {
   return Object.fromEntries(Object.entries(values).map(([key, one]) => [key, change(one, key)]));
 }
-
-/**
- * Returns `{ ...base, ...added }`, for objects that a run creates or reads often. On Node.js 20, a
- * literal that starts with a spread and adds a field gets a new hidden class each time, which slows
- * down all code that reads it.
- */
-export function withFields<Base extends object, const Added extends object>(
-  base: Base,
-  added: Added,
-): Base & Added {
-  return { __proto__: Object.prototype, ...base, ...added };
-}

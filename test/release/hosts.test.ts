@@ -1,9 +1,8 @@
 // Checks the requirements of macOS and Windows that can be tested on Linux.
 import childProcess from 'node:child_process';
-import { readFileSync } from 'node:fs';
+import { globSync, readFileSync } from 'node:fs';
 import { syncBuiltinESMExports } from 'node:module';
 import { join } from 'node:path';
-import { globSync } from 'tinyglobby';
 import { expect, it, onTestFinished, vi } from 'vitest';
 
 import { installPackages } from '../../tools/build/npm.mjs';
@@ -27,8 +26,8 @@ it('starts npm through a shell, with no path that the shell could split', () => 
 });
 
 it('has only file names that every host can check out', () => {
-  const paths = globSync('**', { cwd: ROOT, onlyFiles: false, ignore: ['**/node_modules'] }).map(
-    (path) => path.toLowerCase(),
+  const paths = globSync('**', { cwd: ROOT, exclude: ['**/node_modules'] }).map((path) =>
+    path.toLowerCase(),
   );
   expect(paths).toContain('package.json');
   expect(paths.filter((path) => ILLEGAL_ON_WINDOWS.test(path))).toEqual([]);

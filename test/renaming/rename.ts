@@ -1,8 +1,7 @@
 // Copies test services with other words. Their clients and mocks get the same words, so the copy
 // behaves like the original. Names that a standard or a library defines stay.
-import { copyFileSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { copyFileSync, globSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
-import { globSync } from 'tinyglobby';
 
 import { shuffle } from './shuffle.ts';
 import type { Role, Vocabulary } from './vocabularies.ts';

@@ -12,10 +12,10 @@ import { lazyModules, listLazyEntries, writeEntryWrappers } from './lazy-modules
  * core must match no code for services.
  */
 const CHUNKS = [
-  // The core and the code for services share these two packages. Few commands need the YAML parser.
+  // The core and the code for services share this package. Few commands need the YAML parser.
   [
     'util',
-    /src[\\/]util[\\/](?!.*(?:yaml|scan-structure|secret-files))|node_modules[\\/](?:wildcard-match|escape-string-regexp)[\\/]/,
+    /src[\\/]util[\\/](?!.*(?:yaml|scan-structure|secret-files))|node_modules[\\/]wildcard-match[\\/]/,
   ],
   ['jsonc', /node_modules[\\/]jsonc-parser[\\/]/],
   ['manifest', /services[\\/]project[\\/]files[\\/]manifest\.ts$/],

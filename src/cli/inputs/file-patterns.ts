@@ -1,7 +1,5 @@
-import { existsSync } from 'node:fs';
-import { isAbsolute, sep } from 'node:path';
-
-import { escapePath, globSync } from 'tinyglobby';
+import { existsSync, globSync } from 'node:fs';
+import { sep } from 'node:path';
 
 import { listScenarioFiles, matchName } from '../../search/index.ts';
 import { compareText } from '../../util/index.ts';
@@ -14,9 +12,9 @@ export function expandFilePatterns(args: readonly string[], takesNames: boolean)
   return args.flatMap((arg) => {
     if (!/[*?]/.test(arg) || existsSync(arg)) return arg;
     if (takesNames && matchName(arg, listScenarioFiles()).length > 0) return arg;
-    const pattern = arg.replaceAll(sep, '/').replace(/[^*?]+/g, (text) => escapePath(text));
-    const options = { absolute: isAbsolute(arg), onlyFiles: false, expandDirectories: false };
-    const files = globSync(pattern, options).map((file) => file.replace(/\/$/, ''));
+    // `globSync` has no escape character, and expands braces even inside brackets.
+    const pattern = arg.replaceAll(/[[(]/g, '[$&]').replaceAll('{', '?');
+    const files = globSync(pattern).map((file) => file.replaceAll(sep, '/'));
     return files.length === 0 ? arg : files.sort(compareText);
   });
 }

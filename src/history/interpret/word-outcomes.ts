@@ -2,8 +2,7 @@
 // `NoSuchKey` or `None`. This file applies what `--status` says about them. The checker tries the
 // words that have no meaning yet with the same functions.
 
-import escapeStringRegexp from 'escape-string-regexp';
-import { getOrCreate, isPair } from '../../util/index.ts';
+import { escapePattern, getOrCreate, isPair } from '../../util/index.ts';
 import { canonicalJson } from '../canonical-json.ts';
 import { isStandardError } from '../fields/status.ts';
 import { reorderColumns } from '../formats/positions-by-time.ts';
@@ -36,7 +35,7 @@ export function findWordOutcome(
     pattern === '*'
       ? isError && !isStandardError(text)
       : pattern.includes('*') &&
-        new RegExp(`^${pattern.split('*').map(escapeStringRegexp).join('.*')}$`, 's').test(word);
+        new RegExp(`^${pattern.split('*').map(escapePattern).join('.*')}$`, 's').test(word);
   const [pattern = ''] = [...words.keys()].filter(matches).sort((a, b) => b.length - a.length);
   return words.get(word) ?? words.get(pattern);
 }

@@ -1,5 +1,4 @@
-import escapeRegExp from 'escape-string-regexp';
-
+import { escapePattern } from '../../util/index.ts';
 import type { RunHead } from '../../report/html/report-data.ts';
 import type { FailureStory, StoryStep } from '../../scenario/index.ts';
 import { excerpt, shortenIds } from '../../report/text/excerpt.ts';
@@ -102,7 +101,7 @@ function renderSentence(text: string, values: readonly string[]): (Node | string
 /** Marks the values that the story follows. */
 function highlight(text: string, values: readonly string[]): (Node | string)[] {
   if (values.length === 0) return [escapeControls(text)];
-  const patterns = [...values, ...values.map(shortenIds)].map(escapeRegExp);
+  const patterns = [...values, ...values.map(shortenIds)].map(escapePattern);
   return text
     .split(new RegExp(`(?<![\\w-])(${patterns.join('|')})(?![\\w-])`))
     .map((part, index) =>

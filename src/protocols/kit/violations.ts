@@ -1,4 +1,3 @@
-import { withFields } from '../../util/index.ts';
 import type { ViolationMessage, ViolationSubject } from './violation-subject.ts';
 import type { NodeId } from '../../sim/index.ts';
 import { factText, toFact, type Anomaly, type Fact, type FactOrText } from '../../checker/index.ts';
@@ -19,7 +18,7 @@ export function createViolation(
   return new LazyViolation(
     invariant,
     nodes,
-    withFields(text, { kind: invariant }),
+    { ...text, kind: invariant },
     evidence.map(toFact),
     subject,
   );

@@ -1,5 +1,5 @@
 import type { DiskOptions, LatencyModel, LinkProfile } from '../../sim/index.ts';
-import { omitUndefined, type Path, withFields } from '../../util/index.ts';
+import { omitUndefined, type Path } from '../../util/index.ts';
 import type { Problems } from '../spec/problems.ts';
 import type { LatencyEntry, LinkEntry, ScenarioFile } from '../spec/schema.ts';
 import { parseDurationUs, parsePercentPpm } from '../spec/units.ts';
@@ -98,7 +98,7 @@ export function compileLink(
     bytesPerSecond: entry.bytesPerSecond,
     queueLimitBytes: entry.queueBytes,
   };
-  const link: LinkProfile = withFields(base, omitUndefined(settings));
+  const link: LinkProfile = { ...base, ...omitUndefined(settings) };
   if (entry.reorderBy !== undefined && link.reorderPpm === undefined)
     problems?.warn(
       [...path, 'reorderBy'],

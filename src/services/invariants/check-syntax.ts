@@ -2,8 +2,6 @@
 // they come from any library. Code that is not understood is assumed to be correct.
 // @standard ECMAScript and ESTree, with the functions of assertion libraries and of our own API
 
-import escapeRegExp from 'escape-string-regexp';
-
 import {
   type AnyNode,
   type CallExpression,
@@ -259,7 +257,7 @@ function readsContent(paths: readonly Path[]): boolean {
 function toMessagePattern(node: AnyNode): RegExp | null {
   const parts = listTextParts(node);
   if (parts.every((part) => part === '')) return null;
-  const escaped = parts.map(escapeRegExp);
+  const escaped = parts.map((text) => RegExp.escape(text));
   return new RegExp(`^${escaped.join('.*')}$`, 's');
 }
 

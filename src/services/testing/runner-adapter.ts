@@ -8,8 +8,6 @@
 import 'node:process';
 import { relative, sep } from 'node:path';
 
-import escapeRegExp from 'escape-string-regexp';
-
 import type { AdapterTestOptions } from './adapter-test.ts';
 import { createCampaignTest } from './campaign-test.ts';
 import type { CampaignTestOptions } from './check-campaign.ts';
@@ -18,7 +16,7 @@ import { createSimTest, type SimTestOptions } from './sim-test.ts';
 import type { SimWorld } from './sim-world.ts';
 import { formatCampaignFailure, formatSeedFailure, type RerunTest } from './test-failure.ts';
 import { AmbientGuard } from '../../sim/index.ts';
-import { quoteShellArgument } from '../../util/index.ts';
+import { escapePattern, quoteShellArgument } from '../../util/index.ts';
 
 // Every entry point loads this module before any user file, so references that user code takes to
 // built-in functions are already guarded.
@@ -77,8 +75,8 @@ export function campaignWith(adapter: TestRunnerAdapter): CampaignTest {
  * `npx jest -t "one holder" lock.test.ts`.
  */
 export function formatRerunCommand(command: readonly string[], name: string, file = ''): string {
-  // Runners treat the name as a regular expression. A hyphen needs no escape there.
-  const pattern = name.split('-').map(escapeRegExp).join('-');
+  // Runners treat the name as a regular expression.
+  const pattern = escapePattern(name);
   const path = file === '' ? [] : [relative(process.cwd(), file).replaceAll(sep, '/')];
   return [...command, pattern, ...path].map((arg) => quoteShellArgument(arg)).join(' ');
 }

@@ -2,7 +2,6 @@
 
 export { executionAsyncId, unwindAsyncContexts } from './async-contexts.ts';
 export { withoutDeprecationWarnings } from './deprecations.ts';
-export { suspendStorages } from './local-storages.ts';
 export { overrideRequire } from './module-loading.ts';
 export {
   createWeakGetter,

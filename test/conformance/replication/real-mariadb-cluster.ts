@@ -1,10 +1,10 @@
 import { type ChildProcess, spawnSync } from 'node:child_process';
+import { cpSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Connection, RowDataPacket } from 'mysql2/promise';
 
 import { mysql } from '../clients.ts';
 import { listFolderOptions } from '../mariadb.ts';
-import { copyFolder } from './copy-folder.ts';
 import { findFreePorts } from '../free-ports.ts';
 import { RealCluster } from './real-cluster.ts';
 import {
@@ -61,7 +61,7 @@ export class RealMariaDbCluster extends RealCluster {
     await Promise.all(
       SERVERS.map(async (place, at) => {
         const data = join(this.folder, place);
-        copyFolder(this.#template, data);
+        cpSync(this.#template, data, { recursive: true });
         const port = ports[at]!;
         const role = place === 'a' ? this.#settings : ['--rpl-semi-sync-slave-enabled=1'];
         const args = [

@@ -1,12 +1,19 @@
 import { type ChildProcess, spawnSync } from 'node:child_process';
 import { once } from 'node:events';
-import { appendFileSync, existsSync, writeFileSync } from 'node:fs';
+import {
+  appendFileSync,
+  chownSync,
+  cpSync,
+  existsSync,
+  globSync,
+  statSync,
+  writeFileSync,
+} from 'node:fs';
 import { join } from 'node:path';
 import type { Client } from 'pg';
 
 import { pg } from '../clients.ts';
 import { postgresUser } from '../postgres-user.ts';
-import { copyFolder } from './copy-folder.ts';
 import { findFreePorts } from '../free-ports.ts';
 import { RealCluster } from './real-cluster.ts';
 import {
@@ -65,7 +72,10 @@ export class RealPostgresCluster extends RealCluster {
     const ports = await findFreePorts(SERVERS.length);
     for (const [at, place] of SERVERS.entries()) {
       const data = join(this.folder, place);
-      copyFolder(this.#template, data);
+      cpSync(this.#template, data, { recursive: true });
+      const { uid, gid } = statSync(this.#template);
+      for (const name of ['.', ...globSync('**', { cwd: data })])
+        chownSync(join(data, name), uid, gid);
       const lines = [
         `port = ${ports[at]}`,
         `listen_addresses = '${HOST}'`,

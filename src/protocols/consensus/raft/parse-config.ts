@@ -1,4 +1,3 @@
-import { withFields } from '../../../util/index.ts';
 import type { ConfigOf } from '../../kit/config/config-table.ts';
 import { validateElectionTimeouts } from '../../kit/election-timeout.ts';
 import { validateClientConfig } from '../key-value/index.ts';
@@ -14,7 +13,7 @@ export function resolveConfig(
   { input, serverCount }: ConfigContext,
 ): RaftConfig {
   const [electionTimeoutMinUs, electionTimeoutMaxUs] = electionTimeoutUs;
-  const config = withFields(section, { electionTimeoutMinUs, electionTimeoutMaxUs });
+  const config = { ...section, electionTimeoutMinUs, electionTimeoutMaxUs };
   validateConfig(config, input['voters'] !== undefined, serverCount);
   validateQuorum(config, quorum);
   return config;

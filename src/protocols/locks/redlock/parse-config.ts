@@ -1,4 +1,3 @@
-import { withFields } from '../../../util/index.ts';
 import type { ConfigOf } from '../../kit/config/config-table.ts';
 import { validateFencing } from '../common/index.ts';
 import { ConfigError, type ConfigContext, type OperationProblem } from '../../kit/protocol.ts';
@@ -11,12 +10,13 @@ export function resolveConfig(
   { input, serverCount }: ConfigContext,
 ): RedlockConfig {
   const failover = section.replication === 'async';
-  const config: RedlockConfig = withFields(section, {
+  const config: RedlockConfig = {
+    ...section,
     nodes: failover ? 1 : serverCount - 1,
     failover,
     redis: redisOptions(section),
     retryCount: section.retryCount === -1 ? Infinity : section.retryCount,
-  });
+  };
   validateConfig(config, serverCount, input['aof'] !== undefined);
   return config;
 }

@@ -1,4 +1,4 @@
-import { fact, withFields } from '../../../util/index.ts';
+import { fact } from '../../../util/index.ts';
 import { describeProblem } from '../../kit/operation-values.ts';
 import type { ConfigOf } from '../../kit/config/config-table.ts';
 import {
@@ -18,12 +18,13 @@ export function resolveConfig(
 ): ZookeeperConfig {
   const replicas = serverCount - 1;
   validateEnsembleSize('ZooKeeper', replicas, section.weakEnsemble);
-  const core = withFields(createRaftSection(section), { snapshotEvery: section.snapshotEvery });
+  const core = { ...createRaftSection(section), snapshotEvery: section.snapshotEvery };
   const { firstSequence, syncLimit, tickUs, electionTimeoutUs } = section;
   const syncLimitUs = Math.max(syncLimit * tickUs, electionTimeoutUs[0]);
-  const config = withFields(section, {
-    raft: withFields(raft.parseConfig(core, replicas), { firstSequence, syncLimitUs }),
-  });
+  const config = {
+    ...section,
+    raft: { ...raft.parseConfig(core, replicas), firstSequence, syncLimitUs },
+  };
   validateSessionTimeout(config);
   validateChecks(config);
   validateRecipeOptions(config);

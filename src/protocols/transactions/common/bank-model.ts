@@ -1,5 +1,5 @@
 import { type Call, type Model, trustModel } from '../../../checker/index.ts';
-import { compareText, visible, fact, type Fact, withFields } from '../../../util/index.ts';
+import { compareText, visible, fact, type Fact } from '../../../util/index.ts';
 import { auditedAccounts, type Change, initialAmount, toRowChanges, withFee } from './bank.ts';
 
 /** The settings that determine what the bank's clients may see. */
@@ -27,7 +27,7 @@ export const bankModel: Model = trustModel<BankState>({
   functions: ['transfer', 'order', 'audit', 'read'],
   partition: null,
   usesInitial: true,
-  init: (initial) => withFields(initial as BankSettings, { deltas: {} }),
+  init: (initial) => ({ ...(initial as BankSettings), deltas: {} }),
   step(state, call) {
     if (!isQuery(call)) return applyChanges(state, listChanges(call, state));
     const isRight = listBalances(call).every(

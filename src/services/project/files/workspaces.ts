@@ -1,5 +1,5 @@
+import { globSync } from 'node:fs';
 import { dirname, join, posix, resolve } from 'node:path';
-import { globSync, isDynamicPattern } from 'tinyglobby';
 
 import {
   compareText,
@@ -14,6 +14,7 @@ import { readManifest, tryReadManifest, type Files } from './manifest.ts';
 import { locateValue, PROJECT_FILES } from './project-files.ts';
 
 const PNPM_FILE = 'pnpm-workspace.yaml';
+const WILDCARD = /[*?[{(]/;
 
 /** Returns the nearest root of an npm, Yarn, Bun or pnpm workspace, or null. */
 export function findWorkspaceRoot(from: string, files: Files = PROJECT_FILES): string | null {
@@ -38,10 +39,10 @@ export function listWorkspaces(root: string, files: Files = PROJECT_FILES): stri
     if (isNegated) return [];
     // A plain path includes its folder again after an earlier pattern has excluded it.
     const exclusions = patterns
-      .slice(isDynamicPattern(glob) ? 0 : index)
+      .slice(WILDCARD.test(glob) ? 0 : index)
       .flatMap((other) => (other.isNegated ? [other.glob] : []));
-    const ignore = ['**/node_modules/**', ...exclusions];
-    return globSync(glob, { cwd: root, ignore, expandDirectories: false })
+    const exclude = ['**/node_modules/**', ...exclusions];
+    return globSync(glob, { cwd: root, exclude })
       .map((file) => resolve(root, dirname(file)))
       .sort(compareText);
   });

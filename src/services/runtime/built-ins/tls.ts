@@ -5,8 +5,6 @@ import type * as nodeFs from 'node:fs';
 import type * as nodeNet from 'node:net';
 import hostTls, { type SecureContext, type SecureContextOptions } from 'node:tls';
 
-import escapeRegExp from 'escape-string-regexp';
-
 import {
   defineTlsSocket,
   readConnectedHost,
@@ -205,7 +203,10 @@ function defineServer(
       servers.get(this)!.main = contexts.create(options);
     },
     addContext(this: TlsServer, name: string, args: SecureContext | SecureContextOptions): void {
-      const source = name.split('*').map(escapeRegExp).join('[^.]*');
+      const source = name
+        .split('*')
+        .map((text) => RegExp.escape(text))
+        .join('[^.]*');
       const context = 'context' in args ? args : contexts.create(args);
       servers.get(this)!.byName.push({ pattern: new RegExp(`^${source}$`), context });
     },

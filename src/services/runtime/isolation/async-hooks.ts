@@ -1,10 +1,9 @@
-// Node.js keeps one list of async hooks and one of AsyncLocalStorage instances per thread. A
-// process must observe only its own work, and must leave nothing behind in those lists.
+// Node.js keeps one list of async hooks per thread. A process must observe only its own work, and
+// must leave nothing behind in that list.
 
 import asyncHooks from 'node:async_hooks';
 import { promiseHooks } from 'node:v8';
 
-import { suspendStorages } from '../../../sim/host/index.ts';
 import { getOrCreate, mapValues } from '../../../util/index.ts';
 import { copyBuiltIn } from '../built-ins/with-overrides.ts';
 
@@ -22,8 +21,6 @@ export class ProcessHooks {
   readonly #isRunning: () => boolean;
   readonly #enabled = new Map<Install, (() => void) | null>();
   readonly #asyncIds = new Map<number, number>();
-  readonly #storages: object[] = [];
-  #resumeStorages = (): void => undefined;
 
   constructor(isRunning: () => boolean) {
     this.#isRunning = isRunning;
@@ -44,12 +41,10 @@ export class ProcessHooks {
   }
 
   resume(): void {
-    this.#resumeStorages();
     for (const install of this.#enabled.keys()) this.#enabled.set(install, install());
   }
 
   suspend(): void {
-    this.#resumeStorages = suspendStorages(this.#storages);
     for (const [install, remove] of this.#enabled) {
       remove?.();
       this.#enabled.set(install, null);
@@ -91,16 +86,8 @@ export class ProcessHooks {
       };
       return handle;
     };
-    const storages = this.#storages;
-    class AsyncLocalStorage<T> extends asyncHooks.AsyncLocalStorage<T> {
-      constructor(...args: []) {
-        super(...args);
-        storages.push(this);
-      }
-    }
     return copyBuiltIn('async_hooks', asyncHooks, {
       createHook,
-      AsyncLocalStorage,
       executionAsyncId: () => toAsyncId(asyncHooks.executionAsyncId()),
       triggerAsyncId: () => toAsyncId(asyncHooks.triggerAsyncId()),
     });

@@ -5,8 +5,6 @@
 import { posix } from 'node:path';
 import { fileURLToPath, pathToFileURL } from 'node:url';
 
-import escapeRegExp from 'escape-string-regexp';
-
 import { AmbientGuard, type PathTranslation } from '../../../sim/index.ts';
 import { fromPosixPath, toPosixPath } from '../../../util/index.ts';
 
@@ -47,7 +45,7 @@ export class ProjectPaths implements PathTranslation {
       this.#spellings
         .set(fromPosixPath(real), simulated)
         .set(pathToFileURL(fromPosixPath(real)).href, toPosixUrl(simulated));
-    const choices = [...this.#spellings.keys()].reverse().map(escapeRegExp);
+    const choices = [...this.#spellings.keys()].reverse().map((text) => RegExp.escape(text));
     this.#spellingPattern = new RegExp(
       String.raw`(?:${PATH_START}|(?<=\w://))(${choices.join('|') || '(?!)'})${NAME_END}([^\s'":;,]*)`,
       'g',

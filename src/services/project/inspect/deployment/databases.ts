@@ -2,8 +2,6 @@
 
 import { posix } from 'node:path';
 
-import escapeRegExp from 'escape-string-regexp';
-
 import type { Deployment, Program, Variables } from './deployment.ts';
 
 export type Dialect = 'postgres' | 'mysql' | 'sqlite';
@@ -36,7 +34,7 @@ function toDialect(name: string): Dialect[] {
 
 /** Returns the part of a configuration that applies, if it has one for each `NODE_ENV`. */
 function selectSection(text: string, env: Variables): string {
-  const name = escapeRegExp(env['NODE_ENV'] ?? 'production');
+  const name = RegExp.escape(env['NODE_ENV'] ?? 'production');
   const match = new RegExp(`\\b${name}["']?\\s*:\\s*\\{`).exec(text);
   if (match === null) return text;
   let depth = 0;

@@ -1,7 +1,5 @@
 import { isIP } from 'node:net';
 
-import escapeRegExp from 'escape-string-regexp';
-
 import type { Deployment, Program } from './deployment.ts';
 import { isFromExample } from './environment.ts';
 
@@ -43,7 +41,7 @@ export function isRead(deployment: Deployment, { program, variable }: Endpoint):
   // A computed name, or a library that reads all variables, may lead to any of them.
   return (
     hasHiddenSource ||
-    sources.has(new RegExp(`\\b${escapeRegExp(variable)}\\b|env\\[\`|\\bnconf\\b`))
+    sources.has(new RegExp(`\\b${RegExp.escape(variable)}\\b|env\\[\`|\\bnconf\\b`))
   );
 }
 

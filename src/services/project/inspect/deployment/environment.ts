@@ -1,8 +1,6 @@
 import { existsSync, readdirSync, statSync } from 'node:fs';
 import { join, posix } from 'node:path';
 
-import escapeRegExp from 'escape-string-regexp';
-
 import { chooseEnvSyntax, readAssignments, type Assignment } from '../../command/env-files.ts';
 import { expandReferences } from '../../command/expand-references.ts';
 import { findComposeFile } from '../../compose/select-files.ts';
@@ -63,7 +61,7 @@ export function findEnvExample(folder: string): string | undefined {
 /** Whether a variable of an environment file comes from the example beside it. */
 export function isFromExample({ folder }: Deployment, file: string, variable: string): boolean {
   const parent = join(folder, posix.dirname(file));
-  const assignment = new RegExp(`^(?:export )?${escapeRegExp(variable)} *=`, 'm');
+  const assignment = new RegExp(`^(?:export )?${RegExp.escape(variable)} *=`, 'm');
   return listExamples(parent).some((name) => assignment.test(readOrEmpty(join(parent, name))));
 }
 

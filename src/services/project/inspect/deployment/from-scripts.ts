@@ -1,7 +1,5 @@
 import { posix } from 'node:path';
 
-import escapeRegExp from 'escape-string-regexp';
-
 import type { Package } from '../packages.ts';
 import { hasDevelopmentSection } from './databases.ts';
 import type { Deployment, Variables } from './deployment.ts';
@@ -143,7 +141,7 @@ function chooseScript(
   const isLacking = (name: string): boolean =>
     !/^(?:NODE_|DEBUG|npm_)/.test(name) &&
     !(name in { ...variables, ...first.env }) &&
-    deployment.sources.has(new RegExp(`\\benv\\.${escapeRegExp(name)}\\b`), folder);
+    deployment.sources.has(new RegExp(`\\benv\\.${RegExp.escape(name)}\\b`), folder);
   const isSameFile = other.processes.at(-1) === first.processes.at(-1);
   return isSameFile && Object.keys(other.env).some(isLacking) ? other : first;
 }

@@ -1,8 +1,6 @@
 import { statSync } from 'node:fs';
 import { join, posix } from 'node:path';
 
-import escapeRegExp from 'escape-string-regexp';
-
 import { getKind, readText } from '../../files/index.ts';
 import { tryRead } from '../try-read.ts';
 
@@ -49,7 +47,7 @@ export class SourceIndex {
 
   /** Whether a file names one of these packages, or a module inside it. */
   importsPackage(names: readonly string[]): boolean {
-    const choices = names.map(escapeRegExp).join('|');
+    const choices = names.map((text) => RegExp.escape(text)).join('|');
     return this.has(new RegExp(`(?:from|import|require) ?\\(?['"](?:${choices})['"/]`));
   }
 
@@ -57,7 +55,7 @@ export class SourceIndex {
   isImported(file: string): boolean {
     const name = posix.basename(file.replace(/(?:\/index)?\.\w+$/, ''));
     const pattern = new RegExp(
-      `(?:from|import|require) ?\\(?['"](?:[.~#]|@/|src/)[^'"]*\\b${escapeRegExp(name)}(?:/index)?(?:\\.\\w+)?['"]`,
+      `(?:from|import|require) ?\\(?['"](?:[.~#]|@/|src/)[^'"]*\\b${RegExp.escape(name)}(?:/index)?(?:\\.\\w+)?['"]`,
     );
     return this.search(pattern).some((other) => other.file !== file);
   }
