@@ -21,11 +21,11 @@ config:
       asks: { db: {} }
 network: { latency: 1ms }
 capacity:
-  { nodes: { shop: none, stock10: { service: 10s, queue: 0 }, db: { slots: 50, service: 20ms } } }
-duration: 5s
+  { nodes: { shop: none, stock4: { service: 10s, queue: 0 }, db: { slots: 50, service: 20ms } } }
+duration: 20s
 liveness: none
-workload: { mix: { read: 1 }, keys: 20, arrivals: { perSecond: 1600 } }
+workload: { mix: { read: 1 }, keys: 20, arrivals: { perSecond: 400 } }
 require:
   metrics:
-    stock10-requests: { atLeast: 1, atMost: 30 }
+    stock4-requests: { atLeast: 1, atMost: 30 }
     availability: { atLeast: 99.5 }

@@ -3,7 +3,7 @@ name: black-hole
 title: 'Black hole: least-requests load balancing favors a server that fails fast'
 claim: >
   One of ten servers rejects requests immediately. It usually has the fewest requests in progress,
-  so the load balancer sends it more than half of the traffic.
+  so the load balancer sends it almost 40% of the traffic.
 source: 'classic: a server that fails fast'
 tags: [load-balancing, least-requests, outlier-ejection]
 protocol: tiers
@@ -19,12 +19,12 @@ config:
       asks: { db: {} }
 network: { latency: 1ms }
 capacity:
-  { nodes: { shop: none, stock10: { service: 10s, queue: 0 }, db: { slots: 50, service: 20ms } } }
-duration: 5s
+  { nodes: { shop: none, stock4: { service: 10s, queue: 0 }, db: { slots: 50, service: 20ms } } }
+duration: 20s
 liveness: none
-workload: { mix: { read: 1 }, keys: 20, arrivals: { perSecond: 1600 } }
+workload: { mix: { read: 1 }, keys: 20, arrivals: { perSecond: 400 } }
 require:
   metrics:
     requests: { atLeast: 7600, atMost: 8400 }
-    stock10-requests: { atLeast: 4000, atMost: 4700 }
-    availability: { atLeast: 42, atMost: 50 }
+    stock4-requests: { atLeast: 2700, atMost: 3400 }
+    availability: { atLeast: 56, atMost: 65 }

@@ -11,7 +11,7 @@ protocol: tiers
 topology: { servers: [front, europe, america, asia, db], clients: 1 }
 config:
   tiers:
-    front: { asks: { region: { timeout: 500ms, ejection: nginx } } }
+    front: { asks: { region: { timeout: 2s, ejection: nginx } } }
     region: { servers: [europe, america, asia], asks: { db: {} } }
 network: { latency: 1ms }
 capacity:

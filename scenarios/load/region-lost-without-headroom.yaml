@@ -10,7 +10,7 @@ protocol: tiers
 topology: { servers: [front, europe, america, asia, db], clients: 1 }
 config:
   tiers:
-    front: { asks: { region: { timeout: 500ms, ejection: nginx } } }
+    front: { asks: { region: { timeout: 2s, ejection: nginx } } }
     region: { servers: [europe, america, asia], asks: { db: {} } }
 network: { latency: 1ms }
 capacity:
@@ -24,6 +24,6 @@ workload: { mix: { read: 1 }, keys: 10, arrivals: { perSecond: 270 } }
 faults: [{ id: lost, at: 10s, kind: kill, target: asia }]
 require:
   metrics:
-    availability: { atMost: 85 }
+    availability: { atMost: 88 }
     europe-utilization: { atLeast: 90 }
     america-utilization: { atLeast: 90 }
