@@ -26,7 +26,7 @@ it('starts npm through a shell, with no path that the shell could split', () => 
 });
 
 it('has only file names that every host can check out', () => {
-  const paths = globSync('**', { cwd: ROOT, exclude: ['**/node_modules'] }).map((path) =>
+  const paths = globSync('**/*', { cwd: ROOT, exclude: ['**/node_modules'] }).map((path) =>
     path.toLowerCase(),
   );
   expect(paths).toContain('package.json');

@@ -14,7 +14,9 @@ export function expandFilePatterns(args: readonly string[], takesNames: boolean)
     if (takesNames && matchName(arg, listScenarioFiles()).length > 0) return arg;
     // `globSync` has no escape character, and expands braces even inside brackets.
     const pattern = arg.replaceAll(/[[(]/g, '[$&]').replaceAll('{', '?');
-    const files = globSync(pattern).map((file) => file.replaceAll(sep, '/'));
+    const files = globSync(pattern, { followSymlinks: true }).map((file) =>
+      file.replaceAll(sep, '/'),
+    );
     return files.length === 0 ? arg : files.sort(compareText);
   });
 }

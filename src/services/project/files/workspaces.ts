@@ -42,7 +42,7 @@ export function listWorkspaces(root: string, files: Files = PROJECT_FILES): stri
       .slice(WILDCARD.test(glob) ? 0 : index)
       .flatMap((other) => (other.isNegated ? [other.glob] : []));
     const exclude = ['**/node_modules/**', ...exclusions];
-    return globSync(glob, { cwd: root, exclude })
+    return globSync(glob, { cwd: root, exclude, followSymlinks: true })
       .map((file) => resolve(root, dirname(file)))
       .sort(compareText);
   });
