@@ -134,7 +134,7 @@ export {
   type SearchSummary,
 } from './mutants/mutation-testing.ts';
 export { describeHeapExhaustion, isOutOfHeap } from './pool/heap-monitor.ts';
-export { openImportChannel, recordWhileLoading } from './pool/imported-files.ts';
+export { recordPath, recordWhileLoading } from './pool/imported-files.ts';
 export {
   describeUnknownScenario,
   getUserModule,

@@ -7,7 +7,6 @@ import { nodePath } from './text/paths.ts';
 export const WORKER_SOURCES = {
   background: 'cli/background/worker.ts',
   'checker-case': 'bench/checker/checker-case.ts',
-  'module-hooks': 'services/testing/modules/module-hooks.ts',
   mysql: 'services/servers/mysql/steps/thread.ts',
   'password-hashes': 'services/runtime/password-hashes/thread.ts',
   pglite: 'services/servers/postgres/pglite/thread.ts',

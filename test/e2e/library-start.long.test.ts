@@ -31,11 +31,8 @@ it('reads no file when a node first uses a protocol or the checker during a run'
   expect(printed(program)).toBe('saga holds');
 });
 
-it.each(['index', 'eager/index'])(
-  'works in a test runner with its own loader and globals: dist/%s.js',
-  (name) => {
-    const entry = JSON.stringify(new URL(`../../dist/${name}.js`, import.meta.url).href);
-    const program = `
+it('works in a test runner with its own loader and globals', () => {
+  const program = `
     import { readFileSync } from 'node:fs';
     import { isBuiltin } from 'node:module';
     import { createContext, runInContext, SourceTextModule, SyntheticModule } from 'node:vm';
@@ -61,7 +58,7 @@ it.each(['index', 'eager/index'])(
       await module.evaluate();
       return module;
     }
-    const library = await evaluate(${entry});
+    const library = await evaluate(${LIBRARY});
     const { compileScenario, PROTOCOLS } = library.namespace;
     // A second copy of the engine would not recognize the protocol's own error.
     try { compileScenario('{ protocol: raft, config: { quorum: x } }', 'a.yaml', PROTOCOLS); }
@@ -70,8 +67,7 @@ it.each(['index', 'eager/index'])(
     try { library.namespace.simulate({ seed: '1', nodes: { a: () => ({ onStart }) }, duration: '1ms' }); }
     catch (error) { console.log(error.api); }
   `;
-    expect(printed(program, '--experimental-vm-modules --no-warnings')).toBe(
-      'ScenarioError\nMath.random',
-    );
-  },
-);
+  expect(printed(program, '--experimental-vm-modules --no-warnings')).toBe(
+    'ScenarioError\nMath.random',
+  );
+});

@@ -4,7 +4,12 @@ import { join } from 'node:path';
 
 import { bundle, importSource } from './bundle.mjs';
 import { API_ENTRIES, COMMONJS_ENTRIES } from './entries.mjs';
-import { lazyModules, listLazyEntries, writeEntryWrappers } from './lazy-modules.mjs';
+import {
+  formatEntryBanner,
+  lazyModules,
+  listLazyEntries,
+  writeImportAll,
+} from './lazy-modules.mjs';
 
 /**
  * Without these groups, a short command would open about 100 small chunks. A group takes the
@@ -47,8 +52,8 @@ const CHUNKS = [
   ['services', /src[\\/]services[\\/]runtime[\\/]processes\.ts$/],
 ];
 
-const listApiEntries = (root, names, prefix) =>
-  names.map((name) => [prefix + name, join(root, 'src', 'api', `${name}.ts`)]);
+const listApiEntries = (root, names) =>
+  names.map((name) => [name, join(root, 'src', 'api', `${name}.ts`)]);
 
 /** Returns the ids of the bundled modules. */
 export async function buildEsModules(root) {
@@ -60,20 +65,21 @@ export async function buildEsModules(root) {
   );
 
   const entries = Object.fromEntries([
-    ...listApiEntries(root, API_ENTRIES, 'sync/'),
+    ...listApiEntries(root, API_ENTRIES),
     ...listLazyEntries(root, { isCommonJs: false }),
     ['cli/main', source('cli/main.ts')],
     ...Object.entries(WORKER_SOURCES).map(([name, file]) => [`workers/${name}`, source(file)]),
   ]);
   const moduleIds = await bundle(root, entries, dist, {
     plugins: [lazyModules(root, { isCommonJs: false })],
+    banner: formatEntryBanner,
     chunkFileNames: 'chunks/[name]-[hash].js',
     // Only reports read the maps. Node.js would parse them at every start of a worker.
     sourcemap: 'hidden',
     sourcemapExcludeSources: true,
     codeSplitting: { groups: CHUNKS.map(([name, test]) => ({ name, test })) },
   });
-  writeEntryWrappers(root, API_ENTRIES);
+  writeImportAll(root);
 
   // A simulated process loads its program with its own module loader, so programs share no chunks.
   for (const [name, file] of Object.entries(PROGRAM_SOURCES))
@@ -85,7 +91,7 @@ export async function buildEsModules(root) {
 export async function buildCommonJs(root) {
   const commonJs = join(root, 'dist', 'commonjs');
   const commonJsEntries = [
-    ...listApiEntries(root, COMMONJS_ENTRIES, ''),
+    ...listApiEntries(root, COMMONJS_ENTRIES),
     ...listLazyEntries(root, { isCommonJs: true }),
   ];
   const moduleIds = await bundle(root, Object.fromEntries(commonJsEntries), commonJs, {

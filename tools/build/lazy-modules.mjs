@@ -1,8 +1,10 @@
-// Makes the package load each built-in protocol on first use: in the catalogue, `import * as module`
+// Makes the commands load each built-in protocol on first use: in the catalogue, `import * as module`
 // is dropped and each `=> module` loads it. The library's API is synchronous, so they load with
 // `require`. Tests use the source, which imports all.
-import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { readFileSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
+
+import { API_ENTRIES } from './entries.mjs';
 
 const CATALOGUE = 'protocols/catalogue.ts';
 const LAZY_IMPORT = /^import \* as (\w+) from '(.+)';$/gm;
@@ -47,46 +49,22 @@ function makeLazy(code) {
   return { code: `${lazy}\n${LOADER}`, map: { mappings: '' } };
 }
 
-/** Only Node's own `require` shares its ES modules with `import`. Vite's and Jest's do not. */
-const PRELOAD = `import { createRequire } from 'node:module';
-import { token } from './chunks/probe.js';
-
-let required;
-try {
-  required = createRequire(import.meta.url)('./chunks/probe.js');
-} catch {}
-if (required?.token !== token) await import('./chunks/import-all.js');`;
-
-/** Jest's ES module loader uses the `module-sync` entries, although it cannot `require` them. */
-const EAGER_ENTRIES = ['index', 'jest'];
-
 /**
- * Wraps the entries in `dist/sync`. `dist/<name>.js` first imports all modules if `require` cannot
- * load them, with a top-level `await`. `dist/eager/<name>.js` has none, and always imports them.
+ * Returns the first line of a public ES entry. Only Node's own `require` shares its ES modules with
+ * `import`, so under Vite and Jest all modules must be imported first. Services import `resilience`,
+ * which needs none.
  */
-export function writeEntryWrappers(root, names) {
-  const write = (file, ...lines) => writeModule(root, file, lines);
+export function formatEntryBanner({ isEntry, name }) {
+  const needsModules = isEntry && API_ENTRIES.includes(name) && name !== 'resilience';
+  return needsModules ? "import './chunks/import-all.js';" : '';
+}
+
+export function writeImportAll(root) {
   const modules = listLazyImports(root).map(({ name }) => name);
-  write(
-    'chunks/import-all.js',
+  const lines = [
     "import { modules } from './catalogue.js';",
     ...modules.map((name) => `import * as ${name} from './lazy-${name}.js';`),
     `Object.assign(modules, { ${modules.join(', ')} });`,
-  );
-  write('chunks/probe.js', 'export const token = {};');
-  write('preload.js', PRELOAD);
-  for (const name of names)
-    write(`${name}.js`, "import './preload.js';", `export * from './sync/${name}.js';`);
-  for (const name of EAGER_ENTRIES)
-    write(
-      `eager/${name}.js`,
-      "import '../chunks/import-all.js';",
-      `export * from '../sync/${name}.js';`,
-    );
-}
-
-function writeModule(root, file, lines) {
-  const path = join(root, 'dist', file);
-  mkdirSync(dirname(path), { recursive: true });
-  writeFileSync(path, `${lines.join('\n')}\n`);
+  ];
+  writeFileSync(join(root, 'dist/chunks/import-all.js'), `${lines.join('\n')}\n`);
 }

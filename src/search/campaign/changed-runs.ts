@@ -12,7 +12,6 @@ import {
   type Scenario,
 } from '../../scenario/index.ts';
 import { getInputs } from '../../sim/index.ts';
-import { recordImportedFiles } from '../pool/imported-files.ts';
 import type { Subject } from '../documents/document.ts';
 import { hasExperimentPlan } from '../strategies/experiments.ts';
 import {
@@ -129,7 +128,6 @@ function listRoutes(experiment: Experiment): string[] {
 
 /** Tests whether the simulation has read a file, looked for it, or listed its folder. */
 function createInputTest(): (file: string) => boolean {
-  recordImportedFiles();
   const paths = new Set(getInputs().map(({ path }) => path));
   const listed = new Set(getInputs().flatMap(({ kind, path }) => (kind === 'listing' ? path : [])));
   return (file) => paths.has(file) || listed.has(dirname(file));

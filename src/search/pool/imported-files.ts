@@ -2,7 +2,6 @@ import fs from 'node:fs';
 import { syncBuiltinESMExports } from 'node:module';
 import { resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { MessageChannel, receiveMessageOnPort, type MessagePort } from 'node:worker_threads';
 
 import { recordInput, type InputKind } from '../../sim/index.ts';
 import { isInternalFile } from '../../util/index.ts';
@@ -22,23 +21,6 @@ const READERS: readonly (readonly [owner: object, name: string, kind: InputKind]
   [fs.promises, 'readdir', 'listing'],
   [fs, 'existsSync', 'type'],
 ];
-
-let loadedUrls: MessagePort | null = null;
-
-/** Returns the port on which the module hooks report each file that they load. */
-export function openImportChannel(): MessagePort {
-  const { port1, port2 } = new MessageChannel();
-  port1.unref();
-  loadedUrls = port1;
-  return port2;
-}
-
-/** Records the files that this thread has imported since the last call as inputs. */
-export function recordImportedFiles(): void {
-  if (loadedUrls === null) return;
-  for (let url; (url = receiveMessageOnPort(loadedUrls)) !== undefined;)
-    recordPath('content', new URL(url.message as string));
-}
 
 /**
  * Records what the user's module imports and reads while it loads, such as a schema or a
@@ -62,7 +44,6 @@ export async function recordWhileLoading<T>(load: () => Promise<T>): Promise<T> 
   } finally {
     for (const restore of restores) restore();
     syncBuiltinESMExports();
-    recordImportedFiles();
   }
 }
 
@@ -77,7 +58,8 @@ function isOpenedToRead([path, flags]: readonly unknown[]): boolean {
   }
 }
 
-function recordPath(kind: InputKind, target: unknown): void {
+/** Records a path or a `file:` URL as an input, and ignores any other value. */
+export function recordPath(kind: InputKind, target: unknown): void {
   const name =
     target instanceof URL && target.protocol === 'file:' ? fileURLToPath(target) : target;
   if (typeof name !== 'string') return;

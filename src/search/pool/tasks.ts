@@ -16,7 +16,6 @@ import {
   type Stall,
 } from '../../scenario/index.ts';
 import { type Subject, hasSmallRuns } from '../documents/document.ts';
-import { recordImportedFiles } from './imported-files.ts';
 import { searchForBug, type BugSearchTask } from '../mutants/bug-search.ts';
 import { listCodeFiles } from '../campaign/campaign-inputs.ts';
 import { selectChangedRuns, type Changes, type PlanSelection } from '../campaign/changed-runs.ts';
@@ -233,7 +232,6 @@ export class TaskPerformer {
 
   #takeNewInputs(): readonly HostInput[] {
     if (this.#codeFiles.length === 0) return [];
-    recordImportedFiles();
     const added = getInputs().slice(this.#reportedInputs);
     this.#reportedInputs += added.length;
     return added;

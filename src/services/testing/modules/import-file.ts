@@ -1,27 +1,23 @@
 // Node.js binds the named exports at the first import, which must precede the guard's wrappers.
 import 'node:process';
 import { existsSync } from 'node:fs';
-import { createRequire, register } from 'node:module';
+import { createRequire } from 'node:module';
 import { resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
 
-import { withoutDeprecationWarnings } from '../../../sim/host/index.ts';
 import { AmbientGuard, ignoreRejections } from '../../../sim/index.ts';
 import { isInstalled } from '../../runtime/index.ts';
-import { openImportChannel, recordWhileLoading, ModuleError } from '../../../search/index.ts';
-import { packagePath, packageUrl, toError, workerUrl } from '../../../util/index.ts';
+import { recordWhileLoading, ModuleError } from '../../../search/index.ts';
+import { packagePath, toError } from '../../../util/index.ts';
 import { isProgramFile } from './program-file.ts';
 import { INSTANCE_PARAMETER } from './runner-exports.ts';
 import { listUserFrames } from '../user-frames.ts';
 
-/** The subpath exports of the package, such as `splitbrain/vitest`. */
-const SUBPATHS = ['vitest', 'jest', 'node-test', 'bun', 'services', 'resilience'];
-
 /** The exports of a module. */
 export type Exported = Readonly<Record<string, unknown>>;
 
-// The files imported so far. The module hooks are registered before the first one.
-const importedFiles = new Set<string>();
+/** The hooks are loaded on demand, because most commands need no transpiler. */
+let hooksRegistered: Promise<void> | undefined;
 
 /**
  * Imports a user's TypeScript or JavaScript file without a build step. Each `instance` above 0
@@ -36,8 +32,9 @@ export async function importFile(path: string, instance = 0): Promise<Exported> 
       path,
       `this file is a program, not a simulation. \`npx splitbrain init ${/^[./]/.test(path) ? path : `./${path}`}\` writes a scenario for it that you can pass to run and fuzz`,
     );
-  if (importedFiles.size === 0) registerModuleHooks();
-  importedFiles.add(file);
+  await (hooksRegistered ??= import('./module-hooks.ts').then((hooks) => {
+    hooks.registerModuleHooks();
+  }));
   AmbientGuard.prepare();
   const url = pathToFileURL(file);
   if (instance > 0) {
@@ -68,32 +65,6 @@ export function toLoadError(path: string, thrown: unknown): ModuleError {
     path,
     [`failed to load. ${error.name}: ${error.message}`, ...frames].join('\n'),
   );
-}
-
-/**
- * Node.js 26 deprecates `register` (DEP0205) in favor of `registerHooks`, which
- * would also intercept every `require` in the thread.
- */
-function registerModuleHooks(): void {
-  const loadedUrls = openImportChannel();
-  withoutDeprecationWarnings(() => {
-    register(workerUrl('module-hooks'), {
-      transferList: [loadedUrls],
-      data: {
-        loadedUrls,
-        entries: {
-          splitbrain: packageUrl('dist/sync/index.js').href,
-          ...Object.fromEntries(
-            SUBPATHS.map((subpath) => [
-              `splitbrain/${subpath}`,
-              packageUrl(`dist/sync/${subpath}.js`).href,
-            ]),
-          ),
-          'stand-ins': workerUrl('runner-stand-ins').href,
-        },
-      },
-    });
-  });
 }
 
 /**

@@ -1,6 +1,11 @@
-import { isBuiltin, type LoadHook, type ModuleFormat, type ResolveHook } from 'node:module';
+import {
+  isBuiltin,
+  registerHooks,
+  type LoadHookSync,
+  type ModuleFormat,
+  type ResolveHookSync,
+} from 'node:module';
 import { fileURLToPath, pathToFileURL } from 'node:url';
-import type { MessagePort } from 'node:worker_threads';
 
 import { transform } from 'sucrase';
 
@@ -12,7 +17,9 @@ import {
   isInstalled,
   Transpiler,
 } from '../../runtime/index.ts';
-import { readTextFile } from '../../../util/index.ts';
+import { recordPath } from '../../../search/index.ts';
+import { AmbientGuard } from '../../../sim/index.ts';
+import { isInternalFile, packageUrl, readTextFile, workerUrl } from '../../../util/index.ts';
 import { INSTANCE_PARAMETER, RUNNER_EXPORTS } from './runner-exports.ts';
 
 const TYPED = /\.([cm]?)tsx?$/;
@@ -33,29 +40,62 @@ const RUNNERS: Readonly<Record<string, string>> = {
 };
 
 /** The URLs of this package's entry points, indexed by import specifier. */
-let entryUrls: Readonly<Record<string, string>> = {};
+const ENTRY_URLS = new Map([
+  ['splitbrain', packageUrl('dist/index.js').href],
+  ...['vitest', 'jest', 'node-test', 'bun', 'services', 'resilience'].map(
+    (name) => [`splitbrain/${name}`, packageUrl(`dist/${name}.js`).href] as const,
+  ),
+]);
 
-let loadedUrls: MessagePort | null = null;
+/** The entry points import this for loaders that cannot load a protocol on first use, as we can. */
+const ALL_PROTOCOLS_URL = packageUrl('dist/chunks/import-all.js').href;
 
 const transpiler = new Transpiler(
   DISK,
-  new Compilations((path) => loadedUrls?.postMessage(pathToFileURL(path).href)),
+  new Compilations((path) => {
+    recordPath('content', path);
+  }),
 );
 
-export function initialize(data: {
-  readonly entries: Readonly<Record<string, string>>;
-  readonly loadedUrls: MessagePort;
-}): void {
-  ({ entries: entryUrls, loadedUrls } = data);
+/**
+ * Makes this thread load the user's TypeScript files, and stubs for the test runners. The hooks see
+ * every `require` too, and leave those of JavaScript files to Node.js.
+ */
+export function registerModuleHooks(): void {
+  registerHooks({
+    resolve: (specifier, context, next) => {
+      const { parentURL = '' } = context;
+      if (isInternalUrl(parentURL) || (isRequire(context) && !isTyped(parentURL)))
+        return next(specifier, context);
+      // A client may import a file during a run.
+      return AmbientGuard.runUnguarded(() => resolve(specifier, context, next));
+    },
+    load: (url, context, next) => {
+      if (url === ALL_PROTOCOLS_URL) return { format: 'module', source: '', shortCircuit: true };
+      if (isInternalUrl(url) || (isRequire(context) && !isTyped(url))) return next(url, context);
+      return AmbientGuard.runUnguarded(() => load(url, context, next));
+    },
+  });
 }
 
+const isInternalUrl = (url: string): boolean =>
+  url.startsWith('file:') && isInternalFile(fileURLToPath(url));
+
+const isTyped = (url: string): boolean =>
+  url.startsWith('file:') && TYPED.test(new URL(url).pathname);
+
+const isRequire = ({ conditions }: { readonly conditions: readonly string[] }): boolean =>
+  conditions.includes('require');
+
 /** A module of the project belongs to the same instance as its importer. */
-export const resolve: ResolveHook = async (specifier, context, next) => {
-  const resolved = await resolveSource(specifier, context, next);
+const resolve: ResolveHookSync = (specifier, context, next) => {
+  const resolved = resolveSource(specifier, context, next);
   const instance = URL.parse(context.parentURL ?? '')?.searchParams.get(INSTANCE_PARAMETER) ?? null;
   const url = new URL(resolved.url);
   const isShared =
-    specifier in entryUrls || url.protocol !== 'file:' || url.pathname.includes('/node_modules/');
+    ENTRY_URLS.has(specifier) ||
+    url.protocol !== 'file:' ||
+    url.pathname.includes('/node_modules/');
   if (instance === null || isShared || url.searchParams.has(STUB_PARAMETER)) return resolved;
   url.searchParams.set(INSTANCE_PARAMETER, instance);
   return { ...resolved, url: url.href };
@@ -65,22 +105,28 @@ export const resolve: ResolveHook = async (specifier, context, next) => {
  * Resolves imports to TypeScript sources, and `splitbrain` to the running copy so that its classes
  * are identical.
  */
-const resolveSource: ResolveHook = (specifier, context, next) => {
-  const entry = entryUrls[specifier];
+const resolveSource: ResolveHookSync = (specifier, context, next) => {
+  const entry = ENTRY_URLS.get(specifier);
   if (entry !== undefined) return { url: entry, shortCircuit: true };
   const { parentURL = '' } = context;
-  if (specifier in RUNNERS && !parentURL.includes(STUB_PARAMETER)) {
+  if (specifier in RUNNERS && !isRequire(context) && !parentURL.includes(STUB_PARAMETER)) {
     const url = new URL(parentURL);
     url.search = `?${STUB_PARAMETER}=${specifier}`;
     return { url: url.href, format: 'module', shortCircuit: true };
   }
   if (parentURL.includes('/node_modules/')) return next(specifier, context);
-  if (!/^(?:\.{1,2}(?:\/|$)|file:|\/)/.test(specifier))
-    return next(resolveAlias(specifier, parentURL) ?? specifier, context);
-  const wanted = new URL(specifier, parentURL === '' ? undefined : parentURL);
-  const found = findSourceFile(DISK, fileURLToPath(wanted));
-  return next(found === null ? specifier : pathToFileURL(found).href + wanted.search, context);
+  const source = findSourceUrl(specifier, parentURL);
+  if (source === null) return next(specifier, context);
+  // The default resolver of `require` does not accept a URL.
+  return next(isRequire(context) ? fileURLToPath(source) : source, context);
 };
+
+function findSourceUrl(specifier: string, parentUrl: string): string | null {
+  if (!/^(?:\.{1,2}(?:\/|$)|file:|\/)/.test(specifier)) return resolveAlias(specifier, parentUrl);
+  const wanted = new URL(specifier, parentUrl === '' ? undefined : parentUrl);
+  const found = findSourceFile(DISK, fileURLToPath(wanted));
+  return found === null ? null : pathToFileURL(found).href + wanted.search;
+}
 
 function resolveAlias(specifier: string, parentUrl: string): string | null {
   if (!parentUrl.startsWith('file:') || isBuiltin(specifier)) return null;
@@ -90,14 +136,14 @@ function resolveAlias(specifier: string, parentUrl: string): string | null {
 }
 
 /** Transpiles a TypeScript file, even in `node_modules`. */
-export const load: LoadHook = async (url, context, next) => {
+const load: LoadHookSync = (url, context, next) => {
   const runner = new URL(url).searchParams.get(STUB_PARAMETER);
   if (runner !== null)
     return { format: 'module', source: createRunnerStub(runner), shortCircuit: true };
-  if (url.startsWith('file:')) loadedUrls?.postMessage(url);
+  recordPath('content', new URL(url));
   const typed = url.startsWith('file:') ? TYPED.exec(new URL(url).pathname) : null;
   if (typed === null) {
-    const loaded = await next(url, context);
+    const loaded = next(url, context);
     if (loaded.format !== 'commonjs' || url.includes('/node_modules/')) return loaded;
     // Test runners and bundlers accept `import` syntax in CommonJS packages, so this does too.
     const source = readTextFile(fileURLToPath(url));
@@ -121,7 +167,7 @@ export const load: LoadHook = async (url, context, next) => {
  */
 function createRunnerStub(runner: string): string {
   return [
-    `import { loadRunnerApi } from ${JSON.stringify(entryUrls['stand-ins'])};`,
+    `import { loadRunnerApi } from ${JSON.stringify(workerUrl('runner-stand-ins').href)};`,
     RUNNERS[runner],
     `const api = loadRunnerApi(${JSON.stringify(runner)}, real);`,
     `export const { ${RUNNER_EXPORTS.join(', ')} } = api;`,

@@ -12,8 +12,8 @@ import {
 import { RUNNER_GLOBALS } from './runner-exports.ts';
 
 /**
- * Installs a test runner's API as globals, unless those exist, and in `require`, which bypasses
- * module hooks. Call the returned function after loading to restore `require`.
+ * Installs a test runner's API as globals, unless those exist, and in `require`, which the
+ * module hooks leave alone. Call the returned function after loading to restore `require`.
  */
 export function stubTestRunners(file: string): () => void {
   const require = createRequire(file);
