@@ -1,7 +1,10 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import ts from 'typescript';
+import { getTouchingPropertyName } from 'typescript-native/ast';
+import { API, ModuleKind } from 'typescript-native/sync';
 import { expect, it } from 'vitest';
+
+import { compileVirtualFiles } from '../../tools/build/virtual-program.mjs';
 
 const DIST = join(import.meta.dirname, '../../dist');
 const PROGRAM = join(DIST, 'program.ts');
@@ -26,21 +29,11 @@ it('shows documentation and type-only exports in an editor', () => {
     export const values = [simTestWith, historyMatchers.toSatisfy];
     export const readInternals = (scenario: Scenario) =>
       runScenario(scenario, { seed: '1' }).world.drivers.map((driver) => driver.name);`;
-  const read = (file: string) => (file === PROGRAM ? text : ts.sys.readFile(file));
-  const service = ts.createLanguageService({
-    getScriptFileNames: () => [PROGRAM],
-    getScriptVersion: () => '1',
-    getScriptSnapshot: (file) => ts.ScriptSnapshot.fromString(read(file) ?? ''),
-    getCompilationSettings: () => ({ strict: true, module: ts.ModuleKind.NodeNext, types: [] }),
-    getCurrentDirectory: () => DIST,
-    getDefaultLibFileName: ts.getDefaultLibFilePath,
-    readFile: read,
-    fileExists: (file) => read(file) !== undefined,
-  });
-  const listNames = (diagnostics: readonly ts.Diagnostic[]) => [
-    ...new Set(diagnostics.map(({ start, length }) => text.slice(start, start! + length!))),
-  ];
-  expect(listNames(service.getSemanticDiagnostics(PROGRAM))).toEqual(['simTestWith']);
-  const hover = service.getQuickInfoAtPosition(PROGRAM, text.indexOf('toSatisfy'));
-  expect(hover?.documentation).not.toEqual([]);
+  using api = new API();
+  const options = { strict: true, module: ModuleKind.NodeNext, types: [] };
+  const { program, checker } = compileVirtualFiles(api, [[PROGRAM, text]], options);
+  const names = program.getSemanticDiagnostics(PROGRAM).map(({ pos, end }) => text.slice(pos, end));
+  expect(names).toEqual(['simTestWith']);
+  const name = getTouchingPropertyName(program.getSourceFile(PROGRAM), text.indexOf('toSatisfy'));
+  expect(checker.getSymbolAtLocation(name).getDocumentationComment(checker)).toMatch(/\w/);
 });

@@ -1,7 +1,7 @@
 import { existsSync, mkdtempSync, rmSync } from 'node:fs';
 import { join, relative } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import ts from 'typescript';
+import { API, ModuleKind, ScriptTarget } from 'typescript-native/sync';
 import { afterAll, describe, expect, it, onTestFinished } from 'vitest';
 import {
   createProject,
@@ -70,22 +70,20 @@ describe('the documented library', () => {
       ...Object.fromEntries(imports),
       ...programs.files,
     }).filter((file) => file.endsWith('.ts'));
-    const program = ts.createProgram(files, {
+    using api = new API();
+    const program = api.createProgram(files, {
       strict: true,
       noEmit: true,
       skipLibCheck: true,
       allowImportingTsExtensions: true,
-      target: ts.ScriptTarget.ES2023,
+      target: ScriptTarget.ES2023,
       lib: ['lib.es2023.d.ts'],
-      module: ts.ModuleKind.NodeNext,
+      module: ModuleKind.NodeNext,
       types: ['node'],
       paths: { splitbrain: [locate('index')], 'splitbrain/*': [locate('*')] },
     });
     const errors = files.flatMap((file) =>
-      program
-        .getSemanticDiagnostics(program.getSourceFile(file))
-        .map(({ messageText }) => ts.flattenDiagnosticMessageText(messageText, '\n'))
-        .map((message) => `${relative(folder, file)}: ${message}`),
+      program.getSemanticDiagnostics(file).map(({ text }) => `${relative(folder, file)}: ${text}`),
     );
     expect(errors).toEqual([]);
   });

@@ -1,17 +1,30 @@
 // Writes out the types that are inferred from zod schemas, so that users need not install zod.
 import { join } from 'node:path';
-import ts from 'typescript';
+import * as ts from 'typescript-native/ast';
+import { API, ModuleResolutionKind, NodeBuilderFlags } from 'typescript-native/sync';
+
+import { compileVirtualFiles } from './virtual-program.mjs';
 
 const INFERRED = /^z\.infer<typeof ([\w$]+)>$/;
 const FORMAT =
-  ts.NodeBuilderFlags.NoTruncation |
-  ts.NodeBuilderFlags.InTypeAlias |
-  ts.NodeBuilderFlags.MultilineObjectLiterals;
+  NodeBuilderFlags.NoTruncation |
+  NodeBuilderFlags.InTypeAlias |
+  NodeBuilderFlags.MultilineObjectLiterals;
+const OPTIONS = {
+  strict: true,
+  exactOptionalPropertyTypes: true,
+  types: [],
+  lib: ['lib.es2022.d.ts'],
+  moduleResolution: ModuleResolutionKind.Bundler,
+};
 
 /** Returns a declaration file without its schemas and its import of zod. */
 export function expandSchemaTypes(root, text) {
   if (!text.includes('"zod"')) return text;
-  const { file, checker } = compile(join(root, 'bundled.d.ts'), text);
+  using api = new API();
+  const path = join(root, 'bundled.d.ts');
+  const { program, checker } = compileVirtualFiles(api, [[path, text]], OPTIONS);
+  const file = program.getSourceFile(path);
   const getSchemaName = (node) =>
     ts.isTypeAliasDeclaration(node) ? INFERRED.exec(node.type.getText())?.[1] : undefined;
   const schemas = new Set(file.statements.map(getSchemaName));
@@ -21,7 +34,7 @@ export function expandSchemaTypes(root, text) {
       return '';
     if (getSchemaName(node) === undefined) return node.getFullText();
     const type = checker.typeToTypeNode(checker.getTypeAtLocation(node.name), file, FORMAT);
-    const printed = ts.createPrinter().printNode(ts.EmitHint.Unspecified, type, file);
+    const printed = api.printer.printNode(type);
     return `${text.slice(node.pos, node.type.pos)} ${printed};`;
   };
   const expanded = `${file.statements.map(rewrite).join('')}\n`;
@@ -31,19 +44,4 @@ export function expandSchemaTypes(root, text) {
       `a public type refers to zod: ${rest.trim()}\nDeclare it as \`type Name = z.infer<typeof schema>\`.`,
     );
   return expanded;
-}
-
-function compile(path, text) {
-  const options = {
-    strict: true,
-    exactOptionalPropertyTypes: true,
-    types: [],
-    lib: ['lib.es2022.d.ts'],
-    moduleResolution: ts.ModuleResolutionKind.Bundler,
-  };
-  const host = ts.createCompilerHost(options, true);
-  const { readFile } = host;
-  host.readFile = (name) => (join(name) === path ? text : readFile(name));
-  const program = ts.createProgram([path], options, host);
-  return { file: program.getSourceFile(path), checker: program.getTypeChecker() };
 }

@@ -2,9 +2,10 @@
 // Use `matchMessage()` from test/message.ts instead. Run by `npm run lint`;
 // `node tools/lint/prose-assertions.mjs <folder>` checks another checkout.
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
-import { join, relative } from 'node:path';
+import { join, relative, resolve } from 'node:path';
 
-import ts from 'typescript';
+import * as ts from 'typescript-native/ast';
+import { API } from 'typescript-native/sync';
 
 const MIN_WORDS = 5;
 /** Share of a text's words that must be in phrases of the product. */
@@ -14,6 +15,8 @@ const SKIPPED = /^(src\/(redis|page\/texts)|test\/(compat|conformance|lint|redis
 /** A comment with these words exempts the statement or table row below it. */
 const EXEMPTION = 'Not product wording';
 
+const api = new API();
+
 function* parseFiles(root, folder) {
   for (const entry of readdirSync(folder, { withFileTypes: true })) {
     const path = join(folder, entry.name);
@@ -21,13 +24,13 @@ function* parseFiles(root, folder) {
     if (SKIPPED.test(name)) continue;
     if (entry.isDirectory()) yield* parseFiles(root, path);
     else if (name.endsWith('.ts'))
-      yield ts.createSourceFile(name, readFileSync(path, 'utf8'), ts.ScriptTarget.Latest, true);
+      yield api.createSourceFile(resolve(path), readFileSync(path, 'utf8')).sourceFile;
   }
 }
 
 /** Lists the strings, templates and regular expressions under `node` as `[node, text]`. */
 function findLiterals(node, found = []) {
-  if (ts.isStringLiteralLike(node)) found.push([node, node.text]);
+  if (ts.isStringLiteralLikeNode(node)) found.push([node, node.text]);
   if (ts.isTemplateExpression(node)) {
     const pieces = [node.head, ...node.templateSpans.map((span) => span.literal)];
     found.push([node, pieces.map((piece) => piece.text).join(' _ ')]);
@@ -36,7 +39,7 @@ function findLiterals(node, found = []) {
     const source = node.text.slice(1, node.text.lastIndexOf('/'));
     found.push([node, source.replace(/\\[a-z][+*]?|\.[*+]/gi, ' _ ').replace(/[\\^$]/g, '')]);
   }
-  ts.forEachChild(node, (child) => void findLiterals(child, found));
+  node.forEachChild((child) => void findLiterals(child, found));
   return found;
 }
 
@@ -128,8 +131,11 @@ const prose = findProse(root);
 for (const literal of prose) {
   const file = literal.getSourceFile();
   const { line } = file.getLineAndCharacterOfPosition(literal.getStart());
-  console.error(`${file.fileName}:${line + 1}: ${literal.getText().split('\n')[0]}`);
+  console.error(
+    `${relative(root, file.fileName)}:${line + 1}: ${literal.getText().split('\n')[0]}`,
+  );
 }
+api.close();
 if (prose.length > 0) {
   console.error(
     `${prose.length} expected texts repeat the product's wording. Assert on data, or use ` +

@@ -3,7 +3,8 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 
-import ts from 'typescript';
+import * as ts from 'typescript-native/ast';
+import { API } from 'typescript-native/sync';
 
 import { getTitle } from '../../../src/checker/verdict/fact.ts';
 import { isBuiltIn, PROTOCOLS } from '../../../src/scenario/model/registry.ts';
@@ -54,6 +55,7 @@ export interface SourceTexts {
 }
 
 export function findSourceTexts(): SourceTexts {
+  using api = new API();
   const required = new Map<string, string>();
   const known = new Set(COMPOSED_LABELS);
   for (const path of readdirSync(SOURCE, { recursive: true, encoding: 'utf8' }).sort()) {
@@ -71,7 +73,7 @@ export function findSourceTexts(): SourceTexts {
       node.forEachChild((child) => visit(child, isShown && !isCallOf(node, 'because')));
     };
     visit(
-      ts.createSourceFile(file, source, ts.ScriptTarget.Latest, true),
+      api.createSourceFile(join(SOURCE, file), source).sourceFile,
       SHOWN.some((pattern) => pattern.test(file)),
     );
   }
@@ -92,7 +94,7 @@ function isCallOf(node: ts.Node, ...names: string[]): node is ts.CallExpression 
 
 function readText(node: ts.Node): string | undefined {
   const { parent } = node;
-  if (ts.isStringLiteralLike(node)) {
+  if (ts.isStringLiteralLikeNode(node)) {
     if (
       isCallOf(parent, 'anomaly') ||
       (ts.isConditionalExpression(parent) && isCallOf(parent.parent, 'anomaly'))

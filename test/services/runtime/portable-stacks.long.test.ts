@@ -2,7 +2,7 @@ import { mkdirSync, mkdtempSync, realpathSync, rmSync, symlinkSync, writeFileSyn
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 
-import ts from 'typescript';
+import { API, ModuleKind } from 'typescript-native/sync';
 import { afterAll, expect, it, onTestFinished } from 'vitest';
 
 import { compileDocument } from '../../../src/search/documents/document.ts';
@@ -110,9 +110,10 @@ load({ id: 2 });`;
 
 /** Compiles the program to `dist/server.cjs`, with the comment that `link` makes of its map. */
 function writeCompiled(name: string, link: (map: string) => string, sourceRoot = '..'): string {
-  const { outputText, sourceMapText } = ts.transpileModule(TYPED, {
+  using api = new API();
+  const { outputText, sourceMapText } = api.transpileModule(TYPED, {
     fileName: 'server.ts',
-    compilerOptions: { module: ts.ModuleKind.CommonJS, sourceMap: true, sourceRoot },
+    compilerOptions: { module: ModuleKind.CommonJS, sourceMap: true, sourceRoot },
   });
   const code = outputText.replace(/(?<=sourceMappingURL=).*/, link(sourceMapText!));
   const entry = writeProject(`${name}/dist`, code);

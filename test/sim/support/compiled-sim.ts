@@ -10,7 +10,7 @@ import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 
-import ts from 'typescript';
+import { API, ModuleKind, ScriptTarget } from 'typescript-native/sync';
 
 const root = fileURLToPath(new URL('../../..', import.meta.url));
 
@@ -27,11 +27,12 @@ export function compileHashWorld(): string {
       ),
     )
     .filter((file) => file.endsWith('.ts') && !file.endsWith('.d.ts'));
+  using api = new API();
   for (const source of [...sources, 'test/sim/support/hash-world.ts']) {
-    const { outputText } = ts.transpileModule(readFileSync(join(root, source), 'utf8'), {
+    const { outputText } = api.transpileModule(readFileSync(join(root, source), 'utf8'), {
       compilerOptions: {
-        target: ts.ScriptTarget.ES2022,
-        module: ts.ModuleKind.ESNext,
+        target: ScriptTarget.ES2022,
+        module: ModuleKind.ESNext,
         verbatimModuleSyntax: true,
         rewriteRelativeImportExtensions: true,
       },
