@@ -1,6 +1,7 @@
 import {
   isBuiltin,
   registerHooks,
+  type LoadFnOutput,
   type LoadHookSync,
   type ModuleFormat,
   type ResolveHookSync,
@@ -23,7 +24,7 @@ import { isInternalFile, packageUrl, readTextFile, workerUrl } from '../../../ut
 import { INSTANCE_PARAMETER, RUNNER_EXPORTS } from './runner-exports.ts';
 
 const TYPED = /\.([cm]?)tsx?$/;
-const MODULE_SYNTAX = /^\s*(?:import\s*(?:[\w*{'"]|type\s)|export\s*[\w*{])/m;
+const MODULE_SYNTAX = /^\s*(?:import|export)(?:\s+[\w$]|\s*[*{'"])/m;
 
 /**
  * The URL parameter that marks a stub for a test runner's module. The stub's own imports resolve to
@@ -67,13 +68,13 @@ export function registerModuleHooks(): void {
       const { parentURL = '' } = context;
       if (isInternalUrl(parentURL) || (isRequire(context) && !isTyped(parentURL)))
         return next(specifier, context);
-      // A client may import a file during a run.
+      // A run may import a module that is already loaded.
       return AmbientGuard.runUnguarded(() => resolve(specifier, context, next));
     },
     load: (url, context, next) => {
       if (url === ALL_PROTOCOLS_URL) return { format: 'module', source: '', shortCircuit: true };
       if (isInternalUrl(url) || (isRequire(context) && !isTyped(url))) return next(url, context);
-      return AmbientGuard.runUnguarded(() => load(url, context, next));
+      return load(url, context, next);
     },
   });
 }
@@ -135,31 +136,34 @@ function resolveAlias(specifier: string, parentUrl: string): string | null {
   return found === null || isInstalled(found) ? null : pathToFileURL(found).href;
 }
 
-/** Transpiles a TypeScript file, even in `node_modules`. */
 const load: LoadHookSync = (url, context, next) => {
   const runner = new URL(url).searchParams.get(STUB_PARAMETER);
   if (runner !== null)
     return { format: 'module', source: createRunnerStub(runner), shortCircuit: true };
   recordPath('content', new URL(url));
-  const typed = url.startsWith('file:') ? TYPED.exec(new URL(url).pathname) : null;
-  if (typed === null) {
-    const loaded = next(url, context);
-    if (loaded.format !== 'commonjs' || url.includes('/node_modules/')) return loaded;
-    // Test runners and bundlers accept `import` syntax in CommonJS packages, so this does too.
-    const source = readTextFile(fileURLToPath(url));
-    return MODULE_SYNTAX.test(source) ? { ...loaded, format: 'module', source } : loaded;
-  }
+  // Node.js must read the file first, because that is how the guard detects an import during a run.
+  const loaded = next(url, isTyped(url) ? { ...context, format: 'module' } : context);
+  if (isTyped(url)) return AmbientGuard.runUnguarded(() => transpile(url));
+  if (loaded.format !== 'commonjs' || url.includes('/node_modules/')) return loaded;
+  // Test runners and bundlers accept `import` syntax in CommonJS packages, so this does too.
+  const source = readTextFile(fileURLToPath(url));
+  return MODULE_SYNTAX.test(source) ? { ...loaded, format: 'module', source } : loaded;
+};
+
+/** Transpiles a TypeScript file, even in `node_modules`. */
+function transpile(url: string): LoadFnOutput {
   const file = fileURLToPath(url);
   const source = readTextFile(file);
+  const [, kind] = TYPED.exec(file)!;
   const format: ModuleFormat =
-    typed[1] === 'm' || (typed[1] !== 'c' && MODULE_SYNTAX.test(source)) ? 'module' : 'commonjs';
+    kind === 'm' || (kind !== 'c' && MODULE_SYNTAX.test(source)) ? 'module' : 'commonjs';
   const { code, getMap } = transpiler.transpile(file, source);
   const map = { ...(JSON.parse(getMap()) as object), sources: [url], sourcesContent: [source] };
   if (format === 'module')
     return { format, source: code + formatMapComment(map), shortCircuit: true };
   const required = transform(code, { transforms: ['imports'], disableESTransforms: true });
   return { format, source: required.code + formatMapComment(map), shortCircuit: true };
-};
+}
 
 /**
  * Returns the source of a runner stub, which lets a test file declare its `simTest`s without
