@@ -28,7 +28,7 @@ function encodeName(name: string, encoding: unknown): string | Buffer {
 
 /**
  * Implements the native `fs` bindings of Node.js on simulated system calls. The argument order and
- * meaning match Node.js 20 to 26.
+ * meaning match those of Node.js.
  */
 export function createFileBindings(calls: SystemCalls): Readonly<Record<string, Binding>> {
   const prepareCompletion = (

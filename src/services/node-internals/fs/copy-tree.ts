@@ -19,7 +19,7 @@ function copyError(code: string, message: string): Error {
 }
 
 /**
- * The parts of `fs.cp` and `fs.cpSync` that are native since Node.js 22. A process can be killed
+ * The parts of `fs.cp` and `fs.cpSync` that are native in Node.js. A process can be killed
  * between any two changes.
  */
 export class TreeCopier {

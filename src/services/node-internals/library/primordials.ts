@@ -1,7 +1,6 @@
 // The primordials are the copies of built-in functions that the Node.js library uses, so that
 // programs cannot patch them. Those that read time or randomness must not be the host's.
 
-import { HostDate } from '../../../sim/host/index.ts';
 import { createMissingFunction } from './missing-parts.ts';
 
 type Values = Readonly<Record<string, unknown>>;
@@ -68,13 +67,14 @@ export function replaceHostPrimordials(primordials: object): Values {
   const missing = Object.getOwnPropertyNames(primordials)
     .filter((name) => AMBIENT.test(name) || WEAK_METHOD.test(name))
     .map((name): [string, unknown] => [name, createMissingFunction(`primordials.${name}`)]);
+  const dates = Reflect.get(primordials, 'DatePrototype') as object;
   // During a run, the methods of the host's class follow the time zone of the active process.
-  const local = Object.getOwnPropertyNames(HostDate.prototype)
+  const local = Object.getOwnPropertyNames(dates)
     .filter(isLocalMethod)
     .map((name): [string, unknown] => [
       `DatePrototype${name[0]!.toUpperCase()}${name.slice(1)}`,
       (date: Date, ...args: unknown[]) =>
-        Reflect.apply(Reflect.get(HostDate.prototype, name) as Method, date, args),
+        Reflect.apply(Reflect.get(dates, name) as Method, date, args),
     ]);
   return {
     ...Object.fromEntries([...missing, ...local]),

@@ -58,7 +58,7 @@ const isWildcard = (address: string): boolean =>
 
 /**
  * Implements the native bindings behind `net` on simulated TCP. The argument order and meaning
- * match Node.js 20, 22 and 24.
+ * match those of Node.js.
  */
 export function createTcpBindings(
   context: BindingContext,

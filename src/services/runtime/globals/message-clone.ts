@@ -96,7 +96,7 @@ export function packMessage(sender: Sender, value: unknown, transfer?: Transfer)
   const unsupported = list.find(isUnsupported);
   if (unsupported !== undefined)
     throw sender.reject(
-      `the transfer of a ${unsupported.constructor.name}`,
+      `the transfer of ${unsupported.constructor.name} objects`,
       'Keep it in its thread, and send messages about it.',
     );
   const standIns = new Map(

@@ -33,9 +33,8 @@ export const MODULE_MEMBERS: Readonly<Record<string, MemberLists>> = {
   },
   async_hooks: {
     '': {
-      simulated: 'executionAsyncId triggerAsyncId AsyncLocalStorage createHook',
-      pure: `executionAsyncResource asyncWrapProviders
-        AsyncResource`,
+      simulated: 'executionAsyncId triggerAsyncId createHook',
+      pure: 'executionAsyncResource asyncWrapProviders AsyncLocalStorage AsyncResource',
     },
     AsyncLocalStorage: {
       pure: `bind snapshot #name #disable #enterWith #run #exit #getStore #withScope`,

@@ -99,7 +99,9 @@ export class SeededOperations {
 }
 
 export function toBuffer(data: Data, encoding?: BufferEncoding): Buffer {
-  if (typeof data === 'string') return Buffer.from(data, encoding);
+  // `crypto` reads a string with an unknown encoding as UTF-8.
+  if (typeof data === 'string')
+    return Buffer.from(data, Buffer.isEncoding(encoding ?? '') ? encoding : 'utf8');
   return ArrayBuffer.isView(data)
     ? Buffer.from(data.buffer, data.byteOffset, data.byteLength)
     : Buffer.from(data);

@@ -29,7 +29,10 @@ export interface FileWorld extends BuiltWorld {
 export function fileWorld({ service, files, fs, ...options }: FileWorldOptions): FileWorld {
   const captured: { files?: SimulatedFiles } = {};
   const node = starting((env) => {
-    service(createFs({ files: captured.files!.machineOf(env.id), env }, { language: { Date }, ...fs }), env);
+    service(
+      createFs({ files: captured.files!.machineOf(env.id), env }, { language: { Date }, ...fs }),
+      env,
+    );
   });
   const world = buildWorld({ ...options, nodes: { n1: node } });
   captured.files = new SimulatedFiles(world.simulation, world.disks, files);

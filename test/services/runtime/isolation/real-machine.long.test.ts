@@ -147,8 +147,11 @@ test("Node's own modules read the process's environment, arguments and directory
 test.each([
   ['v8.writeHeapSnapshot', `require('v8').writeHeapSnapshot('real.heapsnapshot')`],
   ['v8.getHeapSnapshot', `require('v8').getHeapSnapshot()`],
-  ['inspector.Session', `new (require('inspector').Session)().connect()`],
-  ['inspector.Session', `new (require('inspector/promises').Session)().connect()`],
+  ['inspector.Session.prototype.connect', `new (require('inspector').Session)().connect()`],
+  [
+    'inspector.Session.prototype.connect',
+    `new (require('inspector/promises').Session)().connect()`,
+  ],
   ['trace_events.createTracing', `require('trace_events').createTracing({ categories: ['v8'] })`],
   ['wasi.WASI', `new (require('wasi').WASI)({ version: 'preview1', preopens: { '/': '.' } })`],
   ['repl.start', `require('repl').start()`],

@@ -33,7 +33,7 @@ function runReal(name: string): string {
 }
 
 describe.each([
-  ['better-sqlite3', Number.parseInt(process.versions.node) >= 22, 'needs Node.js 22 or later'],
+  ['better-sqlite3', true, ''],
   ['sqlite3', existsSync(join(PACKAGES, 'sqlite3/build')), 'needs `npm rebuild sqlite3`'],
   ['libsql', true, ''],
 ])('%s', (name, hasRealDriver, skipReason) => {

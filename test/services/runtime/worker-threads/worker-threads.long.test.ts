@@ -104,9 +104,26 @@ test.each([
   expect(rejected).toEqual([expect.stringContaining(feature)]);
 });
 
-test('a broadcast that would not reach the other threads is rejected', async () => {
-  const { rejected } = await runProject({ app: `${START} start('new BroadcastChannel("jobs")')` });
-  expect(rejected).toEqual([expect.stringContaining('BroadcastChannel')]);
+test('a lock excludes only the threads of its process, and ends with it', async () => {
+  const source = `require('worker_threads').locks.request('leader', () => {
+      console.log('leads');
+      return new Promise(() => setInterval(() => {}, 1000));
+    });`;
+  const { lines } = await runProject(
+    { a: source, b: source },
+    { prepare: restartBy('process-kill') },
+  );
+  expect(lines).toEqual(['a leads', 'b leads', 'a leads']);
+});
+
+test.each([
+  ['AbortSignal', `require('util').transferableAbortController().signal`],
+  ['Server', `require('net').createServer().listen(80)`],
+])('the transfer of an object of the class %s is rejected', async (name, code) => {
+  const { rejected } = await runProject({
+    app: `const x = ${code}; structuredClone(x, { transfer: [x] });`,
+  });
+  expect(rejected).toEqual([`the transfer of ${name} objects`]);
 });
 
 test('cluster workers share a port, and a crash is reported although the worker is replaced', async () => {

@@ -27,10 +27,7 @@ print((await fetch('data:,text')).constructor === Response);
 Response.patched = () => 'patched';
 print(OwnResponse.patched(), Object.hasOwn(Response, 'patched'));
 
-// Node.js 20 has WebSocket only behind a flag, whereas services always have it.
-if (process.versions.node >= '22') {
-  class OwnSocket extends WebSocket {}
-  const socket = new OwnSocket('ws://127.0.0.1:1');
-  print(socket instanceof OwnSocket, OwnSocket.OPEN, socket.readyState);
-  socket.close();
-}
+class OwnSocket extends WebSocket {}
+const socket = new OwnSocket('ws://127.0.0.1:1');
+print(socket instanceof OwnSocket, OwnSocket.OPEN, socket.readyState);
+socket.close();
