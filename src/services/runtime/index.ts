@@ -7,6 +7,7 @@ export { getMachines, type Machines } from './machines.ts';
 export { formatMapComment } from './modules/source-maps/source-map.ts';
 export { isNode } from './modules/syntax/rewrite-body.ts';
 export { DISK, findSourceFile, isInstalled } from './modules/typescript/source-files.ts';
+export { isTypeScriptLoader } from './modules/typescript/loaders.ts';
 export { Compilations } from './modules/typescript/compilations.ts';
 export { Transpiler } from './modules/typescript/transpiler.ts';
 export {

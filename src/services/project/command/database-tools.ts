@@ -44,11 +44,11 @@ const resolvePrisma: Program = (args, invocation) => {
   return resolveScript({ text }, invocation);
 };
 
-/** TypeORM's wrappers only register a loader for TypeScript, which the simulation does not need. */
+/** TypeORM's wrappers only register a loader for TypeScript. */
 const resolveTypeormWrapper: Program = (args, invocation) => {
   const cli = findBin('typeorm', invocation.cwd);
   return invocation.run(
-    cli === null ? ['typeorm', ...args] : ['node', join(dirname(cli), 'cli.js'), ...args],
+    cli === null ? ['typeorm', ...args] : ['ts-node', join(dirname(cli), 'cli.js'), ...args],
     invocation,
   );
 };

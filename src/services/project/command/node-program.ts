@@ -1,7 +1,7 @@
 import { join, resolve } from 'node:path';
 
 import { listAncestors } from '../../../util/index.ts';
-import type { CommandPlan, NodeStart } from '../../runtime/index.ts';
+import { isTypeScriptLoader, type CommandPlan, type NodeStart } from '../../runtime/index.ts';
 import { findUnsupportedVariables, listIgnoredVariables } from './node-variables.ts';
 import {
   annotateErrors,
@@ -15,53 +15,43 @@ import {
 } from '../files/index.ts';
 import { parseOptions, type Invocation, type ParsedOptions, type Variables } from './invocation.ts';
 import { readEnvFile } from './env-files.ts';
+import {
+  classifyFlag,
+  COMMAND_LINE_FLAGS,
+  negateFlag,
+  normalizeFlag,
+  VALUED_NODE_FLAGS,
+} from './node-flags.ts';
+import { runNodeScript } from './package-managers.ts';
+import { isBuiltSource } from './package-starts.ts';
 
 type Flags = ParsedOptions['options'];
 
-/** The flags of `node` whose value may be the next argument. */
-export const VALUED_NODE_FLAGS =
-  '-r --require --import --loader --experimental-loader -C --conditions --env-file --env-file-if-exists ' +
-  '-e --eval -p --print --run --watch-path --disable-warning --dns-result-order --unhandled-rejections ' +
-  '--inspect-port --diagnostic-dir --max-old-space-size --max_old_space_size --max-semi-space-size --stack-trace-limit';
-
-/** Flags that only affect diagnostics or resources, not what a program does. */
-const HARMLESS_FLAG = new RegExp(
-  `^--(?:${[
-    'max-(?:old|semi)-space-size(?:-percentage)?',
-    'optimize-for-size|gc-interval|stack-size',
-    'no-(?:warnings|deprecation|node-snapshot)',
-    'disable-warning',
-    'trace-[a-z-]+',
-    'stack-trace-limit',
-    'inspect(?:-port|-brk|-wait)?',
-    'watch(?:-[a-z-]+)?',
-    '(?:heapsnapshot|report)-[a-z-]+',
-    '(?:cpu|heap)-prof[a-z-]*',
-    'diagnostic-dir',
-    'dns-result-order',
-    'use-(?:openssl|bundled|system)-ca',
-  ].join('|')})=|^--unhandled-rejections=throw$`,
-);
-/** Flags for what a simulated process always does. */
-const IMPLIED_FLAG =
-  /^--(?:enable-source-maps|experimental-(?:strip-types|transform-types|fetch|modules|json-modules|require-module|detect-module|sqlite|websocket|global-webcrypto))$/;
-/** Preloads that compile TypeScript, map its paths or map stack traces, as the module loader does. */
-const REPLACED_PRELOAD =
-  /(?:^|node_modules\/)(?:tsx|ts-node|ts-node-maintained|@swc-node\/register|@swc\/register|@oxc-node\/core|esbuild-register|sucrase\/register|tsconfig-paths|jiti\/register|tsimp|source-map-support\/register)(?:[/.]|$)/;
-/** The command that ts-node documents for registering its loader through a `data:` URL. */
-const INLINE_REGISTRATION = /^data:.*register\(["'](?:ts-node|tsx)\b/;
+/** Preloads that map paths or stack traces, as the module loader does for a compiled program. */
+const PATHS_PRELOAD = /(?:^|node_modules\/)tsconfig-paths(?:[/.]|$)/;
+const MAPS_PRELOAD = /(?:^|node_modules\/)source-map-support\/register(?:[/.]|$)/;
+/** Tracing packages use a loader to observe imports, and the service works without it. */
+const TRACING_LOADER = /^(?:@opentelemetry\/|import-in-the-middle|dd-trace|newrelic|@sentry\/)/;
+const LOADING_FLAG = /^--(?:require|import|experimental-loader)$/;
 const EXTENSIONS = ['', '.js', '.json', '.ts', '.mts', '.cts', '.tsx'];
 
 /** Resolves `node [flags] script [arguments]`. */
 export function resolveNode(args: readonly string[], invocation: Invocation): CommandPlan {
   const { options, operands, get } = parseOptions(args, VALUED_NODE_FLAGS);
-  const [script] = get('--run');
-  if (script !== undefined)
-    return invocation.run(
-      ['npm', 'run', '--ignore-scripts', script, '--', ...operands],
-      invocation,
-    );
-  return startScript(options, operands, invocation);
+  const script = get('--run').at(-1);
+  if (script === undefined) {
+    const execArgv = args.slice(0, args.length - operands.length).filter((arg) => arg !== '--');
+    return startScript(options, operands, invocation, { execArgv });
+  }
+  // The flags do not reach the script, not even `--env-file`.
+  readFlags(options, '', invocation, false);
+  return runNodeScript(script, operands, invocation);
+}
+
+export interface ScriptSettings {
+  /** True if a runner such as tsx compiles the script. */
+  readonly isCompiled?: boolean;
+  readonly execArgv?: readonly string[];
 }
 
 /** Resolves a script and its arguments, for `node` or a program that stands in for it. */
@@ -69,11 +59,21 @@ export function startScript(
   flags: Flags,
   [script, ...argv]: readonly string[],
   invocation: Invocation,
+  settings: ScriptSettings = {},
 ): CommandPlan {
-  if (script === undefined || flags.some(([name]) => /^(?:-e|-p|--eval|--print)$/.test(name)))
+  if (script === undefined || flags.some(([name]) => /^(?:-e|-pe?|--eval|--print)$/.test(name)))
     throw new ProjectError('node needs a script file', 'Put the code in a file, and name it.');
-  const entry = findEntry(resolve(invocation.cwd, script), invocation.cwd);
-  return { kind: 'node', start: createStart(entry, argv, flags, invocation) };
+  const { cwd } = invocation;
+  // The value of an unknown flag looks like the script, so the flag must be reported first.
+  const plain = flags.filter(([name]) => !LOADING_FLAG.test(normalizeFlag(name)));
+  readFlags(plain, '', { ...invocation, ignored: new Set() }, true);
+  const { entry, isNamed } = findEntry(resolve(cwd, script), cwd);
+  // Node.js does not add or replace an extension to find TypeScript, so the command meant its output.
+  const isCompiled =
+    settings.isCompiled === true ||
+    (/\.[cm]?tsx?$/.test(entry) && (!isNamed || isBuiltSource(entry, cwd)));
+  const start = createStart(entry, argv, flags, invocation, { ...settings, isCompiled });
+  return { kind: 'node', start };
 }
 
 /** Applies the flags, `NODE_OPTIONS` and env files of one process. */
@@ -82,6 +82,7 @@ export function createStart(
   argv: readonly string[],
   flags: Flags,
   invocation: Invocation,
+  settings: ScriptSettings,
 ): NodeStart {
   const { cwd, ignored } = invocation;
   const env = { ...readEnvFiles(flags, cwd), ...invocation.env };
@@ -90,14 +91,18 @@ export function createStart(
     const { variable, message, fix } = unsupported;
     throw Object.assign(new ProjectError(message, fix), { variable });
   }
-  const inherited = annotateErrors(
-    () => readFlags(splitNodeOptions(env['NODE_OPTIONS'] ?? ''), ' in NODE_OPTIONS', invocation),
-    (error) => {
+  const inVariable = <T>(work: () => T): T =>
+    annotateErrors(work, (error) => {
       error.variable = 'NODE_OPTIONS';
-    },
-  );
-  const own = flags.filter(([name]) => !name.startsWith('--env-file'));
-  const all = [...inherited, ...readFlags(own, '', invocation)];
+    });
+  const inherited = inVariable(() => splitNodeOptions(env['NODE_OPTIONS'] ?? ''));
+  const isCompiled = settings.isCompiled === true || [...inherited, ...flags].some(isLoaderFlag);
+  const all = [
+    ...inVariable(() => readFlags(inherited, ' in NODE_OPTIONS', invocation, isCompiled)),
+    ...readFlags(flags, '', invocation, isCompiled),
+  ];
+  const values = new Map<string, string>();
+  for (const [name, value] of all) values.set(name, value).delete(negateFlag(name));
   for (const variable of listIgnoredVariables(env)) ignored.add(variable);
   const get = (flag: string): string[] =>
     all.filter(([name]) => name === flag).map(([, value]) => value);
@@ -110,11 +115,14 @@ export function createStart(
     cwd,
     preloads,
     conditions: get('--conditions'),
+    stripsTypes: !isCompiled,
+    flags: { execArgv: settings.execArgv ?? [], values: Object.fromEntries(values) },
   };
 }
 
 function readEnvFiles(flags: Flags, cwd: string): Variables {
-  const files = flags.flatMap(([name, value]) => {
+  const files = flags.flatMap(([written, value]) => {
+    const name = normalizeFlag(written);
     const file = resolve(cwd, value);
     const isRead =
       name === '--env-file' || (name === '--env-file-if-exists' && getKind(file) !== null);
@@ -125,53 +133,70 @@ function readEnvFiles(flags: Flags, cwd: string): Variables {
 
 function splitNodeOptions(text: string): Flags {
   const tokens = text.match(/(?:"(?:\\.|[^"\\])*"|\S)+/g) ?? [];
-  const args = tokens.map((token) => token.replaceAll('"', ''));
-  return parseOptions(args, VALUED_NODE_FLAGS, 'anywhere').options;
+  const args = tokens.map((token) =>
+    token.replaceAll(/"((?:\\.|[^"\\])*)"/g, (_, quoted: string) =>
+      quoted.replaceAll(/\\(.)/g, '$1'),
+    ),
+  );
+  const { options } = parseOptions(args, VALUED_NODE_FLAGS, 'anywhere');
+  const misplaced = options.find(([name]) => COMMAND_LINE_FLAGS.includes(normalizeFlag(name)));
+  if (misplaced === undefined) return options;
+  throw new ProjectError(
+    `Node.js does not allow ${misplaced[0]} in NODE_OPTIONS`,
+    'Move it to the command.',
+  );
 }
 
-/** Returns the flags that the process must apply, by their long names. */
-function readFlags(flags: Flags, source: string, { cwd, ignored }: Invocation): Flags {
+function isLoaderFlag([name, value]: Flags[number]): boolean {
+  return LOADING_FLAG.test(normalizeFlag(name)) && isTypeScriptLoader(value);
+}
+
+/** Returns the flags that the process may have to apply, by their long names. */
+function readFlags(
+  flags: Flags,
+  source: string,
+  { cwd, ignored }: Invocation,
+  isCompiled: boolean,
+): Flags {
   return flags.flatMap(([written, value]): Flags => {
-    const name = written
-      .replaceAll('_', '-')
-      .replace(/^-r$/, '--require')
-      .replace(/^-C$/, '--conditions');
-    const isPreload = name === '--require' || name === '--import';
-    const isLoader = name === '--loader' || name === '--experimental-loader';
-    if (
-      (isPreload || isLoader) &&
-      (REPLACED_PRELOAD.test(value) || INLINE_REGISTRATION.test(value))
-    )
-      return [];
-    if (isPreload) checkPreload(value, cwd);
-    if (isPreload || name === '--conditions') return [[name, value]];
-    if (IMPLIED_FLAG.test(name)) return [];
-    // Tracing packages use a loader to observe imports, and the service works without it.
-    if (
-      isLoader &&
-      /^(?:@opentelemetry\/|import-in-the-middle|dd-trace|newrelic|@sentry\/)/.test(value)
-    )
-      ignored.add(`${name} ${value}${source}`);
-    else if (HARMLESS_FLAG.test(`${name}=${value}`)) ignored.add(name + source);
-    else
+    const name = normalizeFlag(written);
+    const isLoader = name === '--experimental-loader';
+    const isImplied = LOADING_FLAG.test(name)
+      ? isTypeScriptLoader(value) ||
+        MAPS_PRELOAD.test(value) ||
+        (isCompiled && PATHS_PRELOAD.test(value))
+      : (isCompiled && name === '--no-strip-types') ||
+        (name === '--unhandled-rejections' && value === 'throw');
+    if (isImplied) return [];
+    const shown = isLoader ? `${written} ${value}` : written.replaceAll('_', '-');
+    const kind = isLoader && TRACING_LOADER.test(value) ? 'no-effect' : classifyFlag(name, value);
+    if (kind === null || kind === 'refused')
       throw new ProjectError(
-        `the Node.js flag ${isLoader ? `${name} ${value}` : name} is not simulated`,
-        isLoader
-          ? 'Remove it: TypeScript needs no loader. For other file types, start the built files.'
-          : `Remove it from ${source === '' ? 'the command' : 'NODE_OPTIONS'}.`,
+        kind === null
+          ? `${shown} is not a flag of Node.js 26, or is an option of V8 that is not simulated`
+          : `the Node.js flag ${shown} is not simulated`,
+        adviseFlag(name, source === '' ? 'the command' : 'NODE_OPTIONS'),
       );
-    return [];
+    if (kind === 'no-effect') ignored.add(shown + source);
+    if (LOADING_FLAG.test(name) && /^\.{0,2}\//.test(value)) findEntry(resolve(cwd, value), cwd);
+    return [[name, value]];
   });
 }
 
-function checkPreload(specifier: string, cwd: string): void {
-  if (/^\.{0,2}\//.test(specifier)) findEntry(resolve(cwd, specifier), cwd);
-  else if (specifier.startsWith('data:'))
-    throw new ProjectError('a data: URL cannot be preloaded', 'Put the code in a file.');
+function adviseFlag(name: string, place: string): string {
+  if (name === '--experimental-loader')
+    return 'For TypeScript, use --import tsx. For other file types, start the built files.';
+  if (name === '--config-file') return 'Write the options of the file as flags instead.';
+  if (name === '--experimental-transform-types')
+    return 'To run enums and other syntax that needs a compiler, use --import tsx.';
+  return `Remove it from ${place}.`;
 }
 
-/** Finds the file that `node` would run, or explains how to build it. */
-function findEntry(path: string, cwd: string): string {
+/**
+ * Finds the file that `node` would run, or explains how to build it. `isNamed` is false if its
+ * extension was added or replaced.
+ */
+function findEntry(path: string, cwd: string): { entry: string; isNamed: boolean } {
   const main = getKind(path) === 'folder' ? readManifest(path, PROJECT_FILES)?.main : undefined;
   const bases = [
     path,
@@ -184,7 +209,7 @@ function findEntry(path: string, cwd: string): string {
       base.replace(/\.([cm]?)js$/, '.$1ts'),
     ])
     .find((file) => getKind(file) === 'file');
-  if (found !== undefined) return found;
+  if (found !== undefined) return { entry: found, isNamed: bases.includes(found) };
   const missing = main === undefined ? path : join(path, main);
   throw createNotFoundError(missing, adviseBuild(missing, cwd));
 }

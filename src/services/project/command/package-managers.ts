@@ -39,6 +39,8 @@ interface ScriptRun {
   /** Whether the `pre` and `post` scripts run too. */
   readonly hasHooks: boolean;
   readonly isOptional: boolean;
+  /** True for `node --run`, which sets other variables and has no default script. */
+  readonly isNode?: boolean;
 }
 
 function skip(command: string, { skipped }: Invocation): CommandPlan {
@@ -58,7 +60,7 @@ function listScriptVariables(manifest: Manifest, folder: string): Variables {
 }
 
 function runScript(
-  { name, args, hasHooks, isOptional }: ScriptRun,
+  { name, args, hasHooks, isOptional, isNode = false }: ScriptRun,
   invocation: Invocation,
 ): CommandPlan {
   const folder = findPackage(invocation.cwd);
@@ -69,7 +71,12 @@ function runScript(
     );
   const manifest = readManifest(folder, PROJECT_FILES) ?? {};
   const scripts = new Map(Object.entries(manifest.scripts ?? {}));
-  if (name === 'start' && !scripts.has(name) && getKind(join(folder, 'server.js')) === 'file')
+  if (
+    !isNode &&
+    name === 'start' &&
+    !scripts.has(name) &&
+    getKind(join(folder, 'server.js')) === 'file'
+  )
     scripts.set(name, 'node server.js');
   if (!scripts.has(name)) {
     if (isOptional) return SUCCESS;
@@ -87,12 +94,14 @@ function runScript(
   return chain(
     events.map((event) => {
       const script = String(scripts.get(event));
-      const env = {
-        ...invocation.env,
-        ...listScriptVariables(manifest, folder),
-        npm_lifecycle_event: event,
-        npm_lifecycle_script: script,
-      };
+      const own = isNode
+        ? { NODE_RUN_SCRIPT_NAME: name, NODE_RUN_PACKAGE_JSON_PATH: join(folder, 'package.json') }
+        : {
+            ...listScriptVariables(manifest, folder),
+            npm_lifecycle_event: event,
+            npm_lifecycle_script: script,
+          };
+      const env = { ...invocation.env, ...own };
       const text = [script, ...(event === name ? args.map(quoteWord) : [])].join(' ');
       return resolveScript(
         { text, locate: () => locateValue(join(folder, 'package.json'), ['scripts', event]) },
@@ -100,6 +109,15 @@ function runScript(
       );
     }),
   );
+}
+
+/** Resolves `node --run`. */
+export function runNodeScript(
+  name: string,
+  args: readonly string[],
+  invocation: Invocation,
+): CommandPlan {
+  return runScript({ name, args, hasHooks: false, isOptional: false, isNode: true }, invocation);
 }
 
 /** Applies the options that select a directory or a workspace. */

@@ -10,6 +10,7 @@ import { addFolderSecrets, addPublicNames, describeValue } from '../../../util/i
 import { annotateErrors, checkFolder, ProjectError, type CommandKey } from '../files/index.ts';
 import { quoteWord, type Invocation, type Variables } from './invocation.ts';
 import { createStart } from './node-program.ts';
+import { isStartedByNode } from './package-starts.ts';
 import { listProcesses } from './plans.ts';
 import { resolveProgram } from './programs.ts';
 import { resolveScript } from './shell.ts';
@@ -97,8 +98,11 @@ function createPlan(
 ): CommandPlan {
   if (entry !== undefined && command !== undefined)
     throw new ProjectError('`entry` and `command` both say what to start', 'Remove one of them.');
-  if (entry !== undefined)
-    return { kind: 'node', start: createStart(toPath(entry), argv, [], invocation) };
+  if (entry !== undefined) {
+    const file = toPath(entry);
+    const isCompiled = !isStartedByNode(file, invocation.cwd);
+    return { kind: 'node', start: createStart(file, argv, [], invocation, { isCompiled }) };
+  }
   const words: readonly unknown[] = [command].flat();
   if (!words.every((word) => typeof word === 'string') || words.join('').trim() === '')
     throw new ProjectError(

@@ -1,7 +1,7 @@
 // Programs that compile a script or restart it when files change. The module loader compiles
 // TypeScript itself, and project files never change during a run, so the script is started directly.
 
-import { join, resolve } from 'node:path';
+import { extname, join, resolve } from 'node:path';
 
 import type { CommandPlan } from '../../runtime/index.ts';
 import { PROJECT_FILES, ProjectError, readJson, readManifest } from '../files/index.ts';
@@ -14,7 +14,8 @@ import {
   type Program,
   type Variables,
 } from './invocation.ts';
-import { startScript, VALUED_NODE_FLAGS } from './node-program.ts';
+import { VALUED_NODE_FLAGS } from './node-flags.ts';
+import { startScript } from './node-program.ts';
 import { resolveScript } from './shell.ts';
 
 interface RunnerOptions {
@@ -24,6 +25,8 @@ interface RunnerOptions {
   /** The options that name the `tsconfig.json`, and the variable that does the same. */
   readonly project?: readonly [options: string, variable: string];
 }
+
+const COMPILED = { isCompiled: true };
 
 const TSX: RunnerOptions = {
   valued: '--tsconfig --include --exclude --ignore',
@@ -63,12 +66,18 @@ function createRunner(runner: RunnerOptions): Program {
     const [options, variable] = runner.project!;
     const project = parsed.get(...options.split(' ')).at(-1);
     const env = project === undefined ? {} : { [variable]: project };
-    return startScript(listNodeFlags(parsed, runner), parsed.operands, withEnv(invocation, env));
+    return startScript(
+      listNodeFlags(parsed, runner),
+      parsed.operands,
+      withEnv(invocation, env),
+      COMPILED,
+    );
   };
 }
 
 interface NodemonConfig {
   readonly exec?: string;
+  readonly execMap?: Readonly<Record<string, string>>;
   readonly script?: string;
   readonly env?: Readonly<Record<string, unknown>>;
 }
@@ -104,7 +113,11 @@ function resolveNodemon(args: readonly string[], invocation: Invocation): Comman
   const env = Object.entries(config.env ?? {}).map(
     ([name, value]) => [name, String(value)] as const,
   );
-  const text = [exec ?? 'node', ...words.map(quoteWord)].join(' ');
+  const runner = (operands[0] ?? '').endsWith('.ts') ? 'ts-node' : 'node';
+  const text = [
+    exec ?? config.execMap?.[extname(operands[0] ?? '').slice(1)] ?? runner,
+    ...words.map(quoteWord),
+  ].join(' ');
   return resolveScript({ text }, withEnv(invocation, Object.fromEntries(env)));
 }
 
@@ -146,6 +159,7 @@ function resolveNest(args: readonly string[], invocation: Invocation): CommandPl
     parsed.options.filter(([option]) => option === '--env-file'),
     [script, ...parsed.rest],
     withEnv(invocation, tsconfig === undefined ? {} : { TS_NODE_PROJECT: tsconfig }),
+    COMPILED,
   );
 }
 
@@ -159,7 +173,9 @@ function resolvePm2(args: readonly string[], invocation: Invocation): CommandPla
     );
   checkOptions('pm2', parsed, '-n --name --no-daemon --watch --raw');
   if (script === 'npm') return invocation.run([script, ...others, ...parsed.rest], invocation);
-  return startScript([], [script, ...others, ...parsed.rest], invocation);
+  // PM2 gives TypeScript to another interpreter than `node`.
+  const isCompiled = /\.tsx?$/.test(script);
+  return startScript([], [script, ...others, ...parsed.rest], invocation, { isCompiled });
 }
 
 const resolveTsx = createRunner(TSX);

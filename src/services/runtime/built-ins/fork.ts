@@ -137,7 +137,8 @@ export function createFork(deps: ChildDeps, getPorts: () => Ports): Fork {
     thread.schedule('child start', context.host.nowUs, () => {
       Object.assign(thread.context, { descriptors: new Map() });
       const start = { entry, argv: args.map(String), env, cwd, preloads: NO_PRELOADS };
-      thread.program = deps.createProgram(start, { context: thread.context, print, connect });
+      const own = { context: thread.context, print, connect, execArgv: options.execArgv };
+      thread.program = deps.createProgram(start, own);
       prepare?.(thread.program.process, thread);
       void thread.program.onStart?.();
     });

@@ -20,6 +20,14 @@ export interface NodeStart {
   readonly preloads: { readonly require: readonly string[]; readonly import: readonly string[] };
   /** The export conditions of `--conditions`. */
   readonly conditions: readonly string[];
+  /** True if TypeScript follows the rules of Node.js, and false if it is compiled. */
+  readonly stripsTypes: boolean;
+  readonly flags: {
+    /** As written on the command line. */
+    readonly execArgv: readonly string[];
+    /** The value of each flag by its long name, with those of `NODE_OPTIONS`. A switch has `''`. */
+    readonly values: Readonly<Record<string, string>>;
+  };
 }
 
 /** A utility that runs as a process, because it uses the network or the disk. */

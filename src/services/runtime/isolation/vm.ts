@@ -8,7 +8,7 @@ import { pinDefaultLocale } from '../../../sim/index.ts';
 import { Replacements } from '../../../util/index.ts';
 import { serviceGlobal } from './service-global.ts';
 import { blockNames, variableNames } from '../modules/syntax/declared-names.ts';
-import { parseProgram } from '../modules/syntax/es-module.ts';
+import { parseProgram } from '../modules/syntax/parse.ts';
 import { redirectDateClass } from '../globals/local-time.ts';
 
 type Options = (vm.RunningCodeInNewContextOptions & vm.CreateContextOptions) | string | undefined;

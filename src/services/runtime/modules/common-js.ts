@@ -1,6 +1,6 @@
-import hostModule, { builtinModules } from 'node:module';
-import { basename, dirname, extname, isAbsolute, join } from 'node:path/posix';
+import { basename, dirname, isAbsolute, join } from 'node:path/posix';
 
+import { hostModule } from './host-loader.ts';
 import type {
   AddOnLoader,
   CommonJsModule,
@@ -8,10 +8,13 @@ import type {
   EsModuleSide,
   OnEvaluated,
   PackageLoads,
+  Reject,
+  TypeScriptRules,
 } from './loader-interfaces.ts';
 import { moduleError, pointAtImport } from './module-error.ts';
 import type { ModuleFiles } from './module-files.ts';
-import type { RegisterFile, SourceUnit } from './source-unit.ts';
+import { refuseIfHostImports } from './refuse-import.ts';
+import type { RegisterFile, SourceFormat, SourceUnit } from './source-unit.ts';
 import { builtinName, type Resolver } from './resolver.ts';
 import { linkTypeScriptModule } from './typed-commonjs.ts';
 import { isTypeScript, listPackageFolders } from './typescript/source-files.ts';
@@ -28,7 +31,7 @@ const TYPESCRIPT_REGISTRATION =
 
 type Handler = (module: CommonJsModule & Compiling, filename: string) => void;
 interface Compiling {
-  _compile(content: string, filename: string): unknown;
+  _compile(content: string, filename: string, format?: string): unknown;
 }
 interface Require {
   (specifier: string): unknown;
@@ -52,8 +55,11 @@ export interface CommonJsDeps {
   readonly packages: PackageLoads | undefined;
   readonly onEvaluated: OnEvaluated | undefined;
   readonly addOns: AddOnLoader;
+  readonly typescript: TypeScriptRules;
+  readonly reject: Reject;
   builtin(name: string): unknown;
-  compile(path: string, text: string): SourceUnit;
+  getFormat(path: string): SourceFormat;
+  compile(path: string, text: string, format: SourceFormat): SourceUnit;
 }
 
 export interface CommonJs extends CommonJsSide {
@@ -67,6 +73,8 @@ export interface CommonJs extends CommonJsSide {
   readonly hasScriptHook: boolean;
   start(path: string): CommonJsModule;
   requireFrom(path: string): Require;
+  /** Loads a module of `--require`, as if from the file `from`. */
+  preload(specifier: string, from: string): void;
   /** Evicts all modules except those of installed packages from the cache. */
   unloadUserModules(isPackage: (path: string) => boolean): void;
 }
@@ -80,6 +88,7 @@ export function createCommonJsLoader(deps: CommonJsDeps): CommonJs {
   const resolve = (...parts: string[]): string =>
     (deps.builtin('path') as typeof import('node:path')).resolve(...parts);
   let main: CommonJsModule | undefined;
+  let isPreloading = false;
 
   class Module implements CommonJsModule, Compiling {
     static readonly Module = Module;
@@ -87,7 +96,7 @@ export function createCommonJsLoader(deps: CommonJsDeps): CommonJs {
     static _pathCache = Object.create(null) as Record<string, string>;
     static _extensions = Object.create(null) as Record<string, Handler>;
     static globalPaths: string[] = [...globalPaths];
-    static builtinModules = builtinModules;
+    static builtinModules = hostModule.builtinModules;
     static isBuiltin = hostModule.isBuiltin;
 
     id: string;
@@ -104,6 +113,10 @@ export function createCommonJsLoader(deps: CommonJsDeps): CommonJs {
       this.path = dirname(id);
       Object.defineProperty(this, 'parent', { value: parent, writable: true, configurable: true });
       parent?.children.push(this);
+    }
+
+    get isPreloading(): boolean {
+      return isPreloading;
     }
 
     static _load(request: string, parent?: CommonJsModule | null, isMain = false): unknown {
@@ -151,7 +164,13 @@ export function createCommonJsLoader(deps: CommonJsDeps): CommonJs {
       _isMain?: boolean,
       options?: { readonly paths?: readonly string[] },
     ): string {
-      if (builtinName(request) !== null) return request;
+      if (hostModule.isBuiltin(request)) return request;
+      if (options?.paths !== undefined && !Array.isArray(options.paths))
+        throw moduleError(
+          'ERR_INVALID_ARG_VALUE',
+          "The property 'options.paths' is invalid",
+          TypeError,
+        );
       const filename = resolve(parent?.filename ?? join(parent?.path ?? '.', 'noop.js'));
       const found =
         options?.paths === undefined
@@ -166,10 +185,10 @@ export function createCommonJsLoader(deps: CommonJsDeps): CommonJs {
       const stack =
         requireStack.length === 0 ? '' : `\nRequire stack:\n- ${requireStack.join('\n- ')}`;
       const error = new Error(
-        `Cannot find module '${request}'${stack}\n${files.typescript.getNotFoundHint(paths.toHost(request), from)}`,
+        `Cannot find module '${request}'${stack}\n${resolver.getNotFoundHint(paths.toHost(request), from)}`,
       );
       // The loader requires the imports of a TypeScript file, so no frame is in that file.
-      if (isTypeScript(from) && files.kind(from) === 'file')
+      if (deps.typescript.isCompiled && isTypeScript(from) && files.kind(from) === 'file')
         pointAtImport(error, filename, files.read(from), request);
       throw Object.assign(error, { code: 'MODULE_NOT_FOUND', requireStack });
     }
@@ -207,10 +226,11 @@ export function createCommonJsLoader(deps: CommonJsDeps): CommonJs {
     load(filename: string): void {
       this.filename = filename;
       this.paths = Module._nodeModulePaths(dirname(filename));
-      const loadScript = Module._extensions['.js']!;
-      if (TYPESCRIPT_REGISTRATION.test(filename))
-        for (const extension of ['.ts', '.tsx']) Module._extensions[extension] = loadScript;
-      else (Module._extensions[extname(filename)] ?? loadScript)(this, filename);
+      if (TYPESCRIPT_REGISTRATION.test(filename)) {
+        deps.typescript.isCompiled = true;
+        for (const extension of ['.ts', '.tsx'])
+          Module._extensions[extension] = Module._extensions['.js']!;
+      } else findHandler(filename)(this, filename);
       this.loaded = true;
     }
 
@@ -230,18 +250,20 @@ export function createCommonJsLoader(deps: CommonJsDeps): CommonJs {
       return Module._load(specifier, this, false);
     }
 
-    _compile(content: string, filename: string): unknown {
+    /** Without a format, the syntax decides, whatever the file's name and package say. */
+    _compile(content: string, filename: string, format?: string): unknown {
       const file = paths.toHost(filename);
-      const unit = deps.compile(file, content);
+      const isKnown = format === 'module' || format === 'commonjs';
+      const unit = deps.compile(file, content, isKnown ? format : 'detect');
       if (unit.format === 'module') {
-        this.exports = esModules.require(file);
+        this.exports = esModules.require(file, unit);
         return undefined;
       }
-      const importCall = (specifier: string, options?: unknown): Promise<unknown> =>
-        esModules.import(specifier, file, options);
-      const run = unit.bind(...deps.readGlobals(unit), deps.registerSetter(file), importCall) as (
-        ...args: unknown[]
-      ) => unknown;
+      const run = unit.bind(
+        ...deps.readGlobals(unit),
+        deps.registerSetter(file),
+        ...esModules.createHelpers(file, unit),
+      ) as (...args: unknown[]) => unknown;
       const require = makeRequire(this);
       const result = run.call(
         this.exports,
@@ -260,7 +282,9 @@ export function createCommonJsLoader(deps: CommonJsDeps): CommonJs {
   }
 
   const compileScript: Handler = (module, filename) => {
-    module._compile(files.read(paths.toHost(filename)), filename);
+    const file = paths.toHost(filename);
+    const format = deps.getFormat(file);
+    module._compile(files.read(file), filename, format === 'detect' ? undefined : format);
   };
   Module._extensions['.js'] = compileScript;
   Module._extensions['.json'] = (module, filename) => {
@@ -274,6 +298,16 @@ export function createCommonJsLoader(deps: CommonJsDeps): CommonJs {
   Module._extensions['.node'] = (module, filename) => {
     module.exports = deps.addOns.load(paths.toHost(filename));
   };
+
+  /** The longest extension that has a handler wins, as `.test.js` does over `.js`. */
+  function findHandler(filename: string): Handler {
+    const name = basename(filename);
+    for (let at = name.indexOf('.', 1); at !== -1; at = name.indexOf('.', at + 1)) {
+      const handler = Module._extensions[name.slice(at)];
+      if (handler !== undefined) return handler;
+    }
+    return Module._extensions['.js']!;
+  }
 
   function find(request: string, filename: string, searched: readonly string[]): string | null {
     // The real file has other ancestors, so the default folders are replaced as a whole.
@@ -293,6 +327,9 @@ export function createCommonJsLoader(deps: CommonJsDeps): CommonJs {
       );
       return found && paths.fromHost(found);
     } catch (error) {
+      // `require` resolves "imports" and "exports" as `import` does.
+      const asImport = { specifier: request, attributes: {} };
+      refuseIfHostImports(error, asImport, paths.toHost(filename), deps.reject);
       throw paths.toSimulatedError(error);
     }
   }
@@ -318,12 +355,6 @@ export function createCommonJsLoader(deps: CommonJsDeps): CommonJs {
   for (const name of Object.getOwnPropertyNames(Module))
     if (!['length', 'name', 'prototype'].includes(name))
       Object.defineProperty(Module, name, { enumerable: true });
-  // These exports do not depend on the process, so they come from the host's module.
-  for (const name of ['SourceMap', 'findSourceMap', 'wrap', 'constants', 'stripTypeScriptTypes']) {
-    const value = (hostModule as unknown as Record<string, unknown>)[name];
-    if (value !== undefined)
-      Object.defineProperty(Module, name, { value, enumerable: true, writable: true });
-  }
 
   return {
     Module,
@@ -335,7 +366,7 @@ export function createCommonJsLoader(deps: CommonJsDeps): CommonJs {
     },
     start(path) {
       // Packages such as `config` register ts-node unless they find this handler.
-      if (isTypeScript(path))
+      if (deps.typescript.isCompiled && isTypeScript(path))
         Module._extensions['.ts'] ??= (module, filename) => {
           Module._extensions['.js']!(module, filename);
         };
@@ -350,12 +381,19 @@ export function createCommonJsLoader(deps: CommonJsDeps): CommonJs {
       const exports = Module._load(path, undefined, false);
       return Module._cache[path] ?? Object.assign(new Module(path), { exports, loaded: true });
     },
-    loaded: (path) => Module._cache[paths.fromHost(path)],
     resolve(specifier, from) {
       return paths.toHost(Module._resolveFilename(specifier, fileModule(paths.fromHost(from))));
     },
     builtin: (name) => deps.builtin(name),
     requireFrom: (path) => Module.createRequire(paths.fromHost(path)),
+    preload(specifier, from) {
+      isPreloading = true;
+      try {
+        Module.createRequire(paths.fromHost(from))(specifier);
+      } finally {
+        isPreloading = false;
+      }
+    },
     unloadUserModules: (isPackage) => {
       main = undefined;
       for (const [path, module] of Object.entries(Module._cache))

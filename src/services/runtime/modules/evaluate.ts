@@ -86,7 +86,7 @@ export class Evaluator {
   }
 
   #runSync(record: SourceRecord): void {
-    record.body!.next();
+    void record.body!.next();
     this.#report(record);
   }
 
@@ -95,7 +95,7 @@ export class Evaluator {
   }
 
   #runAsync(record: SourceRecord): void {
-    drive(record.body!).then(
+    (record.body!.next() as Promise<unknown>).then(
       () => {
         this.#report(record);
         this.#fulfilled(record);
@@ -171,19 +171,4 @@ function reject(record: SourceRecord, value: unknown): void {
   record.error = { value };
   for (const parent of record.asyncParents) reject(parent, value);
   record.completion?.reject(value);
-}
-
-/** Drives a module body, in which each top-level `await` was rewritten to `yield`. */
-async function drive(body: Generator<unknown, void>): Promise<void> {
-  let step = body.next();
-  while (step.done !== true) {
-    let resume: () => typeof step;
-    try {
-      const value = await step.value;
-      resume = () => body.next(value);
-    } catch (error) {
-      resume = () => body.throw(error);
-    }
-    step = resume();
-  }
 }

@@ -19,7 +19,7 @@ export function findCompileJobs(
   conditions: readonly string[],
 ): CompileJob[] {
   // With both conditions, a package is found whichever of them it exports.
-  const resolver = new Resolver(files, [...conditions, 'import']);
+  const resolver = new Resolver(files, { isCompiled: true }, [...conditions, 'import']);
   const seen = new Set<string>();
   const jobs: CompileJob[] = [];
   const pending: (readonly [specifier: string, from: string])[] = [[entry, entry]];

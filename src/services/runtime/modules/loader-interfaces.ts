@@ -1,4 +1,14 @@
 import type { ModuleVariable } from './module-variables.ts';
+import type { SourceUnit } from './source-unit.ts';
+
+/** Makes the run inconclusive, and throws. */
+export type Reject = (feature: string, advice: string) => never;
+
+/** How a process treats TypeScript. Loading a package such as tsx changes it. */
+export interface TypeScriptRules {
+  /** If false, only the types are stripped, and imports are resolved as in Node.js. */
+  isCompiled: boolean;
+}
 
 /** The `module` object that CommonJS code sees. */
 export interface CommonJsModule {
@@ -17,7 +27,6 @@ export interface CommonJsModule {
 export interface CommonJsSide {
   /** Loads a file as `require` does, or returns the cached module. */
   load(path: string): CommonJsModule;
-  loaded(path: string): CommonJsModule | undefined;
   resolve(specifier: string, from: string): string;
   builtin(name: string): unknown;
 }
@@ -46,9 +55,10 @@ export type OnEvaluated = (
 
 /** The interface that the ES module loader exposes to the CommonJS loader. */
 export interface EsModuleSide {
-  import(specifier: string, from: string, options?: unknown): Promise<unknown>;
+  /** Returns the `import()` and the `import.meta` of a file. */
+  createHelpers(path: string, unit: SourceUnit): unknown[];
   /** Implements `require` of an ES module, which returns its exports synchronously. */
-  require(path: string): unknown;
+  require(path: string, unit: SourceUnit): unknown;
 }
 
 /** Loads native add-ons and restricts what a process can do with them. */

@@ -1,10 +1,14 @@
-import { relative } from 'node:path';
+import { basename, relative } from 'node:path';
+
+const MAX_EXCERPT_LENGTH = 60;
+/** Where each error of {@link syntaxErrorAt} points. */
+const positions = new WeakMap<object, Omit<SourceProblem, 'problem'>>();
 
 /** Creates an error in the format of the Node.js loader, with the `code` that packages check. */
 export function moduleError(
   code: string,
   message: string,
-  kind: ErrorConstructor | TypeErrorConstructor = Error,
+  kind: new (message: string) => Error = Error,
   more: Readonly<Record<string, unknown>> = {},
 ): Error {
   const error = new kind(message);
@@ -42,8 +46,33 @@ export function syntaxErrorAt(
   const error = new SyntaxError(message);
   const shown = text.split('\n', line)[line - 1] ?? '';
   const place = `${file}:${line}`;
+  positions.set(error, { line, column });
   error.stack = `${place}\n${shown}\n${' '.repeat(column)}^\n\n${String(error)}\n    at ${place}:${column + 1}`;
   return error;
+}
+
+export function findErrorPosition(error: unknown): Omit<SourceProblem, 'problem'> | undefined {
+  return positions.get(error as object);
+}
+
+/** Code that Node.js accepts, but that this loader cannot compile. It is not the user's error. */
+export class UnsupportedSyntaxError extends Error {
+  /** The code at the place of `cause`, as a user would recognize it. */
+  readonly feature: string;
+
+  constructor(file: string, text: string, cause: unknown) {
+    const { line, column = 0 } = findErrorPosition(cause) ?? {};
+    super(
+      `Node.js accepts ${formatPath(file)}${line === undefined ? '' : `:${line}`}, but splitbrain cannot compile it. Write that code in another way, or update splitbrain.`,
+      { cause },
+    );
+    const start = Math.max(0, column - MAX_EXCERPT_LENGTH / 2);
+    const excerpt = text.split('\n')[(line ?? 0) - 1]?.slice(start, start + MAX_EXCERPT_LENGTH);
+    this.feature =
+      excerpt === undefined
+        ? `the syntax of ${basename(file)}`
+        : `the syntax \`${excerpt.trim()}\``;
+  }
 }
 
 /** An error at a position in a file. Lines count from 1 and columns from 0. */

@@ -1,4 +1,7 @@
+import { readFileSync } from 'node:fs';
+
 import { recordInput } from '../../../sim/index.ts';
+import { getOrCreate } from '../../../util/index.ts';
 import { HostTypeScript } from './host-typescript.ts';
 import { Compilations } from './typescript/compilations.ts';
 import { DISK, type SourceFiles } from './typescript/source-files.ts';
@@ -8,6 +11,7 @@ export interface ModuleFiles extends SourceFiles {
   /** Cache of resolved specifiers. Undefined if the set of files can change. */
   readonly found: Map<string, string | null> | undefined;
   readonly typescript: HostTypeScript;
+  readBytes(path: string): Uint8Array;
 }
 
 /**
@@ -17,6 +21,7 @@ export interface ModuleFiles extends SourceFiles {
 export class HostFiles implements ModuleFiles {
   readonly #kinds = new Map<string, 'file' | 'folder' | null>();
   readonly #texts = new Map<string, string>();
+  readonly #bytes = new Map<string, Uint8Array>();
   readonly #realPaths = new Map<string, string>();
   readonly found = new Map<string, string | null>();
   readonly compilations = new Compilations((path) => {
@@ -57,6 +62,13 @@ export class HostFiles implements ModuleFiles {
       this.#texts.set(path, text);
     }
     return text;
+  }
+
+  readBytes(path: string): Uint8Array {
+    return getOrCreate(this.#bytes, path, () => {
+      recordInput('content', path);
+      return readFileSync(path);
+    });
   }
 
   realPath(path: string): string {

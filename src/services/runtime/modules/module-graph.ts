@@ -1,13 +1,22 @@
 // Overview: A CommonJS and ES module loader that gives each simulated process its own module
 // instances. `resolver.ts` follows the Node.js resolution algorithm, and compiled code is cached.
 
-import { dirname, resolve } from 'node:path';
+import { dirname, join, resolve } from 'node:path';
+import { fileURLToPath, pathToFileURL } from 'node:url';
 
+import { AmbientGuard } from '../../../sim/index.ts';
+import type { Boundary } from '../isolation/boundary.ts';
 import { type CommonJs, createCommonJsLoader } from './common-js.ts';
 import type { HandlerCoverage } from './error-handlers/handler-coverage.ts';
 import { EsModules } from './es-modules.ts';
-import type { AddOnLoader, OnEvaluated, PackageLoads } from './loader-interfaces.ts';
-import { moduleError } from './module-error.ts';
+import type {
+  AddOnLoader,
+  OnEvaluated,
+  PackageLoads,
+  TypeScriptRules,
+} from './loader-interfaces.ts';
+import { moduleError, UnsupportedSyntaxError } from './module-error.ts';
+import { addModuleExports } from './module-exports.ts';
 import { HostFiles, type ModuleFiles } from './module-files.ts';
 import { Resolver } from './resolver.ts';
 import {
@@ -18,7 +27,10 @@ import {
   type SourceUnit,
   getSourceFormat,
 } from './source-unit.ts';
+import { isTypeScriptLoader } from './typescript/loaders.ts';
 import { isTypeScript } from './typescript/source-files.ts';
+import { stripTypes } from './typescript/strip-types.ts';
+import type { Transpiled } from './typescript/transpiler.ts';
 import { ProjectPaths } from '../paths/project-paths.ts';
 
 /** The environment that a process provides to its modules. */
@@ -47,8 +59,10 @@ export interface ModuleEnvironment {
   readonly packages?: PackageLoads;
   /** If omitted, native add-ons cannot be loaded. */
   readonly addOns?: AddOnLoader;
-  /** Additional exports of `node:module`. */
-  readonly moduleFunctions?: Readonly<Record<string, unknown>>;
+  /** Receives the features that the loader lacks. */
+  readonly boundary: Boundary;
+  /** If true, TypeScript is not compiled, but follows the rules of `node app.ts`. */
+  readonly stripsTypes?: boolean | undefined;
   /** Called before the code of a file runs. */
   readonly onLoad?: () => void;
   readonly onEvaluated?: OnEvaluated;
@@ -77,6 +91,9 @@ export class ModuleGraph {
   readonly #files: ModuleFiles;
   readonly #resolver: Resolver;
   readonly #compiler: Compiler;
+  readonly #paths: ProjectPaths;
+  readonly #boundary: Boundary;
+  readonly #typescript: TypeScriptRules;
   readonly #commonJs: CommonJs;
   readonly #esModules: EsModules;
   readonly #packages: PackageLoads | undefined;
@@ -90,8 +107,12 @@ export class ModuleGraph {
     this.#files = environment.files ?? new HostFiles();
     this.#packages = environment.packages;
     this.#findCoverage = environment.findCoverage;
+    this.#paths = environment.paths ?? ProjectPaths.UNCHANGED;
+    this.#boundary = environment.boundary;
+    this.#typescript = { isCompiled: environment.stripsTypes !== true };
     this.#resolver = new Resolver(
       this.#files,
+      this.#typescript,
       environment.conditions,
       environment.onMissingPackage,
     );
@@ -102,7 +123,9 @@ export class ModuleGraph {
     this.#names = names;
     this.#initialGlobals = environment.globals;
     const shared = {
-      paths: environment.paths ?? ProjectPaths.UNCHANGED,
+      paths: this.#paths,
+      typescript: this.#typescript,
+      reject: (feature: string, advice: string) => this.#boundary.reject(feature, advice),
       files: this.#files,
       resolver: this.#resolver,
       readGlobals: ({ globals }: SourceUnit) => globals.map((name) => this.#readGlobal(name)),
@@ -116,30 +139,41 @@ export class ModuleGraph {
         };
       },
     };
-    const graph = {
-      import: (specifier: string, from: string, options?: unknown) =>
-        this.#esModules.import(specifier, from, options),
-      require: (path: string) => this.#esModules.require(path),
-    };
     this.#commonJs = createCommonJsLoader({
       ...shared,
-      esModules: graph,
+      esModules: {
+        createHelpers: (path, unit) => this.#esModules.createHelpers(path, unit),
+        require: (path, unit) => this.#esModules.require(path, unit),
+      },
       globalPaths: environment.globalPaths ?? [],
       addOns: environment.addOns ?? NO_ADD_ONS,
       builtin: (name) => (name === 'module' ? this.#commonJs.Module : environment.builtin(name)),
-      compile: (path, text) => this.#compile(path, text),
+      getFormat: (path) => this.#getFormat(path),
+      compile: (path, text, format) => this.#compile(path, text, format),
     });
     this.#esModules = new EsModules({
       ...shared,
       commonJs: this.#commonJs,
-      getUnit: (path) => this.#compile(path, this.#files.read(path)),
+      getUnit: (path) => this.#getUnit(path),
+      getCode: (path) => this.#toJavaScript(path, this.#files.read(path)).code,
+      compileModule: (path, code) =>
+        this.#refuseUnsupported(() =>
+          this.#compiler.compile({ path, code, getMap: null }, code, 'module'),
+        ),
     });
-    Object.assign(this.#commonJs.Module, environment.moduleFunctions);
-    Object.defineProperty(this.#commonJs.Module, 'syncBuiltinESMExports', {
-      value: () => {
+    addModuleExports(this.#commonJs.Module, {
+      boundary: this.#boundary,
+      typescript: this.#typescript,
+      syncBuiltins: () => {
         this.#esModules.syncBuiltins();
       },
-      enumerable: true,
+      findPackageJson: (specifier, base) => this.#findPackageJson(specifier, base),
+      hasSourceMap: (file) => {
+        const path = this.#toPath(file);
+        return (
+          this.#files.kind(path) === 'file' && this.#files.read(path).includes('sourceMappingURL=')
+        );
+      },
     });
   }
 
@@ -150,10 +184,11 @@ export class ModuleGraph {
 
   /**
    * Loads the entry as `node entry.js` would. Returns its exports, or a promise for them if it uses
-   * top-level await.
+   * top-level await. `isMain` is its `import.meta.main`.
    */
-  start(entry: string): unknown {
+  start(entry: string, isMain = true): unknown {
     const path = this.#entryPath(resolve(entry));
+    if (isMain) this.#esModules.mainUrl = pathToFileURL(path).href;
     return this.#isEsModule(path)
       ? this.#esModules.start(path)
       : this.#commonJs.start(path).exports;
@@ -168,6 +203,7 @@ export class ModuleGraph {
     // Node.js detects the syntax only after a hook has compiled the file.
     if (this.#commonJs.hasScriptHook && path.endsWith('.js') && this.#getFormat(path) === 'detect')
       return false;
+    if (path.endsWith('.wasm')) return true;
     return !/\.(?:json|node)$/.test(path) && this.#getUnit(path).format === 'module';
   }
 
@@ -196,6 +232,11 @@ export class ModuleGraph {
     return this.#commonJs.requireFrom(from)(specifier);
   }
 
+  /** Loads a module of `--require`, as if from the file `from`. */
+  preload(specifier: string, from: string): void {
+    this.#commonJs.preload(specifier, from);
+  }
+
   /** Calls `import(specifier)` as if from the file `from`. */
   import(specifier: string, from: string): Promise<unknown> {
     return this.#esModules.import(specifier, from);
@@ -208,7 +249,8 @@ export class ModuleGraph {
   }
 
   #entryPath(path: string): string {
-    const extensions = ['.js', '.json', '.node', '.ts', '.mts', '.cts', '.tsx'];
+    const sources = this.#typescript.isCompiled ? ['.ts', '.mts', '.cts', '.tsx'] : [];
+    const extensions = ['.js', '.json', '.node', ...sources];
     const found = this.#resolver.require(path, path, [], extensions);
     if (found !== null) return found;
     const folder = dirname(path);
@@ -224,19 +266,56 @@ export class ModuleGraph {
     );
   }
 
+  /** Converts a path or a file URL of the process to a real path. */
+  #toPath(name: string): string {
+    const real = this.#paths.toHost(name);
+    return real.startsWith('file:') ? fileURLToPath(real) : real;
+  }
+
+  #findPackageJson(specifier: string, base: string): string | undefined {
+    try {
+      const from = this.#toPath(base.startsWith('/') ? base : new URL(base).href);
+      const name = specifier.startsWith('/') ? `file://${specifier}` : specifier;
+      const folder = this.#resolver.findPackageFolder(this.#paths.toHost(name), from);
+      return folder === null ? undefined : this.#paths.fromHost(join(folder, 'package.json'));
+    } catch (error) {
+      throw this.#paths.toSimulatedError(error);
+    }
+  }
+
   #getUnit(path: string): SourceUnit {
-    return this.#compile(path, this.#files.read(path));
+    return this.#compile(path, this.#files.read(path), this.#getFormat(path));
   }
 
   #getFormat(path: string): SourceFormat {
     return getSourceFormat(path, () => this.#resolver.packages.findScope(dirname(path)));
   }
 
-  #compile(path: string, text: string): SourceUnit {
-    const format = this.#getFormat(path);
-    const transpiled = isTypeScript(path) ? this.#files.typescript.transpile(path, text) : null;
+  #toJavaScript(path: string, text: string): Transpiled | { code: string; getMap: null } {
+    const { isCompiled } = this.#typescript;
+    if (!isTypeScript(path) || (!isCompiled && path.endsWith('x')))
+      return { code: text, getMap: null };
+    if (isCompiled) return this.#files.typescript.transpile(path, text);
+    return { code: AmbientGuard.runUnguarded(() => stripTypes(path, text)), getMap: null };
+  }
+
+  #refuseUnsupported(compile: () => SourceUnit): SourceUnit {
+    try {
+      return compile();
+    } catch (error) {
+      if (!(error instanceof UnsupportedSyntaxError)) throw error;
+      return this.#boundary.reject(error.feature, error.message);
+    }
+  }
+
+  #compile(path: string, text: string, format: SourceFormat): SourceUnit {
+    // A program may register a loader itself, as with `require('ts-node').register()`.
+    this.#typescript.isCompiled ||= isTypeScriptLoader(path);
     const coverage = this.#findCoverage?.() ?? null;
-    const unit = this.#compiler.compile(path, text, format, transpiled, coverage !== null);
+    const unit = this.#refuseUnsupported(() => {
+      const source = { path, ...this.#toJavaScript(path, text) };
+      return this.#compiler.compile(source, text, format, coverage !== null);
+    });
     const { handlers } = unit;
     if (coverage === null || handlers === undefined) return unit;
     return { ...unit, bind: (...values) => unit.bind(coverage.addFile(handlers), ...values) };

@@ -82,6 +82,7 @@ export class ValueRecord extends ModuleRecord {
   readonly #bindings = new Map<string, Binding>();
   readonly #load: () => Readonly<Record<string, unknown>>;
   #values: Namespace | undefined;
+  #error: { readonly value: unknown } | null = null;
 
   constructor(
     url: string,
@@ -103,7 +104,13 @@ export class ValueRecord extends ModuleRecord {
   }
 
   override run(): void {
-    if (this.#values === undefined) this.refresh();
+    if (this.#error !== null) throw this.#error.value;
+    try {
+      if (this.#values === undefined) this.refresh();
+    } catch (value) {
+      this.#error = { value };
+      throw value;
+    }
   }
 
   /** Copies the values again, for `syncBuiltinESMExports`. */

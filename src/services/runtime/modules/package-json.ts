@@ -1,4 +1,4 @@
-import { dirname, join } from 'node:path';
+import { basename, dirname, join } from 'node:path';
 
 import { ContentCache } from './content-cache.ts';
 import { moduleError } from './module-error.ts';
@@ -42,9 +42,10 @@ export class Packages {
     const known = this.#scopes.get(folder);
     if (known !== undefined) return known;
     const parent = dirname(folder);
-    const found = folder.endsWith('node_modules')
-      ? null
-      : (this.in(folder) ?? (parent === folder ? null : this.findScope(parent)));
+    const found =
+      basename(folder) === 'node_modules'
+        ? null
+        : (this.in(folder) ?? (parent === folder ? null : this.findScope(parent)));
     this.#scopes.set(folder, found);
     return found;
   }

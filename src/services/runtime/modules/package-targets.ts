@@ -1,4 +1,5 @@
 import { join, sep } from 'node:path';
+import { pathToFileURL } from 'node:url';
 
 import { isRecord } from '../../../util/index.ts';
 import { moduleError } from './module-error.ts';
@@ -6,9 +7,9 @@ import type { PackageJson } from './package-json.ts';
 
 /**
  * The target of an "exports" or "imports" entry: a file of this package or, for "imports" only,
- * another package.
+ * the specifier of another package.
  */
-export type Target = { readonly path: string } | { readonly specifier: string };
+export type Target = URL | string;
 
 interface Lookup {
   readonly from: PackageJson;
@@ -28,10 +29,10 @@ export function resolveExports(
   subpath: string,
   conditions: ReadonlySet<string>,
   importer: string,
-): string {
+): URL {
   const lookup: Lookup = { from, requested: subpath, conditions, section: 'exports', importer };
   const found = matchEntry(normalizeExports(from), lookup);
-  if (found !== null && found !== undefined && 'path' in found) return found.path;
+  if (found != null && typeof found !== 'string') return found;
   const problem =
     subpath === '.'
       ? 'No "exports" main defined'
@@ -49,7 +50,7 @@ export function resolveImports(
   conditions: ReadonlySet<string>,
   importer: string,
 ): Target {
-  if (specifier === '#' || specifier.startsWith('#/') || specifier.endsWith('/'))
+  if (specifier === '#' || specifier.endsWith('/'))
     throw moduleError(
       'ERR_INVALID_MODULE_SPECIFIER',
       `Invalid module "${specifier}" is not a valid internal imports specifier name${importedFrom(importer)}`,
@@ -119,6 +120,11 @@ function resolveTarget(
   if (typeof target === 'string') return resolveStringTarget(target, match, lookup);
   if (Array.isArray(target)) return resolveFallbacks(target, match, lookup);
   if (!isRecord(target)) throw invalidTarget(target, lookup);
+  if (Object.keys(target).some((key) => /^(?:0|[1-9]\d*)$/.test(key)))
+    throw moduleError(
+      'ERR_INVALID_PACKAGE_CONFIG',
+      `Invalid package config ${join(lookup.from.folder, 'package.json')}. "exports" cannot contain numeric property keys.`,
+    );
   for (const [condition, inner] of Object.entries(target)) {
     if (condition !== 'default' && !lookup.conditions.has(condition)) continue;
     const found = resolveTarget(inner, match, lookup);
@@ -150,19 +156,26 @@ function resolveFallbacks(
 function resolveStringTarget(target: string, match: string | null, lookup: Lookup): Target {
   const filled = match === null ? target : target.replaceAll('*', () => match);
   if (!target.startsWith('./')) {
-    if (lookup.section === 'imports' && !/^(?:\/|\.\.\/)/.test(target) && !/^\w+:\/\//.test(target))
-      return { specifier: filled };
+    if (lookup.section === 'imports' && !/^(?:\/|\.\.\/)/.test(target) && !URL.canParse(target))
+      return filled;
     throw invalidTarget(target, lookup);
   }
-  if (FORBIDDEN_SEGMENT.test(target.slice(2))) throw invalidTarget(target, lookup);
-  if (match !== null && FORBIDDEN_SEGMENT.test(match))
+  if (hasForbiddenSegment(target.slice(2))) throw invalidTarget(target, lookup);
+  if (match !== null && hasForbiddenSegment(match))
     throw moduleError(
       'ERR_INVALID_MODULE_SPECIFIER',
       `Invalid module "${lookup.requested}" request is not a valid match for "${target}" in the "${lookup.section}" of ${join(lookup.from.folder, 'package.json')}${importedFrom(lookup.importer)}`,
       TypeError,
     );
-  const path = filled.includes('%') ? decodeURIComponent(filled) : filled;
-  return { path: join(lookup.from.folder, path.replaceAll('/', sep)) };
+  return new URL(filled, pathToFileURL(lookup.from.folder + sep));
+}
+
+function hasForbiddenSegment(path: string): boolean {
+  return FORBIDDEN_SEGMENT.test(
+    path.replaceAll(/%[2-7][\da-f]/gi, (escape) =>
+      /%2f|%5c/i.test(escape) ? escape : decodeURIComponent(escape),
+    ),
+  );
 }
 
 function invalidTarget(target: unknown, { from, requested, section, importer }: Lookup): Error {

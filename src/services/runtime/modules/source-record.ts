@@ -1,8 +1,9 @@
 import { type Binding, ModuleRecord } from './module-record.ts';
 import type { EsModuleSyntax } from './syntax/es-module.ts';
 
-type Body = Generator<unknown, void>;
-export type BodyFunction = (...views: object[]) => Body;
+type Body = Generator<unknown, void> | AsyncGenerator<unknown, void>;
+export type Bindings = Readonly<Record<string, Binding>>;
+export type BodyFunction = (link: (bindings: Bindings) => void, ...views: object[]) => Body;
 /** A promise for the completion of a module's evaluation, with its resolvers. */
 export interface Completion {
   readonly promise: Promise<void>;
@@ -17,7 +18,7 @@ export class SourceRecord extends ModuleRecord {
   /** The imported modules, in the order of `syntax.requests`. */
   requested: readonly ModuleRecord[] = [];
   body: Body | null = null;
-  #localBindings: Readonly<Record<string, Binding>> = {};
+  #localBindings: Bindings = {};
 
   // These fields are named as in ECMA-262 (Cyclic Module Records).
   status: Status = 'new';
@@ -41,11 +42,14 @@ export class SourceRecord extends ModuleRecord {
 
   /**
    * Creates the module's variables and hoisted functions, so that importers can link to them. No
-   * statement runs yet.
+   * statement runs yet. An asynchronous body can be resumed at once only after one more promise job.
    */
   instantiate(create: BodyFunction): void {
-    this.body = create(...this.requested.map(({ view }) => view));
-    this.#localBindings = this.body.next().value as Readonly<Record<string, Binding>>;
+    const link = (bindings: Bindings): void => {
+      this.#localBindings = bindings;
+    };
+    this.body = create(link, ...this.requested.map(({ view }) => view));
+    void this.body.next();
     if (this.syntax.hasUnnamedDefault)
       Object.defineProperty(this.#localBindings['default']!(), 'name', {
         value: 'default',

@@ -1,10 +1,14 @@
+import { extname } from 'node:path';
 import { compileFunction } from 'node:vm';
 import { pathToFileURL } from 'node:url';
 
+import { AmbientGuard } from '../../../sim/index.ts';
 import { getOrCreate } from '../../../util/index.ts';
 import { SHARED_GLOBALS } from '../isolation/shared-globals.ts';
 import { ContentCache } from './content-cache.ts';
 import { addProbes, PROBE, type ErrorHandler } from './error-handlers/probes.ts';
+import { findModuleSyntaxError } from './host-loader.ts';
+import { findErrorPosition, syntaxErrorAt, UnsupportedSyntaxError } from './module-error.ts';
 import { exposeVariables, type ModuleVariable } from './module-variables.ts';
 import type { PackageJson } from './package-json.ts';
 import { createScript, type ModuleSource, getScriptMode } from './service-script.ts';
@@ -15,10 +19,9 @@ import {
   type EsModuleSyntax,
   pickHelperNames,
   isModuleSyntax,
-  parseProgram,
   rewriteEsModule,
 } from './syntax/es-module.ts';
-import type { Transpiled } from './typescript/transpiler.ts';
+import { parseProgram } from './syntax/parse.ts';
 
 /**
  * The module format, from the file extension or `package.json`. `detect` infers it from the syntax.
@@ -37,7 +40,7 @@ export interface SourceUnit {
   readonly globals: readonly string[];
   /**
    * Takes the values of {@link globals}, a {@link RegisterFile}, and then the
-   * implementations of `import()`, `import.meta` and `for await`.
+   * implementations of `import()` and `import.meta`.
    */
   readonly bind: (...values: unknown[]) => (...wrapper: never[]) => unknown;
   /** If the code has probes, `bind` takes the function that they call before all other values. */
@@ -55,17 +58,20 @@ export type RegisterFile = (set: SetGlobal | null, variables?: readonly ModuleVa
  */
 const FIXED = new Set(['Math', 'globalThis', 'global']);
 const COMMONJS_PARAMETERS = ['exports', 'require', 'module', '__filename', '__dirname'];
-const IMPORT_CALL = /\bimport\s*(?:\(|\/[*/])/;
+const IMPORT_CALL = /\bimport\s*(?:\(|\.\s*source\b|\/[*/])/;
 /** JSDoc types often contain `import(…)`. Stripping comments first avoids parsing most files. */
 const COMMENTS = /^[ \t]*(?:\/\*\*[^]*?\*\/|\/\/.*)[ \t]*$/gm;
 /** Code can reach a name that it does not spell out through `eval` or an escape sequence. */
 const HIDDEN_NAMES = /\beval\b|\\u/;
 const MODULE_SYNTAX = /\b(?:import|export|await)\b/;
+/** V8's messages for syntax that only an ES module can have. */
+const MODULE_ONLY = /^(?:Cannot use .*import.* outside a module|Unexpected token 'export')$/;
 
 export function getSourceFormat(path: string, findScope: () => PackageJson | null): SourceFormat {
   const letter = /\.([cm])[jt]sx?$/.exec(path)?.[1];
   if (letter !== undefined) return letter === 'm' ? 'module' : 'commonjs';
-  return findScope()?.type ?? 'detect';
+  // A package's "type" does not apply to a file with another extension.
+  return (/^(?:\.[jt]sx?)?$/.test(extname(path)) ? findScope()?.type : undefined) ?? 'detect';
 }
 
 /** Compiles files for all processes that inject the same set of global names. */
@@ -86,20 +92,19 @@ export class Compiler {
     return getOrCreate(Compiler.#all, key, () => new Compiler(globals));
   }
 
-  /** `transpiled` is the JavaScript of a TypeScript file. Only the user's files get probes. */
+  /** `getMap` is null unless a compiler made the code. Only the user's files get probes. */
   compile(
-    path: string,
+    { path, code, getMap }: Pick<ModuleSource, 'path' | 'code' | 'getMap'>,
     text: string,
     format: SourceFormat,
-    transpiled: Transpiled | null,
     wantsProbes = false,
   ): SourceUnit {
     const mode = getScriptMode(path);
-    const content = transpiled === null ? text : text + transpiled.code;
+    const isCompiled = getMap !== null;
     const hasProbes = wantsProbes && mode !== 'unmapped';
-    return this.#units.get(`${format} ${mode} ${hasProbes} ${path}`, content, () => {
-      const code = transpiled?.code ?? text;
-      const source = { path, code, mode, getMap: transpiled?.getMap ?? null };
+    const key = `${format} ${mode} ${hasProbes} ${isCompiled} ${path}`;
+    return this.#units.get(key, isCompiled ? text + code : code, () => {
+      const source = { path, code, mode, getMap };
       const probed = hasProbes ? addProbes(source) : null;
       if (probed === null) return this.#createUnit(source, format);
       return { ...this.#createUnit(probed, format), handlers: probed.handlers };
@@ -107,44 +112,43 @@ export class Compiler {
   }
 
   #createUnit(source: ModuleSource, format: SourceFormat): SourceUnit {
-    const { path, code } = source;
-    if (format === 'module')
-      return this.#module(source, rewriteEsModule(code, path, this.#assignable), 'module');
+    if (format === 'module') return this.#module(source, this.#rewrite(source), 'module');
     if (source.getMap !== null) return this.#typed(source, format);
     try {
       return this.#commonJs(source);
     } catch (error) {
       // As in Node.js, a file that fails to parse as CommonJS may be an ES module if its package
       // has no "type".
-      const syntax =
-        format === 'detect' && MODULE_SYNTAX.test(code)
-          ? tryParseEsModule(code, path, this.#assignable)
-          : null;
-      if (syntax === null) throw error;
-      return this.#module(source, syntax, 'module');
+      const isModule =
+        format === 'detect' &&
+        !(error instanceof UnsupportedSyntaxError) &&
+        (MODULE_ONLY.test((error as Error).message) || checkModuleSyntax(source) === null);
+      if (!isModule) throw error;
+      return this.#module(source, this.#rewrite(source), 'module');
+    }
+  }
+
+  #rewrite(source: ModuleSource, yieldsRequests = false): EsModuleSyntax {
+    try {
+      return rewriteEsModule(source.code, source.path, this.#assignable, yieldsRequests);
+    } catch (error) {
+      throw explainModuleError(source, error);
     }
   }
 
   #typed(source: ModuleSource, format: SourceFormat): SourceUnit {
-    const { path, code } = source;
-    const syntax = MODULE_SYNTAX.test(code)
-      ? rewriteEsModule(code, path, this.#assignable, true)
-      : null;
+    const syntax = MODULE_SYNTAX.test(source.code) ? this.#rewrite(source, true) : null;
     if (syntax === null || !isModuleSyntax(syntax)) return this.#commonJs(source);
     return syntax.hasTopLevelAwait || (format === 'detect' && syntax.usesImportMeta)
-      ? this.#module(source, rewriteEsModule(code, path, this.#assignable), 'module')
+      ? this.#module(source, this.#rewrite(source), 'module')
       : this.#module(source, syntax, 'typed');
   }
 
   #module(source: ModuleSource, syntax: EsModuleSyntax, format: 'module' | 'typed'): SourceUnit {
-    const { setter, importCall, importMeta, awaitedLoop } = syntax.helperNames;
+    const { setter, importCall, importMeta } = syntax.helperNames;
     const isTyped = format === 'typed';
     const globals = this.#listReachable(source);
-    const outer = this.#open(source, globals, syntax.helperNames, [
-      importCall,
-      importMeta,
-      awaitedLoop,
-    ]);
+    const outer = this.#open(source, globals, syntax.helperNames, [importCall, importMeta]);
     const wrapper = isTyped ? `return function(${COMMONJS_PARAMETERS.join()}){` : '';
     let generator = syntax.code.slice(0, syntax.headLength);
     let scope = '';
@@ -157,14 +161,19 @@ export class Compiler {
       scope = `const ${imports}={__proto__:null},${imports}_add=({}).constructor.setPrototypeOf;with(${imports})`;
       generator += `${imports}_add(${imports},{__proto__:null,${getters.join()}});`;
     }
-    const bind = createScript(source, {
-      filename: isTyped ? source.path : pathToFileURL(source.path).href,
-      head: `${outer}${wrapper}${scope}return (${generator}`,
-      body: syntax.code.slice(syntax.headLength, -'\n}'.length),
-      tail: `\n${exposeVariables(source, setter)}})${isTyped ? '}' : ''}})`,
-      shifts: syntax.shifts,
-    });
-    return { format, syntax, globals, bind };
+    const { path } = source;
+    try {
+      const bind = createScript(source, {
+        filename: isTyped || path.startsWith('data:') ? path : pathToFileURL(path).href,
+        head: `${outer}${wrapper}${scope}return (${generator}`,
+        body: syntax.code.slice(syntax.headLength, -'\n}'.length),
+        tail: `\n${exposeVariables(source, setter)}})${isTyped ? '}' : ''}})`,
+        shifts: syntax.shifts,
+      });
+      return { format, syntax, globals, bind };
+    } catch (error) {
+      throw explainModuleError(source, error);
+    }
   }
 
   /** A process builds a global only if it is passed to a file, or if `globalThis` is used. */
@@ -207,9 +216,9 @@ export class Compiler {
     const callsImport = IMPORT_CALL.test(code) && IMPORT_CALL.test(code.replace(COMMENTS, ''));
     const needsEdits =
       callsImport || mayAssignGlobal(code, this.#assignable, source.mode === 'unmapped');
-    const edits = needsEdits ? rewriteCommonJs(code, path, this.#assignable) : null;
     const globals = this.#listReachable(source);
     try {
+      const edits = needsEdits ? rewriteCommonJs(code, path, this.#assignable) : null;
       const bind = createScript(source, {
         filename: path,
         head: `${this.#open(source, globals, helperNames, [importCall])}return (function(${COMMONJS_PARAMETERS.join()}){`,
@@ -221,38 +230,34 @@ export class Compiler {
     } catch (error) {
       // Recompile without the wrapper, so that V8 reports the syntax error as it would in Node.js.
       compileFunction(code, COMMONJS_PARAMETERS, { filename: path });
-      throw error;
+      throw new UnsupportedSyntaxError(path, code, error);
     }
   }
 }
 
 /** Rewrites `import()` and assignments to globals, so that they reach the process. */
-function rewriteCommonJs(source: string, path: string, globals: ReadonlySet<string>): Edits | null {
+function rewriteCommonJs(source: string, path: string, globals: ReadonlySet<string>): Edits {
   const edits = new Edits(source);
-  try {
-    const program = parseProgram(source, path, 'script');
-    const rewriter = new BodyRewriter(
-      edits,
-      pickHelperNames(source),
-      new Map(),
-      omitDeclared(globals, program),
-    );
-    for (const node of program.body) rewriter.visit(node);
-  } catch {
-    return null; // V8 reports the syntax error when it compiles the source.
-  }
+  const program = parseProgram(source, path, 'commonjs');
+  const rewriter = new BodyRewriter(
+    edits,
+    pickHelperNames(source),
+    new Map(),
+    omitDeclared(globals, program),
+  );
+  for (const node of program.body) rewriter.visit(node);
   return edits;
 }
 
-function tryParseEsModule(
-  source: string,
-  path: string,
-  globals: ReadonlySet<string>,
-): EsModuleSyntax | null {
-  try {
-    const syntax = rewriteEsModule(source, path, globals);
-    return isModuleSyntax(syntax) ? syntax : null;
-  } catch {
-    return null;
-  }
+function checkModuleSyntax({ code }: ModuleSource): string | null {
+  return AmbientGuard.runUnguarded(() => findModuleSyntaxError(code));
+}
+
+/** V8 decides whether a module that this loader failed to compile is invalid, and words the error. */
+function explainModuleError(source: ModuleSource, error: unknown): unknown {
+  const { path, code } = source;
+  const message = checkModuleSyntax(source);
+  if (message === null) return new UnsupportedSyntaxError(path, code, error);
+  const at = findErrorPosition(error);
+  return at === undefined ? error : syntaxErrorAt(message, path, code, at.line, at.column);
 }

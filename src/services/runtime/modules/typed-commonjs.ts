@@ -1,4 +1,5 @@
 import type { CommonJsModule } from './loader-interfaces.ts';
+import type { Bindings, BodyFunction } from './source-record.ts';
 import type { EsModuleSyntax } from './syntax/es-module.ts';
 
 type Values = Readonly<Record<string, unknown>>;
@@ -21,10 +22,14 @@ export function linkTypeScriptModule(
     return loaded.get(index);
   };
   const views = syntax.requests.map((_, index) => createImportView(() => load(index)));
-  const body = (create as (...views: object[]) => Generator<unknown, void>)(...views);
+  let getters: Bindings = {};
+  const link = (bindings: Bindings): void => {
+    getters = bindings;
+  };
+  const body = (create as BodyFunction)(link, ...views) as Generator<unknown, void>;
   const exports = module.exports as object;
   Object.defineProperty(exports, '__esModule', { value: true, configurable: true });
-  const getters = body.next().value as Readonly<Record<string, () => unknown>>;
+  body.next();
   const defineExport = (name: string, get: () => unknown): void => {
     if (!Object.hasOwn(exports, name))
       Object.defineProperty(exports, name, { get, enumerable: true, configurable: true });

@@ -4,6 +4,7 @@ import { AmbientGuard, FileError, type Inode } from '../../../sim/index.ts';
 import { createSystemError } from '../../node-internals/index.ts';
 import { HostFiles, type ModuleFiles } from '../modules/module-files.ts';
 import { findCompileJobs } from '../modules/find-compile-jobs.ts';
+import { isTypeScript } from '../modules/typescript/source-files.ts';
 import type { ProcessContext } from '../process-context.ts';
 import { decodeLeniently, fromPosixPath, toPosixPath } from '../../../util/index.ts';
 
@@ -23,6 +24,7 @@ interface SourceSettings {
 /** A program that a run may start. */
 export interface ProgramSource extends SourceSettings {
   readonly entry: string;
+  readonly stripsTypes?: boolean | undefined;
 }
 
 const precompiled = new Set<string>();
@@ -36,11 +38,13 @@ export function precompilePrograms(programs: readonly ProgramSource[]): void {
     const { entry, conditions = [] } = program;
     const configPath = findExplicitConfig(program);
     const key = JSON.stringify([entry, configPath, conditions]);
-    if (precompiled.has(key)) return [];
+    // A JavaScript entry may still register a loader.
+    if (precompiled.has(key) || (program.stripsTypes === true && isTypeScript(entry))) return [];
     precompiled.add(key);
     const files: ModuleFiles = {
       kind: (path) => project.kind(path),
       read: (path) => project.read(path),
+      readBytes: (path) => project.readBytes(path),
       realPath: (path) => project.realPath(path),
       found: undefined,
       typescript: project.getTypeScript(configPath),
@@ -119,9 +123,16 @@ export class ProcessSources implements ModuleFiles {
     const onHost = this.#toHostPath(path);
     if (AmbientGuard.runUnguarded(() => project.kind(onHost)) !== null)
       return AmbientGuard.runUnguarded(() => project.read(onHost));
+    return decodeLeniently(this.readBytes(path));
+  }
+
+  readBytes(path: string): Uint8Array {
+    const onHost = this.#toHostPath(path);
+    if (AmbientGuard.runUnguarded(() => project.kind(onHost)) !== null)
+      return AmbientGuard.runUnguarded(() => project.readBytes(onHost));
     const written = this.#findWritten(path);
     if (written?.kind !== 'file') throw createSystemError('ENOENT', 'open', [path]);
-    return decodeLeniently(written.bytes.read(0, written.bytes.size));
+    return written.bytes.read(0, written.bytes.size);
   }
 
   #findWritten(path: string): Inode | null {

@@ -22,6 +22,8 @@ export interface ThreadStart {
   readonly print: Print;
   /** The code of a worker with `eval: true`. */
   readonly source?: string | undefined;
+  /** Only a TypeScript loader among these has an effect. */
+  readonly execArgv?: readonly string[] | undefined;
   /**
    * Connects the program to its parent. Returns the exports of `node:worker_threads` that differ
    * from those of a main thread.

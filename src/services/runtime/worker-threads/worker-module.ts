@@ -132,7 +132,15 @@ function defineWorker(deps: ModuleDeps, environment: ReadonlyMap<unknown, unknow
       thread.schedule('worker start', context.host.nowUs, () => {
         if (context.hasEnded) return;
         const connect = (unpack: Ports['unpack']): object => unpack(exports) as object;
-        const start = { context: thread.context, group, threadId, print, source, connect };
+        const start = {
+          context: thread.context,
+          group,
+          threadId,
+          print,
+          source,
+          connect,
+          execArgv: options.execArgv,
+        };
         const program = deps.createProgram({ entry, argv, env, cwd, preloads: NO_PRELOADS }, start);
         thread.program = program;
         // Signals go to the whole process.

@@ -1,3 +1,4 @@
+import { symlinkSync } from 'node:fs';
 import { join } from 'node:path';
 
 import { expect, test } from 'vitest';
@@ -38,7 +39,28 @@ const cwd = createProject({
   'node_modules/dual/main.js': 'console.log("main");',
   'dual.js': 'require("dual");',
   'dual.mjs': 'import "dual";',
+  'imported.mjs': 'console.log("imported", import.meta.main);',
+  'main.mjs': `import './imported.mjs';
+    import { fork } from 'node:child_process';
+    import { once } from 'node:events';
+    import { isMainThread, Worker } from 'node:worker_threads';
+    console.log('entry', import.meta.main);
+    if (isMainThread && process.send === undefined) {
+      await once(new Worker(import.meta.filename), 'exit');
+      fork(import.meta.filename);
+    }`,
+  'main.ts': 'console.log(import.meta.main as boolean);',
+  'flags.js': `console.log(process.title, process.execArgv[0], require('dns').getDefaultResultOrder());
+    console.log(require('module').getSourceMapsSupport().enabled);
+    process.on('warning', () => console.log('warned')).emitWarning('old', 'DeprecationWarning');
+    process.kill(process.pid, 'SIGUSR2');
+    setTimeout(() => console.log('alive'), 1);`,
+  'enum.ts': 'enum Kind { A } console.log(Kind.A);',
+  'register.mjs': 'import { register } from "node:module"; register("ts-node/esm");',
+  'compiles.js': 'require("child_process").fork("enum.ts", { execArgv: ["--import=tsx"] });',
+  'unparsed.mjs': 'await import("data:text/javascript,if (0) f() = 1").catch(() => {});',
 });
+symlinkSync('main.ts', join(cwd, 'link.ts'));
 
 async function run(api: Service, rest: Omit<SimulationDefinition, 'name'> = {}) {
   const services = { api: { cwd, ...api }, ...rest.services };
@@ -63,6 +85,31 @@ async function run(api: Service, rest: Omit<SimulationDefinition, 'name'> = {}) 
 
 test('a start script applies its env file and preloads', async () => {
   expect((await run({ command: 'npm start' })).log).toBe('first,second hello true');
+});
+
+test('import.meta.main is true only in the entry of a process, a thread or a forked process', async () => {
+  const preload = `--import 'data:text/javascript,console.log(import.meta.main)'`;
+  const { log } = await run({ command: `node link.ts; tsx main.ts; node ${preload} main.mjs` });
+  expect(log).toBe(`true true false${' imported false entry true'.repeat(3)}`);
+});
+
+test('a process sees the effects of its flags', async () => {
+  const flags =
+    '--dns-result-order=ipv4first --no-deprecation --enable-source-maps --report-on-signal';
+  const { log } = await run({ command: `node --title=api ${flags} flags.js` });
+  expect(log).toBe('api --title=api ipv4first true alive');
+});
+
+test('an enum needs a loader, which the program may register or give to its child', async () => {
+  const command = 'node --import ./register.mjs enum.ts; node compiles.js; node enum.ts';
+  expect(await run({ command })).toMatchObject({
+    log: expect.stringMatching(/^0 0(?! 0)/),
+    exceptions: 1,
+  });
+});
+
+test('syntax that only Node.js can parse makes the run inconclusive, even if the error is caught', async () => {
+  expect((await run({ command: 'node unparsed.mjs' })).outcome).toBe('inconclusive');
 });
 
 test('an entry file applies NODE_OPTIONS and envFile', async () => {

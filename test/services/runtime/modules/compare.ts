@@ -12,7 +12,7 @@ import { ModuleGraph } from '../../../../src/services/runtime/modules/module-gra
  * The files of a test case, which report what they do with the global `log(…)`. The first file is
  * the entry.
  */
-export type ModuleCase = Readonly<Record<string, string>>;
+export type ModuleCase = Readonly<Record<string, string | Uint8Array>>;
 
 /** Formatting helpers that are shared by real Node.js and the module graph. */
 const HELPERS = `
@@ -81,7 +81,7 @@ async function runInGraph(entry: string, settleMs: number): Promise<string[]> {
     lines.push(values.map(word).join(' '));
   };
   try {
-    await graphWith({ log }).import(entry, entry);
+    await graphWith({ log }, true).import(entry, entry);
   } catch (error) {
     lines.push(told(error));
   }
@@ -90,12 +90,23 @@ async function runInGraph(entry: string, settleMs: number): Promise<string[]> {
 }
 
 /** Creates a module graph that uses the host's built-in modules. */
-export function graphWith(globals: Readonly<Record<string, unknown>>): ModuleGraph {
+export function graphWith(
+  globals: Readonly<Record<string, unknown>>,
+  stripsTypes = false,
+): ModuleGraph {
   const require = createRequire(import.meta.url);
-  return new ModuleGraph({ globals, builtin: (name) => require(`node:${name}`) as unknown });
+  const reject = (feature: string, advice: string): never => {
+    throw Object.assign(new Error(`${feature}. ${advice}`), { code: 'ERR_NOT_SIMULATED', feature });
+  };
+  return new ModuleGraph({
+    globals,
+    stripsTypes,
+    builtin: (name) => require(`node:${name}`) as unknown,
+    boundary: { node: 'app', reject, note: () => undefined },
+  });
 }
 
-export function write(path: string, text: string): void {
+export function write(path: string, text: string | Uint8Array): void {
   mkdirSync(dirname(path), { recursive: true });
   writeFileSync(path, text);
 }

@@ -3,6 +3,7 @@ import { join, posix, relative } from 'node:path';
 
 import { ProjectError } from '../../files/index.ts';
 import { quoteWord } from '../../command/invocation.ts';
+import { isBuiltSource } from '../../command/package-starts.ts';
 import { resolveCommand, type StartOptions } from '../../command/resolve-command.ts';
 import type { Package } from '../packages.ts';
 import { findSource, isBuildOutput, toProjectPath } from './build-sources.ts';
@@ -16,6 +17,9 @@ const ENTRY_FILES = ['src', '.'].flatMap((folder) =>
     ['ts', 'js', 'mts', 'mjs', 'cjs'].map((end) => posix.join(folder, `${name}.${end}`)),
   ),
 );
+const LOADER_FLAG = '--import tsx ';
+/** Programs that compile TypeScript. */
+const RUNNER = /\b(?:tsx|ts-node|nest|tsc(?!.*--noEmit))\b/;
 /** Development servers and other tools that do not start a service of the project. */
 const TOOL =
   /node_modules\/(vite|vitest|jest|react-scripts|webpack[\w-]*|@angular|@vue|parcel|expo|storybook|electron|drizzle-kit|wrangler|serverless)\//;
@@ -147,7 +151,10 @@ export function listSourceCommands(
   const source = output && findSource(deployment, output);
   if (!output || !source) return [];
   const text = expandScripts(command, findOwner(deployment, cwd)?.manifest.scripts ?? {});
-  const file = quoteWord(posix.relative(cwd, source));
+  const { folder } = deployment;
+  // Unless the package's scripts show that the source is compiled, the command must say so.
+  const loader = isBuiltSource(join(folder, source), join(folder, cwd)) ? '' : LOADER_FLAG;
+  const file = loader + quoteWord(posix.relative(cwd, source));
   const replaced = replaceFile(text, posix.relative(cwd, output), file);
   // A shell script may set variables too, so such a command waits for the build.
   const isOpaque = /\.sh\b/.test(text);
@@ -160,7 +167,11 @@ export function listSourceCommands(
 /** Lists the commands that start these files with the variables of the package's start script. */
 export function listFileCommands(pack: Package, files: readonly string[]): string[] {
   const text = expandScripts(listStartCommands(pack)[0] ?? '', pack.manifest.scripts);
-  return files.map((file) => withVariablesOf(text, `node ${quoteWord(file)}`));
+  const hasRunner = Object.values(pack.manifest.scripts).some((script) => RUNNER.test(script));
+  return files.map((file) => {
+    const loader = hasRunner && /\.[cm]?ts$/.test(file) ? LOADER_FLAG : '';
+    return withVariablesOf(text, `node ${loader}${quoteWord(file)}`);
+  });
 }
 
 export function toScriptCommand(script: string): string {

@@ -6,7 +6,7 @@ import { loadLookup, type ModuleSource } from '../service-script.ts';
 import type { PositionLookup } from '../source-maps/source-map.ts';
 import { TextLines } from '../source-maps/text-lines.ts';
 import { Edits, type Shift } from '../syntax/edits.ts';
-import { parseProgram } from '../syntax/es-module.ts';
+import { parseProgram } from '../syntax/parse.ts';
 import { findHandlers, type HandlerKind, type HandlerSyntax } from './find-handlers.ts';
 
 /** An error handler in the code as the user wrote it. Lines and columns count from 1. */
@@ -109,7 +109,7 @@ function toOriginalOffset(offset: number, shifts: readonly Shift[]): number {
 }
 
 function tryParse(code: string, path: string): Program | null {
-  for (const sourceType of ['module', 'script'] as const) {
+  for (const sourceType of ['module', 'commonjs'] as const) {
     try {
       return parseProgram(code, path, sourceType);
     } catch {

@@ -18,7 +18,7 @@ export interface Shift {
  */
 export class Edits {
   readonly #source: string;
-  #edits: Edit[] = [];
+  readonly #edits: Edit[] = [];
 
   constructor(source: string) {
     this.#source = source;
@@ -43,16 +43,6 @@ export class Edits {
     this.replace(start, end, first + blanks);
   }
 
-  /**
-   * Returns a range with its edits applied and forgets those edits, so that the caller can move the
-   * text.
-   */
-  take(start: number, end: number): string {
-    const inside = this.#edits.filter((edit) => edit.start >= start && edit.end <= end);
-    this.#edits = this.#edits.filter((edit) => !inside.includes(edit));
-    return applyEdits(this.#source, inside, start, end);
-  }
-
   /** Returns the edits that move the text after them, in order. */
   listShifts(): Shift[] {
     let growth = 0;
@@ -67,17 +57,12 @@ export class Edits {
   }
 
   toString(): string {
-    return applyEdits(this.#source, this.#edits, 0, this.#source.length);
+    const parts: string[] = [];
+    let offset = 0;
+    for (const { start, end, text } of this.#edits.toSorted((a, b) => a.start - b.start)) {
+      parts.push(this.#source.slice(offset, start), text);
+      offset = end;
+    }
+    return parts.join('') + this.#source.slice(offset);
   }
-}
-
-function applyEdits(source: string, edits: readonly Edit[], from: number, to: number): string {
-  const parts: string[] = [];
-  let offset = from;
-  for (const { start, end, text } of [...edits].sort((a, b) => a.start - b.start)) {
-    parts.push(source.slice(offset, start), text);
-    offset = end;
-  }
-  parts.push(source.slice(offset, to));
-  return parts.join('');
 }

@@ -10,20 +10,24 @@ import {
   type Literal,
   type Node,
   type Program,
-  parse,
+  type VariableDeclaration,
 } from 'acorn';
 
-import { syntaxErrorAt } from '../module-error.ts';
+import { AmbientGuard } from '../../../../sim/index.ts';
+import { disposesExportedResources } from '../host-loader.ts';
+import type { ImportAttributes } from '../module-formats.ts';
 import { omitDeclared } from './assigned-globals.ts';
 import { patternNames } from './declared-names.ts';
 import { Edits, type Shift } from './edits.ts';
+import { parseProgram } from './parse.ts';
 import { BodyRewriter, type HelperNames } from './rewrite-body.ts';
 
 /** A module that this module imports. */
-interface ModuleRequest {
+export interface ModuleRequest {
   readonly specifier: string;
-  /** The import attribute in `with { type: 'json' }`. */
-  readonly type: string | undefined;
+  readonly attributes: ImportAttributes;
+  /** True for `import source`, whose value is the export `default`. */
+  readonly isSource: boolean;
 }
 
 /** A re-export from another module. An `imported` of `*` means the whole namespace. */
@@ -39,8 +43,9 @@ interface ForwardedExport {
  */
 export interface EsModuleSyntax {
   /**
-   * Source of the generator. Its first step yields a getter for each local export, and its second
-   * runs the module. Line numbers are preserved.
+   * Source of the generator, which is asynchronous if the module has a top-level `await`. Its first
+   * step passes a getter for each local export to its first argument, and its second runs the
+   * module. Line numbers are preserved.
    */
   readonly code: string;
   /** Number of generated characters before the file's first column. */
@@ -48,7 +53,7 @@ export interface EsModuleSyntax {
   readonly shifts: readonly Shift[];
   /** The expression that replaces each imported name. */
   readonly importAccesses: ReadonlyMap<string, string>;
-  /** In source order. The generator takes one namespace for each. */
+  /** In source order. The generator takes one further argument for each. */
   readonly requests: readonly ModuleRequest[];
   /** Imported names, which are checked before anything runs. */
   readonly imports: readonly {
@@ -73,26 +78,6 @@ export interface EsModuleSyntax {
 export const isModuleSyntax = (syntax: EsModuleSyntax): boolean =>
   syntax.hasDeclarations || syntax.hasTopLevelAwait || syntax.usesImportMeta;
 
-export function parseProgram(
-  source: string,
-  file: string,
-  sourceType: 'module' | 'script',
-): Program {
-  try {
-    return parse(source, {
-      ecmaVersion: 'latest',
-      sourceType,
-      allowHashBang: true,
-      allowReturnOutsideFunction: sourceType === 'script',
-      locations: false,
-    });
-  } catch (error) {
-    const { loc, message } = error as { loc?: { line: number; column: number }; message: string };
-    if (loc === undefined) throw error;
-    throw syntaxErrorAt(message.replace(/ \(\d+:\d+\)$/, ''), file, source, loc.line, loc.column);
-  }
-}
-
 /** Picks names for the injected helpers that do not occur in the source. */
 export function pickHelperNames(source: string): HelperNames {
   const free = (name: string): string => {
@@ -105,7 +90,7 @@ export function pickHelperNames(source: string): HelperNames {
     globalObject: free('global_object'),
     importCall: free('import_call'),
     importMeta: free('import_meta'),
-    awaitedLoop: free('awaited_loop'),
+    link: free('link_exports'),
   };
 }
 
@@ -183,7 +168,20 @@ class ModuleRewriter {
         });
       } else rewriter.visit(node);
     }
+    for (const node of body)
+      if (node.type === 'VariableDeclaration' && node.kind.endsWith('using')) this.#using(node);
     return this.#emit(rewriter, readers);
+  }
+
+  /** Declares an exported resource with `const`, if Node.js would not dispose of it either. */
+  #using({ kind, start, declarations }: VariableDeclaration): void {
+    const locals = new Set(this.#exports.values());
+    const exported = declarations.filter(({ id }) => locals.has((id as Identifier).name));
+    if (exported.length === 0 || AmbientGuard.runUnguarded(disposesExportedResources)) return;
+    for (const [index, declaration] of declarations.entries()) {
+      this.#edits.blank(declarations[index - 1]?.end ?? start, declaration.start, ';');
+      this.#edits.insert(declaration.start, exported.includes(declaration) ? 'const ' : `${kind} `);
+    }
   }
 
   #emit(
@@ -196,17 +194,19 @@ class ModuleRewriter {
       const origin = this.#origins.get(local);
       if (origin === undefined) {
         localExports.push(name);
-        getters.push(`${JSON.stringify(name)}:()=>${local}`);
+        // A plain key `__proto__` would set the prototype.
+        getters.push(`[${JSON.stringify(name)}]:()=>${local}`);
       } else this.#forwarded.push({ name, request: origin.request, imported: origin.name });
     }
-    const parameters = this.#requests.map(({ variable }) => variable).join(',');
-    const start = `function*(${parameters}){'use strict';yield{__proto__:null,${getters.join(',')}};`;
+    const { link } = this.#helperNames;
+    const parameters = [link, ...this.#requests.map(({ variable }) => variable)].join();
+    const start = `${hasTopLevelAwait ? 'async ' : ''}function*(${parameters}){'use strict';${link}({__proto__:null,${getters.join()}});yield;`;
     return {
       code: `${start}${this.#edits.toString().replace(/^#!/, '//')}\n}`,
       headLength: start.length,
       shifts: this.#edits.listShifts(),
       importAccesses,
-      requests: this.#requests.map(({ specifier, type }) => ({ specifier, type })),
+      requests: this.#requests,
       imports: this.#imports,
       exports: localExports,
       forwarded: this.#forwarded,
@@ -219,30 +219,40 @@ class ModuleRewriter {
     };
   }
 
-  #request(from: Literal, attributes: readonly ImportAttribute[]): number {
+  #request(from: Literal, clause: readonly ImportAttribute[], isSource = false): number {
     const specifier = String(from.value);
-    const type = attributes.find(({ key }) => getName(key) === 'type')?.value.value;
-    const requested = typeof type === 'string' ? type : undefined;
+    const attributes = Object.fromEntries(
+      clause.map(({ key, value }) => [getName(key), String(value.value)]),
+    );
     const known = this.#requests.findIndex(
-      (request) => request.specifier === specifier && request.type === requested,
+      (request) =>
+        request.specifier === specifier &&
+        request.isSource === isSource &&
+        JSON.stringify(request.attributes) === JSON.stringify(attributes),
     );
     if (known !== -1) return known;
     // The variable is named after the file, as TypeScript does, so that errors read
     // `(0 , stock_1.take) is not a function`.
-    const base = specifier.replace(/\.\w+$/, '').replace(/^.*\//, '');
+    const base = specifier
+      .replace(/^(data):[^]*/, '$1')
+      .replace(/\.\w+$/, '')
+      .replace(/^.*\//, '');
     let variable = `${base.replace(/\W+/g, '_').replace(/^(?=\d|$)/, '_')}_${this.#requests.length + 1}`;
     while (this.#source.includes(variable)) variable += '_';
-    return this.#requests.push({ specifier, type: requested, variable }) - 1;
+    return this.#requests.push({ specifier, attributes, isSource, variable }) - 1;
   }
 
   #formatImportAccess(request: number, name: string): string {
     const { variable } = this.#requests[request]!;
     if (name === '*') return `${variable}["*"]`;
-    return /^[\w$]+$/.test(name) ? `${variable}.${name}` : `${variable}[${JSON.stringify(name)}]`;
+    return /^[A-Za-z_$][\w$]*$/.test(name)
+      ? `${variable}.${name}`
+      : `${variable}[${JSON.stringify(name)}]`;
   }
 
   #import(node: ImportDeclaration): void {
-    const request = this.#request(node.source, node.attributes);
+    const isSource = node.specifiers.some((specifier) => 'phase' in specifier);
+    const request = this.#request(node.source, node.attributes, isSource);
     for (const specifier of node.specifiers) {
       const name =
         specifier.type === 'ImportNamespaceSpecifier'

@@ -1,11 +1,8 @@
 import type {
   AnyNode,
-  AwaitExpression,
   CallExpression,
-  ForOfStatement,
   Function as FunctionNode,
   Identifier,
-  LabeledStatement,
   NewExpression,
   Node,
 } from 'acorn';
@@ -19,7 +16,7 @@ export interface HelperNames {
   readonly globalObject: string;
   readonly importCall: string;
   readonly importMeta: string;
-  readonly awaitedLoop: string;
+  readonly link: string;
 }
 
 type Children = Readonly<Record<string, unknown>>;
@@ -27,9 +24,8 @@ type Children = Readonly<Record<string, unknown>>;
 const IMPORT_CALL = /(?<![.\w$])import\(/;
 
 /**
- * Rewrites the module syntax in a module's body: references to imported names, `import()`,
- * `import.meta` and top-level `await`. The last becomes `yield`, because the module is compiled to
- * a generator that the loader drives. It also redirects assignments to globals.
+ * Rewrites the module syntax in a module's body: references to imported names, `import()` and
+ * `import.meta`. It also redirects assignments to globals, and detects top-level `await`.
  */
 export class BodyRewriter {
   hasTopLevelAwait = false;
@@ -48,7 +44,6 @@ export class BodyRewriter {
    * previous line that has no semicolon.
    */
   #statementStart = -1;
-  #loops = 0;
 
   constructor(
     edits: Edits,
@@ -109,8 +104,7 @@ export class BodyRewriter {
         this.#within(blockNames([node.left]), () => {
           this.#children(node);
         });
-        if (node.type === 'ForOfStatement' && node.await && this.#functionDepth === 0)
-          this.#awaitedLoop(node, null);
+        if (node.type === 'ForOfStatement' && node.await) this.#noteAwait();
         return;
       case 'CatchClause':
         this.#within(patternNames(node.param ?? null), () => {
@@ -118,7 +112,7 @@ export class BodyRewriter {
         });
         return;
       case 'LabeledStatement':
-        this.#labeled(node);
+        this.visit(node.body);
         return;
       case 'BreakStatement':
       case 'ContinueStatement':
@@ -166,8 +160,12 @@ export class BodyRewriter {
         this.#edits.replace(node.start, node.end, this.#helperNames.importMeta);
         return;
       case 'AwaitExpression':
-        if (this.#functionDepth === 0) this.#await(node);
-        else this.visit(node.argument);
+        this.#noteAwait();
+        this.visit(node.argument);
+        return;
+      case 'VariableDeclaration':
+        if (node.kind === 'await using') this.#noteAwait();
+        this.#children(node);
         return;
       default:
         this.#children(node);
@@ -268,56 +266,12 @@ export class BodyRewriter {
     this.#edits.replace(node.start, node.end, `${this.#separator(node)}(0,${reader})`);
   }
 
-  #await(node: AwaitExpression): void {
-    this.hasTopLevelAwait = true;
-    const begin = `${this.#separator(node)}(yield (`;
-    this.#edits.replace(node.start, node.start + 'await'.length, begin);
-    this.visit(node.argument);
-    this.#edits.insert(node.end, '))');
+  #noteAwait(): void {
+    if (this.#functionDepth === 0) this.hasTopLevelAwait = true;
   }
 
   #separator(node: Node): string {
     return node.start === this.#statementStart ? '0,' : '';
-  }
-
-  #labeled(node: LabeledStatement): void {
-    const { body } = node;
-    if (body.type !== 'ForOfStatement' || !body.await || this.#functionDepth > 0) {
-      this.visit(body);
-      return;
-    }
-    this.#within(blockNames([body.left]), () => {
-      this.#children(body);
-    });
-    this.#edits.blank(node.start, body.start);
-    this.#awaitedLoop(body, node.label.name);
-  }
-
-  /** Expands a top-level `for await` into explicit steps, which the loader awaits. */
-  #awaitedLoop(node: ForOfStatement, label: string | null): void {
-    this.hasTopLevelAwait = true;
-    const { left, right, body } = node;
-    const target = this.#edits.take(left.start, left.end);
-    const loop = `${this.#helperNames.awaitedLoop}_${++this.#loops}`;
-    const assign =
-      left.type === 'VariableDeclaration'
-        ? `${target} = ${loop}.value;`
-        : `(${target} = ${loop}.value);`;
-    const named = label === null ? '' : `${label}:`;
-    this.#edits.replace(
-      node.start,
-      right.start,
-      `{const ${loop}=new ${this.#helperNames.awaitedLoop}(`,
-    );
-    this.#edits.replace(
-      right.end,
-      body.start,
-      `);try{${named}for(;yield* ${loop}.next();){${assign}`,
-    );
-    this.#edits.insert(
-      node.end,
-      `}}catch(error){yield* ${loop}.fail(error)}finally{yield* ${loop}.end()}}`,
-    );
   }
 }
 

@@ -8,7 +8,8 @@ import { dirname, join } from 'node:path';
 import { type Options, transform } from 'sucrase';
 
 import { ContentCache } from '../content-cache.ts';
-import { sourceError } from '../module-error.ts';
+import { findModuleSyntaxError, stripTypesOnHost } from '../host-loader.ts';
+import { sourceError, UnsupportedSyntaxError } from '../module-error.ts';
 import type { Compilations } from './compilations.ts';
 import type { CompileJob, EmitOptions } from './compile-job.ts';
 import { findFeature } from './features.ts';
@@ -80,9 +81,9 @@ export class Transpiler {
           },
           'Run `npm install --save-dev typescript`, or start the service from its built files.',
         );
-      if (compiler === null) return stripTypes(path, source, options, feature !== null);
+      if (compiler === null) return runSucrase(path, source, options, feature !== null);
       try {
-        if (feature === null) return stripTypes(path, source, options, false);
+        if (feature === null) return runSucrase(path, source, options, false);
       } catch {
         // The project's compiler may know newer syntax, and it explains errors better.
       }
@@ -100,7 +101,7 @@ export class Transpiler {
 }
 
 /** Sucrase preserves line numbers. It can only assign class fields together with other rewrites. */
-function stripTypes(
+function runSucrase(
   path: string,
   source: string,
   options: EmitOptions,
@@ -128,6 +129,15 @@ function stripTypes(
     if (location === null) throw error;
     const [, problem = '', line, column] = location;
     const place = { line: Number(line), column: Number(column) - 1, problem };
-    throw sourceError(path, source, place, SYNTAX_FIX);
+    const failure = sourceError(path, source, place, SYNTAX_FIX);
+    throw isValidForNode(source) ? new UnsupportedSyntaxError(path, source, failure) : failure;
+  }
+}
+
+function isValidForNode(source: string): boolean {
+  try {
+    return findModuleSyntaxError(stripTypesOnHost(source)) === null;
+  } catch {
+    return false;
   }
 }
