@@ -78,6 +78,11 @@ export const V8_FLAGS: readonly string[] = toNames(`
   perf-basic-prof perf-basic-prof-only-functions perf-prof perf-prof-unwinding-info prof stack-size=
   trace-deopt trace-gc trace-gc-ignore-scavenger trace-gc-nvp trace-gc-verbose trace-opt`);
 
+/** The other options of V8 that Node.js documents. */
+export const REFUSED_V8_FLAGS: readonly string[] = toNames(`
+  abort-on-uncaught-exception disallow-code-generation-from-strings enable-etw-stack-walking
+  expose-gc harmony-shadow-realm jitless`);
+
 /** The flags above that a simulation accepts, but that Node.js does not allow in `NODE_OPTIONS`. */
 export const COMMAND_LINE_FLAGS: readonly string[] = toNames(`
   env-file env-file-if-exists experimental-inspector-network-resource
@@ -144,7 +149,7 @@ export function negateFlag(name: string): string {
  */
 export function classifyFlag(name: string, value: string): FlagClass | null {
   const valued = CLASSES.get(`${name}=`);
-  if (valued === 'refused') return valued;
+  if (valued === 'refused' || REFUSED_V8_FLAGS.includes(name)) return 'refused';
   const isSize = V8_FLAGS.includes(`${name}=`);
   const isValid = isSize
     ? /^\d+$/.test(value)

@@ -1,7 +1,7 @@
 // Overview: Reads from a package's scripts how it runs its TypeScript, for a service whose own
 // options leave that open.
 
-import { dirname, resolve } from 'node:path';
+import { basename, dirname, resolve } from 'node:path';
 
 import { isTypeScriptLoader } from '../../runtime/index.ts';
 import { findPackage, PROJECT_FILES, tryReadManifest } from '../files/index.ts';
@@ -46,13 +46,16 @@ export function isStartedByNode(file: string, cwd: string): boolean {
 
 /** Returns true if the package starts its build output, for which this source file stands in. */
 export function isBuiltSource(file: string, cwd: string): boolean {
-  const startsOutput = ({ main, scripts }: PackageScripts): boolean =>
+  const outputName = basename(file).replace(/ts$/, 'js');
+  const isOutput = (folder: string, path: string): boolean =>
+    BUILD_OUTPUT.test(path)
+      ? !/\.[cm]?ts$/.test(path)
+      : basename(path) === outputName && dirname(resolve(folder, path)) !== dirname(file);
+  const startsOutput = ({ folder, main, scripts }: PackageScripts): boolean =>
     scripts.some(
       (script) =>
         /\bnest start\b/.test(script) ||
-        listNodeArguments(script).some(
-          (word) => BUILD_OUTPUT.test(word === '.' ? main : word) && !/\.[cm]?ts$/.test(word),
-        ),
+        listNodeArguments(script).some((word) => isOutput(folder, word === '.' ? main : word)),
     );
   return readPackages(file, cwd).some(startsOutput) && !isStartedByNode(file, cwd);
 }

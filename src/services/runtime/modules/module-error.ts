@@ -1,8 +1,14 @@
 import { basename, relative } from 'node:path';
 
 const MAX_EXCERPT_LENGTH = 60;
-/** Where each error of {@link syntaxErrorAt} points. */
-const positions = new WeakMap<object, Omit<SourceProblem, 'problem'>>();
+interface ErrorPosition {
+  readonly file: string;
+  readonly line: number;
+  readonly column: number;
+}
+
+/** The place in the user's code that each error of the loader is about. */
+const positions = new WeakMap<object, ErrorPosition>();
 
 /** Creates an error in the format of the Node.js loader, with the `code` that packages check. */
 export function moduleError(
@@ -46,12 +52,12 @@ export function syntaxErrorAt(
   const error = new SyntaxError(message);
   const shown = text.split('\n', line)[line - 1] ?? '';
   const place = `${file}:${line}`;
-  positions.set(error, { line, column });
+  positions.set(error, { file, line, column });
   error.stack = `${place}\n${shown}\n${' '.repeat(column)}^\n\n${String(error)}\n    at ${place}:${column + 1}`;
   return error;
 }
 
-export function findErrorPosition(error: unknown): Omit<SourceProblem, 'problem'> | undefined {
+export function findErrorPosition(error: unknown): ErrorPosition | undefined {
   return positions.get(error as object);
 }
 
@@ -107,6 +113,7 @@ export function pointAtImport<T>(error: T, file: string, text: string, specifier
   if (offset === undefined || !(error instanceof Error)) return error;
   const lines = text.slice(0, offset).split('\n');
   const [header = ''] = (error.stack ?? '').split('\n    at ');
+  positions.set(error, { file, line: lines.length, column: lines.at(-1)!.length });
   error.stack = `${header}\n    at ${file}:${lines.length}:${lines.at(-1)!.length + 1}`;
   return error;
 }

@@ -29,7 +29,7 @@ import {
 } from './source-unit.ts';
 import { isTypeScriptLoader } from './typescript/loaders.ts';
 import { isTypeScript } from './typescript/source-files.ts';
-import { stripTypes } from './typescript/strip-types.ts';
+import { adviseLoader, stripTypes } from './typescript/strip-types.ts';
 import type { Transpiled } from './typescript/transpiler.ts';
 import { ProjectPaths } from '../paths/project-paths.ts';
 
@@ -217,6 +217,11 @@ export class ModuleGraph {
     this.#assignedGlobals.set(name, value);
     for (const { set } of this.#setters) set(name, value);
     return true;
+  }
+
+  /** Adds advice to an uncaught error of the loader. One that is caught keeps Node's message. */
+  explainCrash(error: Error): void {
+    if (!this.#typescript.isCompiled) adviseLoader(error);
   }
 
   /** Unloads all modules except installed packages, so that the program can be started again. */

@@ -11,6 +11,7 @@ import {
   NODE_FLAGS,
   normalizeFlag,
   OBSOLETE_FLAGS,
+  REFUSED_V8_FLAGS,
   V8_FLAGS,
 } from '../../../../src/services/project/command/node-flags.ts';
 import {
@@ -71,7 +72,7 @@ describe('the lists of flags', ON_RECENT_NODE, () => {
   test('accept only listed options of V8, and V8 has those', () => {
     const own = options.filter(({ type }) => type !== 'kV8Option').map(({ name }) => name);
     const accepted = v8Options.filter(
-      (name) => !own.includes(name) && classifyFlag(name, '1') !== null,
+      (name) => !own.includes(name) && ![null, 'refused'].includes(classifyFlag(name, '1')),
     );
     expect(accepted.sort()).toEqual(V8_FLAGS.map(withoutValue).sort());
   });
@@ -80,7 +81,11 @@ describe('the lists of flags', ON_RECENT_NODE, () => {
     const unlisted = [...process.allowedNodeEnvironmentFlags]
       .map(normalizeFlag)
       .filter((name) => name !== '--dns-result-order' && classifyFlag(name, '1') === null);
-    expect(listNames('kV8Option')).toEqual(expect.arrayContaining(unlisted));
+    expect(unlisted).toEqual([]);
+    const refused = listNames('kV8Option').filter(
+      (name) => classifyFlag(name, '1') !== 'no-effect',
+    );
+    expect(REFUSED_V8_FLAGS.toSorted()).toEqual(refused.sort());
   });
 
   test('know which accepted flags NODE_OPTIONS does not allow', () => {

@@ -237,7 +237,7 @@ test('overrides the parts of a Compose file that cannot be simulated', () => {
   for (const part of [
     "env: { UNSET_TOKEN: 'a-placeholder",
     "app: { command: 'npm start'",
-    "worker: { command: 'node src/worker.mts'",
+    "worker: { command: 'node --import tsx src/worker.mts'",
     'search: http(',
     'port: 9200',
     'ml: null',

@@ -296,7 +296,7 @@ function findStart(
     missingPath,
   });
   if (service.job === true || pack?.folder !== cwd) return own;
-  const files = listFileCommands(pack, listServerFiles(folder, pack));
+  const files = listFileCommands(folder, pack, listServerFiles(folder, pack));
   const others = [listStartCommands(pack), listReplacements(pack), files]
     .flatMap(choose)
     .filter((start) =>

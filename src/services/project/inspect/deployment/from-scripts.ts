@@ -32,7 +32,7 @@ export function addPrograms(deployment: Deployment): void {
   const hasBackEnd = services.some((pack) => !isFrontEnd(folder, pack));
   const listFallbacks = (pack: Package): string[] => [
     ...listReplacements(pack),
-    ...listFileCommands(pack, listServerFiles(folder, pack)),
+    ...listFileCommands(folder, pack, listServerFiles(folder, pack)),
   ];
   for (const pack of packages.filter((other) => other !== root)) {
     const commands = listStartCommands(pack);

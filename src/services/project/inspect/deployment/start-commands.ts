@@ -17,7 +17,6 @@ const ENTRY_FILES = ['src', '.'].flatMap((folder) =>
     ['ts', 'js', 'mts', 'mjs', 'cjs'].map((end) => posix.join(folder, `${name}.${end}`)),
   ),
 );
-const LOADER_FLAG = '--import tsx ';
 /** Programs that compile TypeScript. */
 const RUNNER = /\b(?:tsx|ts-node|nest|tsc(?!.*--noEmit))\b/;
 /** Development servers and other tools that do not start a service of the project. */
@@ -151,10 +150,7 @@ export function listSourceCommands(
   const source = output && findSource(deployment, output);
   if (!output || !source) return [];
   const text = expandScripts(command, findOwner(deployment, cwd)?.manifest.scripts ?? {});
-  const { folder } = deployment;
-  // Unless the package's scripts show that the source is compiled, the command must say so.
-  const loader = isBuiltSource(join(folder, source), join(folder, cwd)) ? '' : LOADER_FLAG;
-  const file = loader + quoteWord(posix.relative(cwd, source));
+  const file = formatCompiled(join(deployment.folder, cwd), posix.relative(cwd, source));
   const replaced = replaceFile(text, posix.relative(cwd, output), file);
   // A shell script may set variables too, so such a command waits for the build.
   const isOpaque = /\.sh\b/.test(text);
@@ -165,13 +161,23 @@ export function listSourceCommands(
 }
 
 /** Lists the commands that start these files with the variables of the package's start script. */
-export function listFileCommands(pack: Package, files: readonly string[]): string[] {
+export function listFileCommands(
+  folder: string,
+  pack: Package,
+  files: readonly string[],
+): string[] {
   const text = expandScripts(listStartCommands(pack)[0] ?? '', pack.manifest.scripts);
   const hasRunner = Object.values(pack.manifest.scripts).some((script) => RUNNER.test(script));
   return files.map((file) => {
-    const loader = hasRunner && /\.[cm]?ts$/.test(file) ? LOADER_FLAG : '';
-    return withVariablesOf(text, `node ${loader}${quoteWord(file)}`);
+    const isCompiled = hasRunner && /\.[cm]?ts$/.test(file);
+    const script = isCompiled ? formatCompiled(join(folder, pack.folder), file) : quoteWord(file);
+    return withVariablesOf(text, `node ${script}`);
   });
+}
+
+/** Returns the arguments with which `node` compiles a file. The package's scripts may imply that. */
+function formatCompiled(cwd: string, file: string): string {
+  return `${isBuiltSource(join(cwd, file), cwd) ? '' : '--import tsx '}${quoteWord(file)}`;
 }
 
 export function toScriptCommand(script: string): string {

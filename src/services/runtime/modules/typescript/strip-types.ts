@@ -1,7 +1,7 @@
 import { ContentCache } from '../content-cache.ts';
 import { stripTypesOnHost } from '../host-loader.ts';
-import { moduleError } from '../module-error.ts';
-import { isInstalled } from './source-files.ts';
+import { findErrorPosition, moduleError, syntaxErrorAt } from '../module-error.ts';
+import { isInstalled, isTypeScript } from './source-files.ts';
 
 /** The fix for a program that needs more than Node.js does with TypeScript. */
 export const LOADER_ADVICE =
@@ -23,14 +23,19 @@ export function stripTypes(path: string, text: string): string {
     try {
       return stripTypesOnHost(text);
     } catch (error) {
-      // The stack starts with the line and an excerpt. Its frames are the host's.
-      const failure = error as NodeJS.ErrnoException;
-      const [, line, excerpt] = /^.*:(\d+)\n([^]*?)\n {4}at /.exec(failure.stack ?? '') ?? [];
-      const advice =
-        failure.code === 'ERR_UNSUPPORTED_TYPESCRIPT_SYNTAX' ? `\n${LOADER_ADVICE}` : '';
-      if (line !== undefined)
-        failure.stack = `${path}:${line}\n${excerpt}${advice}\n    at ${path}:${line}:1`;
-      throw failure;
+      // Only the start of the stack has the line. Its frames are the host's.
+      const { code, message, stack = '' } = error as NodeJS.ErrnoException;
+      const line = /^:(\d+)\n/.exec(stack)?.[1];
+      if (line === undefined) throw error;
+      throw Object.assign(syntaxErrorAt(message, path, text, Number(line), 0), { code });
     }
   });
+}
+
+/** Adds the fix to an uncaught error about syntax, or an imported type, that a compiler may accept. */
+export function adviseLoader(error: Error): void {
+  const isAboutSource =
+    error.name === 'SyntaxError' && isTypeScript(findErrorPosition(error)?.file ?? '');
+  if (isAboutSource && !error.message.includes(LOADER_ADVICE))
+    error.message += `. ${LOADER_ADVICE}`;
 }
