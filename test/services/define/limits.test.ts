@@ -135,7 +135,7 @@ test.each([
 });
 
 test('flags without an effect on behaviour leave a note', async () => {
-  const env = { NODE_OPTIONS: '--max_old_space_size 4096 --trace-warnings' };
+  const env = { NODE_OPTIONS: '--max_old_space_size=4096 --trace-warnings' };
   const result = await runServices({
     services: { api: { ...service('idle'), env } },
     duration: '1s',

@@ -43,7 +43,7 @@ export function addModuleExports(Module: object, deps: ModuleExportDeps): void {
           TypeError,
         );
       if (!(base instanceof URL)) checkType(base, 'base', 'string');
-      return deps.findPackageJson(String(specifier), String(base as string | URL));
+      return deps.findPackageJson(String(specifier), String(base));
     },
     stripTypeScriptTypes: (...args: Parameters<typeof stripTypesOnHost>) =>
       AmbientGuard.runUnguarded(() => stripTypesOnHost(...args)),

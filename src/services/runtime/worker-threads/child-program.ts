@@ -22,7 +22,7 @@ export interface ThreadStart {
   readonly print: Print;
   /** The code of a worker with `eval: true`. */
   readonly source?: string | undefined;
-  /** Only a TypeScript loader among these has an effect. */
+  /** The child's `process.execArgv`. Only a TypeScript loader among these has an effect. */
   readonly execArgv?: readonly string[] | undefined;
   /**
    * Connects the program to its parent. Returns the exports of `node:worker_threads` that differ

@@ -106,9 +106,9 @@ const cwd = createProject({
   'b.ts': '',
   'own.ts': '',
   '.env': 'A=1',
-  'built/package.json': { scripts: { start: 'node dist/main', seed: 'node src/seed.ts' } },
-  'built/src/main.ts': '',
-  'built/src/seed.ts': '',
+  'built/package.json': { scripts: { start: 'node dist/main', seed: 'node code/seed.ts' } },
+  'built/code/main.ts': '',
+  'built/code/seed.ts': '',
 });
 const resolveStart = (options: StartOptions) => resolveCommand({ cwd, ...options }).processes[0]!;
 
@@ -156,7 +156,7 @@ test.each<[StartOptions, boolean]>([
   [{ command: 'cd built && npm run seed' }, true],
   [{ entry: join(cwd, 'own.ts') }, true],
   [{ entry: join(cwd, 'a.ts') }, false],
-  [{ command: 'cd built && node src/main.ts' }, false],
+  [{ command: 'cd built && node code/main.ts' }, false],
   [{ command: 'node b.js' }, false],
   [{ command: 'tsx a.ts' }, false],
   [{ command: 'nodemon a.ts' }, false],
