@@ -26,8 +26,7 @@ test('crypto.subtle behaves as in Node.js, with keys derived from the seed', asy
     key,
     key,
     key,
-    // Node.js 20 uses a different name for this error.
-    expect.stringContaining('DOMException InvalidAccess'),
+    '0 signer DOMException InvalidAccessError 15',
     '0 signer DOMException NotSupportedError 9',
     '0 signer DOMException SyntaxError 12',
     '0 signer TypeError TypeError ERR_INVALID_ARG_TYPE',

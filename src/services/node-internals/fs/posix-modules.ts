@@ -27,9 +27,16 @@ export function createPathModule(cwd: () => string): typeof posix {
   const relative = (from: string, to: string): string => posix.relative(resolve(from), resolve(to));
   const path = { ...posix, resolve, relative };
   const resolveWindows = (...parts: string[]): string => win32.resolve(cwd(), ...parts);
+  const toNamespacedPath = (name: string): string => {
+    return win32.toNamespacedPath(
+      typeof name === 'string' && name !== '' ? resolveWindows(name) : name,
+    );
+  };
   const windows = {
     ...win32,
     resolve: resolveWindows,
+    toNamespacedPath,
+    _makeLong: toNamespacedPath,
     relative: (from: string, to: string) =>
       win32.relative(resolveWindows(from), resolveWindows(to)),
   };

@@ -1,6 +1,6 @@
 // The binding behind `worker_threads.locks`. See https://w3c.github.io/web-locks/#algorithms.
 
-import { AsyncLocalStorage } from 'node:async_hooks';
+import { types } from 'node:util';
 
 import type { EventLoop } from './event-loop.ts';
 
@@ -91,9 +91,16 @@ export function createLocksBinding(table: LockTable, loop: EventLoop): object {
       if (table.held.delete(own)) table.grant(loop);
       settle(value);
     };
-    const start = AsyncLocalStorage.bind((info: LockInfo | null): void => {
-      Promise.try(callback, info).then(release(resolve), release(reject));
-    });
+    const start = (info: LockInfo | null): void => {
+      try {
+        const result = callback(info);
+        if (types.isPromise(result)) result.then(release(resolve), release(reject));
+        else release(resolve)(result);
+      } catch (error) {
+        // Node.js 26.15 never releases the lock of a callback that throws synchronously.
+        reject(error);
+      }
+    };
     const own: LockRequest = { info: { name, mode, clientId }, loop, start, reject };
     if (steals) {
       steal(name);

@@ -194,7 +194,7 @@ export const MAX_HEADER_BYTES = 16_384;
 const OPTIONS: Readonly<Record<string, unknown>> = {
   '--max-http-header-size': MAX_HEADER_BYTES,
   '--network-family-autoselection': true,
-  '--network-family-autoselection-attempt-timeout': 250,
+  '--network-family-autoselection-attempt-timeout': 500,
 };
 
 /** Replaces the internal constructor with which Node.js creates buffer views. */

@@ -11,8 +11,8 @@ const toNames = (text: string): string[] => text.match(/\S+/g)!.map((name) => `-
 /** The flags that Node.js parses itself. */
 export const NODE_FLAGS: Readonly<Record<FlagClass, readonly string[]>> = {
   simulated: toNames(`
-    conditions= dns-result-order= enable-source-maps env-file= env-file-if-exists= import=
-    no-deprecation require= run= title=`),
+    conditions= dns-result-order= enable-source-maps env-file= env-file-if-exists=
+    experimental-eventsource import= no-deprecation require= run= title=`),
   // They tune memory, restart on a change, select certificate stores that a simulated machine does
   // not have, or produce diagnostic output. `applyFlags` sets what a program can read of them.
   'no-effect': toNames(`
@@ -36,7 +36,7 @@ export const NODE_FLAGS: Readonly<Record<FlagClass, readonly string[]>> = {
     bench-name-pattern= bench-reporter= bench-reporter-destination= bench-samples= bench-warmup=
     build-sea= build-snapshot build-snapshot-config= check completion-bash config-file= debug
     debug-arraybuffer-allocations debug-brk disable-proto= disable-sigusr1 enable-fips
-    enable-fips-indicator-events entry-url eval= experimental-bench experimental-eventsource
+    enable-fips-indicator-events entry-url eval= experimental-bench
     experimental-import-meta-resolve experimental-import-text experimental-loader=
     experimental-package-map= experimental-sea-config= experimental-shadow-realm
     experimental-stream-iter experimental-strip-private-modules experimental-test-coverage

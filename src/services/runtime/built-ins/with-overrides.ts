@@ -22,6 +22,8 @@ export function withOverrides<T extends object>(
   overrides: Readonly<Record<string, unknown>>,
 ): T {
   const inherited = Object.getOwnPropertyDescriptors(host);
+  // A refused member is replaced later.
+  for (const property of Object.values<PropertyDescriptor>(inherited)) property.configurable = true;
   const replaced = Object.getOwnPropertyDescriptors(overrides);
   return Object.create(Object.getPrototypeOf(host) as object, {
     ...inherited,

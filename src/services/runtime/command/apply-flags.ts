@@ -14,12 +14,7 @@ export function applyFlags(
     process
       .getBuiltinModule('dns')
       .setDefaultResultOrder(values['--dns-result-order'] as 'verbatim');
-  if ('--enable-source-maps' in values) {
-    process
-      .getBuiltinModule('module')
-      .setSourceMapsSupport(true, { nodeModules: true, generatedCode: true });
-    Reflect.set(process, 'sourceMapsEnabled', true);
-  }
+  if ('--enable-source-maps' in values) process.setSourceMapsEnabled(true);
   // No file is written, but the signal no longer ends the process.
   if ('--heapsnapshot-signal' in values)
     process.on(values['--heapsnapshot-signal'], () => undefined);

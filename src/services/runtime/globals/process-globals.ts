@@ -32,7 +32,6 @@ const UNDICI_GLOBALS = [
   'Response',
   'FormData',
   'WebSocket',
-  'EventSource',
   'CloseEvent',
   'ErrorEvent',
 ] as const;
@@ -63,6 +62,8 @@ export interface GlobalDeps {
   readonly process: NodeJS.Process;
   readonly builtIns: BuiltIns;
   readonly boundary: Boundary;
+  /** Whether the process has the flag `--experimental-eventsource`. */
+  readonly hasEventSource: boolean;
   /** Registers a callback for when the process is reused in another run. */
   readonly onReuse: (reset: () => void) => void;
   /** Called when the process assigns a global. */
@@ -126,7 +127,8 @@ export function createProcessGlobals(deps: GlobalDeps): Values {
   for (const name of PERFORMANCE_CLASSES) factories[name] = () => builtIns.load('perf_hooks')[name];
   for (const name of TIMERS) factories[name] = () => timers[name];
   for (const name of CHANNELS) factories[name] = () => builtIns.load('worker_threads')[name];
-  for (const name of UNDICI_GLOBALS) factories[name] = () => createLazyClass(() => undici()[name]);
+  for (const name of [...UNDICI_GLOBALS, ...(deps.hasEventSource ? ['EventSource'] : [])])
+    factories[name] = () => createLazyClass(() => undici()[name]);
 
   const values = new Map<string, unknown>();
   const globals: Values = new Proxy(factories, {

@@ -8,6 +8,7 @@ import { validate } from '../../node-internals/index.ts';
 import type { Clocks } from './clocks.ts';
 import { acceptKeyUrls, createKeyLoader } from '../built-ins/key-urls.ts';
 import type { Boundary } from '../isolation/boundary.ts';
+import { REAL_MACHINE } from '../members/advice.ts';
 import { noteHostRandomness } from '../isolation/shared-methods.ts';
 import { createKeyFunctions } from '../built-ins/key-functions.ts';
 import { copyBuiltIn, withOverrides } from '../built-ins/with-overrides.ts';
@@ -183,5 +184,11 @@ export function createCryptoModule(context: ProcessContext, deps: CryptoDeps): t
       withOverrides(Object.create(WEB_CRYPTO) as object, webMethods),
     ) as object,
     getFips: () => 0,
+    get fips() {
+      return 0;
+    },
+    set fips(_) {
+      deps.boundary.reject('crypto.fips', REAL_MACHINE);
+    },
   });
 }

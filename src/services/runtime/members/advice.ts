@@ -5,3 +5,4 @@ export const PRIVATE = 'It is private to Node.js. Use a documented function inst
 export const UNLISTED: string = `It is newer than this release of splitbrain, which cannot tell whether it uses the real machine. Update splitbrain, or use another function.`;
 export const INSPECTOR: string = `It would inspect the simulator itself. ${REMOVE}`;
 export const NO_ENCRYPTION: string = `Simulated TLS encrypts nothing, so it has no keys. ${REMOVE}`;
+export const LOADER = 'Start the service from its built files, and import modules by their paths.';

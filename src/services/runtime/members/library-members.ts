@@ -242,9 +242,9 @@ export const LIBRARY_MEMBERS: Readonly<Record<string, MemberLists>> = {
     '': {
       simulated: `Performance PerformanceEntry PerformanceMark PerformanceMeasure
         PerformanceObserver PerformanceObserverEntryList PerformanceResourceTiming
-        monitorEventLoopDelay eventLoopUtilization timerify createHistogram
-        createSlidingWindowHistogram importHistogram performance`,
-      pure: 'constants',
+        monitorEventLoopDelay eventLoopUtilization timerify createSlidingWindowHistogram
+        performance`,
+      pure: 'constants createHistogram importHistogram',
     },
     Performance: {
       simulated: `#clearMarks #clearMeasures #clearResourceTimings #getEntries #getEntriesByName

@@ -1,4 +1,12 @@
-import { INSPECTOR, NO_ENCRYPTION, PRIVATE, PROFILING, REAL_MACHINE, REMOVE } from './advice.ts';
+import {
+  INSPECTOR,
+  LOADER,
+  NO_ENCRYPTION,
+  PRIVATE,
+  PROFILING,
+  REAL_MACHINE,
+  REMOVE,
+} from './advice.ts';
 import type { MemberLists } from './member-lists.ts';
 
 /** The modules that a process copies from the host, or that splitbrain implements. */
@@ -92,7 +100,7 @@ export const MODULE_MEMBERS: Readonly<Record<string, MemberLists>> = {
         getDiffieHellman hkdf hkdfSync pbkdf2 pbkdf2Sync generateKeyPair generateKeyPairSync
         generateKey generateKeySync privateDecrypt privateEncrypt publicEncrypt randomBytes
         randomFill randomFillSync randomInt randomUUID randomUUIDv7 scrypt scryptSync sign
-        getFips verify decapsulate DiffieHellman DiffieHellmanGroup ECDH Sign webcrypto subtle
+        getFips fips verify decapsulate DiffieHellman DiffieHellmanGroup ECDH Sign webcrypto subtle
         getRandomValues prng pseudoRandomBytes rng`,
       pure: `createCipheriv createDecipheriv createHash createHmac createMac createPublicKey
         createSecretKey createVerify getCiphers getCipherInfo getCurves getHashes getMacs
@@ -101,7 +109,7 @@ export const MODULE_MEMBERS: Readonly<Record<string, MemberLists>> = {
       refused: {
         'generatePrime generatePrimeSync': 'Use a fixed prime in the simulation.',
         encapsulate: 'Use X25519 with crypto.diffieHellman() in the simulation.',
-        'setEngine setFips fips secureHeapUsed': REAL_MACHINE,
+        'setEngine setFips secureHeapUsed': REAL_MACHINE,
       },
     },
     Certificate: {
@@ -169,8 +177,8 @@ export const MODULE_MEMBERS: Readonly<Record<string, MemberLists>> = {
   },
   inspector: {
     '': {
-      simulated: `open close url waitForDebugger console Session Network NetworkResources
-        DOMStorage`,
+      simulated: 'open close url waitForDebugger console Network NetworkResources DOMStorage',
+      pure: 'Session',
     },
     Session: { pure: '#post #disconnect', refused: { '#connect #connectToMainThread': INSPECTOR } },
     Network: {
@@ -185,21 +193,20 @@ export const MODULE_MEMBERS: Readonly<Record<string, MemberLists>> = {
   },
   'inspector/promises': {
     '': {
-      simulated: `open close url waitForDebugger console Session Network NetworkResources
-        DOMStorage`,
+      simulated: 'open close url waitForDebugger console Network NetworkResources DOMStorage',
+      pure: 'Session',
     },
     Session: { pure: '#post' },
   },
   module: {
     '': {
       simulated: `_cache _pathCache _extensions globalPaths _findPath _nodeModulePaths
-        _resolveLookupPaths _load _resolveFilename createRequire _initPaths _preloadModules
-        syncBuiltinESMExports Module registerHooks runMain register enableCompileCache
-        findPackageJSON flushCompileCache getCompileCacheDir getSourceMapsSupport
-        setSourceMapsSupport #isPreloading #parent #load #require #_compile`,
-      pure: `wrap isBuiltin builtinModules constants stripTypeScriptTypes findSourceMap
-        SourceMap`,
-      refused: { '_stat _readPackage wrapper': PRIVATE },
+        _resolveLookupPaths _load _resolveFilename createRequire _preloadModules wrap wrapper
+        syncBuiltinESMExports Module registerHooks register enableCompileCache findPackageJSON
+        flushCompileCache getCompileCacheDir getSourceMapsSupport setSourceMapsSupport constants
+        stripTypeScriptTypes findSourceMap #isPreloading #parent #load #require #_compile`,
+      pure: 'isBuiltin builtinModules SourceMap',
+      refused: { '_stat _readPackage _initPaths runMain': LOADER },
     },
     SourceMap: { pure: '#payload #lineLengths #findEntry #findOrigin' },
   },
@@ -218,9 +225,9 @@ export const MODULE_MEMBERS: Readonly<Record<string, MemberLists>> = {
         parse matchesGlob sep delimiter _makeLong`,
     },
     win32: {
-      simulated: 'resolve relative win32 posix',
-      pure: `normalize isAbsolute join toNamespacedPath dirname basename extname format
-        parse matchesGlob sep delimiter _makeLong`,
+      simulated: 'toNamespacedPath _makeLong resolve relative win32 posix',
+      pure: `normalize isAbsolute join dirname basename extname format
+        parse matchesGlob sep delimiter`,
     },
   },
   process: {

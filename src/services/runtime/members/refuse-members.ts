@@ -23,6 +23,7 @@ import { prepareStub, readStub } from './stubs.ts';
 export interface Refusal extends Member {
   /** Creates the replacement. `reject` ends the run. */
   readonly createStub: (reject: () => never) => PropertyDescriptor;
+  readonly root: string;
   /** The path of its owner in the module. */
   readonly path: string;
   /** The host's object or prototype that has it. */
@@ -74,6 +75,7 @@ export function findRefusals(root: string, paths: readonly string[], host?: obje
         const feature = nameFeature(root, path, member);
         return {
           ...member,
+          root,
           path,
           hostOwner,
           feature,
@@ -141,12 +143,10 @@ function hasOwnVersion(owner: object, { key, hostOwner }: Refusal): boolean {
 }
 
 /** Test runners add members to `process`, which a service must not see. */
-function createDoubtfulStub(
-  { key, feature, createStub }: Refusal,
-  reject: () => never,
-): PropertyDescriptor {
+function createDoubtfulStub(refusal: Refusal, reject: () => never): PropertyDescriptor {
+  const { key, createStub } = refusal;
   return {
-    get: () => (isPartOfNode(feature) ? readStub(createStub(reject)) : undefined),
+    get: () => (isPartOfNode(refusal) ? readStub(createStub(reject)) : undefined),
     set(this: object, value: unknown) {
       Object.defineProperty(this, key, {
         value,

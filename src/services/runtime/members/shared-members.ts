@@ -6,7 +6,6 @@ import type { Replacements } from '../../../util/index.ts';
 import type { Boundary } from '../isolation/boundary.ts';
 import { findActiveProcess } from '../isolation/active-process.ts';
 import { isServiceScript } from '../modules/service-script.ts';
-import { UNLISTED } from './advice.ts';
 import { CATALOGUE } from './catalogue.ts';
 import { findOwner, isPublic } from './member-lists.ts';
 import { isPartOfNode } from './pristine-node.ts';
@@ -39,11 +38,11 @@ function findReject(callee: Callee, { feature, advice }: Refusal): (() => never)
 
 /** @param isExtensible Whether polyfills may have added the member, which then stays usable. */
 function guardMember(refusal: Refusal, isExtensible: boolean): PropertyDescriptor {
-  const { hostOwner, key, feature } = refusal;
+  const { hostOwner, key } = refusal;
   const host = Reflect.getOwnPropertyDescriptor(hostOwner, key)!;
   const check = (callee: Callee): void => {
     const reject = findReject(callee, refusal);
-    if (reject !== null && (!isExtensible || isPartOfNode(feature))) reject();
+    if (reject !== null && (!isExtensible || isPartOfNode(refusal))) reject();
   };
   const wrap = (original: Method): Method => {
     const apply = (target: Method, self: unknown, args: unknown[]): unknown => {
@@ -69,7 +68,7 @@ function guardGlobal(refusal: Refusal): PropertyDescriptor {
   return createAccessor(host, refusal.key, (self, read, callee) => {
     const reject = findReject(callee, refusal);
     if (reject === null) return read(self);
-    return isPartOfNode(refusal.feature) ? readStub(refusal.createStub(reject)) : undefined;
+    return isPartOfNode(refusal) ? readStub(refusal.createStub(reject)) : undefined;
   });
 }
 
@@ -124,13 +123,11 @@ export function guardSharedMembers(replacements: Replacements): void {
 
 /** Refuses the unlisted members of a new `vm` context, which has the language's own objects. */
 export function refuseInContext(global: object, boundary: Boundary): void {
-  for (const { path, key, isOnPrototype, feature, advice } of [
-    ...(guards ?? []),
-    ...(unlistedGlobals ?? []),
-  ]) {
-    if (advice !== UNLISTED) continue;
+  for (const refusal of [...(guards ?? []), ...(unlistedGlobals ?? [])]) {
+    const { root, path, key, isOnPrototype, feature, advice } = refusal;
+    if (root !== 'globalThis') continue;
     const owner = findOwner(global, isOnPrototype ? `${path}.prototype` : path);
-    if (owner !== undefined && Object.hasOwn(owner, key) && isPartOfNode(feature))
+    if (owner !== undefined && Object.hasOwn(owner, key) && isPartOfNode(refusal))
       Reflect.defineProperty(
         owner,
         key,
@@ -141,9 +138,7 @@ export function refuseInContext(global: object, boundary: Boundary): void {
 
 /** Whether the host has this global because its Node.js is newer than the lists. */
 export function isUnlistedGlobal(name: PropertyKey): boolean {
-  return (
-    unlistedGlobals?.some(({ key, feature }) => key === name && isPartOfNode(feature)) === true
-  );
+  return unlistedGlobals?.some((refusal) => refusal.key === name && isPartOfNode(refusal)) === true;
 }
 
 /** Reads such a global for the active process, through the process's own global object. */

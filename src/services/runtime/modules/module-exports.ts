@@ -2,18 +2,18 @@
 // process or is refused by name, and so is any export that a later release of Node.js adds.
 
 import { AmbientGuard } from '../../../sim/index.ts';
+import { createNodeError, validate } from '../../node-internals/index.ts';
 import { findCaller } from '../caller.ts';
 import type { Boundary } from '../isolation/boundary.ts';
+import { LOADER } from '../members/advice.ts';
+import { refuseMembers } from '../members/refuse-members.ts';
 import { hostModule, stripTypesOnHost } from './host-loader.ts';
 import type { TypeScriptRules } from './loader-interfaces.ts';
-import { moduleError } from './module-error.ts';
 import { isTypeScriptLoader } from './typescript/loaders.ts';
 
-const LOADER_ADVICE = 'Start the service from its built files, and import modules by their paths.';
 /** Hooks that only observe imports, for tracing. */
 const TRACING_HOOKS =
   /import-in-the-middle|@opentelemetry\/|@sentry\/|dd-trace|newrelic|elastic-apm-node/;
-const HOST_KEYS = Reflect.ownKeys(hostModule);
 
 const noop = (): undefined => undefined;
 
@@ -36,13 +36,8 @@ export function addModuleExports(Module: object, deps: ModuleExportDeps): void {
     syncBuiltinESMExports: deps.syncBuiltins,
     findPackageJSON(...args: unknown[]): string | undefined {
       const [specifier, base = 'data:'] = args;
-      if (args.length === 0)
-        throw moduleError(
-          'ERR_MISSING_ARGS',
-          'The "specifier" argument must be specified',
-          TypeError,
-        );
-      if (!(base instanceof URL)) checkType(base, 'base', 'string');
+      if (args.length === 0) throw createNodeError('ERR_MISSING_ARGS', 'specifier');
+      if (!(base instanceof URL)) validate('String', base, 'base');
       return deps.findPackageJson(String(specifier), String(base));
     },
     stripTypeScriptTypes: (...args: Parameters<typeof stripTypesOnHost>) =>
@@ -54,7 +49,7 @@ export function addModuleExports(Module: object, deps: ModuleExportDeps): void {
     flushCompileCache: noop,
     getCompileCacheDir: noop,
   });
-  const refuse = (name: string) => (): never => boundary.reject(`module.${name}`, LOADER_ADVICE);
+  const refuse = (name: string) => (): never => boundary.reject(`module.${name}`, LOADER);
   // The loader has its own wrapper, so these two can be read but not changed.
   const parts = ['(function (exports, require, module, __filename, __dirname) { ', '\n});'];
   const wrap = (script: string): string => parts[0]! + script + parts[1]!;
@@ -63,18 +58,10 @@ export function addModuleExports(Module: object, deps: ModuleExportDeps): void {
     wrap: { get: () => wrap, set: refuse('wrap') },
     wrapper: { get: () => wrapper, set: refuse('wrapper') },
   });
-  for (const key of HOST_KEYS) {
-    if (Object.hasOwn(Module, key)) continue;
-    const { enumerable = false } = Object.getOwnPropertyDescriptor(hostModule, key)!;
-    const reject = refuse(String(key));
-    // Packages look for a function before they call it.
-    const isFunction = typeof Reflect.get(hostModule, key) === 'function';
-    Object.defineProperty(Module, key, {
-      enumerable,
-      get: isFunction ? () => reject : reject,
-      set: key === 'runMain' ? noop : reject,
-    });
-  }
+  refuseMembers('module', () => Module, boundary);
+  // The loader would ignore a replacement for these.
+  for (const name of ['_stat', '_readPackage'])
+    Object.defineProperty(Module, name, { get: () => refuse(name), set: refuse(name) });
 }
 
 function createRegister(name: string, { boundary, typescript }: ModuleExportDeps) {
@@ -84,7 +71,7 @@ function createRegister(name: string, { boundary, typescript }: ModuleExportDeps
     if (isTypeScriptLoader(specifier)) typescript.isCompiled = true;
     // Tracing packages register hooks at start-up, and the service works without them.
     else if (packageName === null && !TRACING_HOOKS.test(specifier))
-      boundary.reject(`module.${name}`, LOADER_ADVICE);
+      boundary.reject(`module.${name}`, LOADER);
     else
       boundary.note(
         'loader-hooks',
@@ -100,11 +87,11 @@ function createSourceMapFunctions({ boundary, hasSourceMap }: ModuleExportDeps):
   return {
     getSourceMapsSupport: () => Object.freeze({ __proto__: null, ...support }),
     setSourceMapsSupport(enabled: boolean, options: Partial<typeof support> = {}): void {
-      checkType(enabled, 'enabled', 'boolean');
-      checkType(options, 'options', 'object');
+      validate('Boolean', enabled, 'enabled');
+      validate('Object', options, 'options');
       const { nodeModules = false, generatedCode = false } = options;
-      checkType(nodeModules, 'options.nodeModules', 'boolean');
-      checkType(generatedCode, 'options.generatedCode', 'boolean');
+      validate('Boolean', nodeModules, 'options.nodeModules');
+      validate('Boolean', generatedCode, 'options.generatedCode');
       support = { enabled, nodeModules, generatedCode };
     },
     findSourceMap(file: unknown): undefined {
@@ -112,10 +99,4 @@ function createSourceMapFunctions({ boundary, hasSourceMap }: ModuleExportDeps):
         boundary.reject('module.findSourceMap', 'Read the map with node:fs, and use `SourceMap`.');
     },
   };
-}
-
-function checkType(value: unknown, name: string, type: string): void {
-  if (typeof value === type && value !== null) return;
-  const message = `The "${name}" argument must be of type ${type}`;
-  throw moduleError('ERR_INVALID_ARG_TYPE', message, TypeError);
 }

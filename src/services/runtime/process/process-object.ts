@@ -3,6 +3,7 @@
 
 import { EventEmitter } from 'node:events';
 import type * as nodeFs from 'node:fs';
+import type nodeModule from 'node:module';
 import { isBuiltin } from 'node:module';
 import { resolve } from 'node:path/posix';
 import { Readable, Writable } from 'node:stream';
@@ -54,6 +55,8 @@ export interface ProcessDeps {
   reject(feature: string, advice: string): Error;
   builtIn(name: string): unknown;
   readonly library: () => LibraryModules;
+  /** The entry module, if it is CommonJS. */
+  readonly getMainModule: () => unknown;
 }
 
 const NS = 1_000n;
@@ -77,6 +80,7 @@ export function createProcessObject(start: ProcessStart, deps: ProcessDeps): Pro
   const first = { cwd: start.cwd, umask: 0o022 };
   const capture = new ExceptionCapture();
   const fs = (): typeof nodeFs => deps.builtIn('fs') as typeof nodeFs;
+  const module = (): typeof nodeModule => deps.builtIn('module') as typeof nodeModule;
   const state = { ...first };
   const env: Record<string, string> = { ...start.env };
   clocks.setTimeZone(env['TZ'] ?? '');
@@ -158,7 +162,10 @@ export function createProcessObject(start: ProcessStart, deps: ProcessDeps): Pro
       deps.print(2, Buffer.from(`${format(...variables)}\n`));
     },
     setSourceMapsEnabled: (isEnabled: unknown) => {
-      validate('Boolean', isEnabled, 'enabled');
+      module().setSourceMapsSupport(isEnabled as boolean, {
+        nodeModules: true,
+        generatedCode: true,
+      });
     },
     getActiveResourcesInfo: () => {
       const { loop, timers } = deps.library();
@@ -180,6 +187,18 @@ export function createProcessObject(start: ProcessStart, deps: ProcessDeps): Pro
     get: () => process.allowedNodeEnvironmentFlags,
     enumerable: true,
     configurable: true,
+  });
+  Object.defineProperties(self, {
+    sourceMapsEnabled: {
+      get: () => module().getSourceMapsSupport().enabled,
+      enumerable: true,
+      configurable: true,
+    },
+    mainModule: {
+      get: deps.getMainModule,
+      set: (value: unknown) => Object.defineProperty(self, 'mainModule', { value, writable: true }),
+      configurable: true,
+    },
   });
   const createFinalization = (): unknown =>
     (deps.library().loadPart('finalization')['createFinalization'] as () => unknown)();
@@ -281,7 +300,9 @@ function outputStream(descriptor: number, { print }: ProcessDeps): Writable {
   return Object.assign(stream, { fd: descriptor, isTTY: undefined, columns: undefined });
 }
 
-function isPrinted(warning: unknown, { noDeprecation }: NodeJS.Process): warning is Warning {
+function isPrinted(warning: unknown, self: NodeJS.Process): warning is Warning {
+  const { noDeprecation } = self;
+  if (Reflect.get(self, 'noProcessWarnings') === true) return false;
   return Error.isError(warning) && !(warning.name === 'DeprecationWarning' && noDeprecation);
 }
 

@@ -83,7 +83,6 @@ export function createSystemInfo(clocks: Clocks): Readonly<Record<string, unknow
     execArgv: [],
     debugPort: 9229,
     ppid: 1,
-    sourceMapsEnabled: false,
     moduleLoadList: [],
     report: {
       ...REPORT_SETTINGS,

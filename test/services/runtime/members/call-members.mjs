@@ -64,13 +64,18 @@ function show(value) {
 
 const nameError = (error) => (typeof error?.code === 'string' ? error.code : error?.name);
 
-function attempt(work) {
+/** These promises always settle, but in real time. The others settle at once or never. */
+const SLOW = /WebAssembly:|SubtleCrypto:|^zlib:|postMessageToThread/;
+const slowPromises = [];
+
+function attempt(work, label = '') {
   const outcome = { error: 'ok', text: '' };
   const fail = (error) => Object.assign(outcome, { error: nameError(error), text: show(error) });
   try {
     const value = work();
     if (value instanceof Promise) value.then((result) => (outcome.text = show(result)), fail);
     else outcome.text = show(value);
+    if (SLOW.test(label)) slowPromises.push(value);
     outcome.type = value === null ? 'null' : typeof value;
   } catch (error) {
     fail(error);
@@ -98,7 +103,9 @@ function probe({ root, path, name }) {
   }
   const isClass = /^[A-Z]/.test(name) && name !== 'UTC' && name !== 'Symbol' && name !== 'BigInt';
   const call = (args) => (isClass ? Reflect.construct(value, args) : getReceiver()[key](...args));
-  const outcomes = listArguments(label, getReceiver).map((create) => attempt(() => call(create())));
+  const outcomes = listArguments(label, getReceiver).map((create) =>
+    attempt(() => call(create()), label),
+  );
   return { label, shape, outcomes };
 }
 
@@ -107,6 +114,9 @@ process.on('uncaughtException', () => {}).on('unhandledRejection', () => {});
 process.removeAllListeners('warning');
 const results = members.map(probe);
 process.removeAllListeners('exit');
+const keepAlive = setInterval(() => {}, 1000);
+await Promise.allSettled(slowPromises);
+clearInterval(keepAlive);
 await sleep(20);
 const lines = results.map(({ label, shape, outcomes }) => {
   const hash = crypto.hash('md5', outcomes.map(({ text }) => text).join('\n'));

@@ -13,6 +13,7 @@ export const OTHER_ERRORS: Readonly<Record<string, RegExp>> = {
   'the function has no effect, and ignores its arguments':
     /^(?:v8::(?:getCppHeapStatistics|setHeap\w+Limit)|os::getPriority)$/,
   'only `inspect` calls it': /^stream\/web:.*inspect\.custom$/,
+  'each module has it as its own property': /^module::#parent$/,
   '`domain` does not route errors': /^domain:Domain:#(?:members|_errorHandler)$/,
 };
 

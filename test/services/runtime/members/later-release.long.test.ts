@@ -39,10 +39,9 @@ const USES = {
 test('a member of a later release is refused by name when it is used, and one of the test is not', () => {
   const workshop = new Workshop();
   onTestFinished(() => workshop.remove());
-  const release = workshop.write('release.cjs', LATER_RELEASE);
-  const node = workshop.write(
-    'node',
-    `#!/bin/sh\nexec '${process.execPath}' -r '${release}' "$@"\n`,
+  const release = workshop.path(workshop.write('release.cjs', LATER_RELEASE));
+  const node = workshop.path(
+    workshop.write('node', `#!/bin/sh\nexec '${process.execPath}' -r '${release}' "$@"\n`),
   );
   chmodSync(node, 0o755);
   workshop.write(

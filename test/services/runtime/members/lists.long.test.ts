@@ -117,7 +117,7 @@ test('a refused member ends the run with its name', ON_RECENT_NODE, async () => 
         const member = findFunction(load(root), path, name);
         call(typeof member === 'function' ? member : member.push);
       } catch (error) {
-        codes.push(error.code);
+        codes.push(error.code ?? error);
       }
   });
   expect(codes).toEqual(members.map(() => 'ERR_NOT_SIMULATED'));

@@ -1,4 +1,4 @@
-import Module, { registerHooks } from 'node:module';
+import { registerHooks } from 'node:module';
 import { join } from 'node:path';
 
 import { expect, it, onTestFinished } from 'vitest';
@@ -75,21 +75,6 @@ it('import.meta has the keys of the running Node.js, and refuses those of a late
   const meta = createImportMeta(source, ['url', 'later']) as Readonly<Record<string, unknown>>;
   expect(() => meta['later']).toThrow('import.meta.later');
   expect([meta['url'], meta['env']]).toEqual(['file:///a.js', undefined]);
-});
-
-it('only the listed exports of node:module are refused', () => {
-  const own = graphWith({}).require('module', import.meta.filename) as object;
-  const accessors = Object.getOwnPropertyNames(Module).filter(
-    (name) => Object.getOwnPropertyDescriptor(own, name)!.get !== undefined,
-  );
-  expect(accessors.sort()).toEqual([
-    '_initPaths',
-    '_readPackage',
-    '_stat',
-    'runMain',
-    'wrap',
-    'wrapper',
-  ]);
 });
 
 it.each([

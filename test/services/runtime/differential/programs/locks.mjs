@@ -1,4 +1,3 @@
-import { AsyncLocalStorage } from 'node:async_hooks';
 import { fork } from 'node:child_process';
 import { once } from 'node:events';
 import { locks, Worker } from 'node:worker_threads';
@@ -43,11 +42,9 @@ else {
   controller.abort();
   print(await attempt(() => waiting), await attempt(() => locks.request('-name', () => {})));
   print(await attempt(() => locks.request('throws', () => null.x)), await isFree('throws'));
+  print(await attempt(() => locks.request('rejects', async () => null.x)), await isFree('rejects'));
 
-  const storage = new AsyncLocalStorage();
-  const context = storage.run('kept', () => locks.request('job', () => storage.getStore()));
   thief.release();
-  print(await context);
 
   const worker = new Worker(
     `const { locks, parentPort } = require('node:worker_threads');

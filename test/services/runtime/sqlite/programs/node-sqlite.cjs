@@ -98,20 +98,21 @@ show('session', () => {
   return [results, other.prepare('select * from t').all()];
 });
 
-if (Number.parseInt(process.versions.node) >= 24) {
-  const sql = db.createTagStore(1);
-  show('tags', () => [sql.get`select ${1} a`, sql.all`select ${'b'} b`, sql.size, sql.capacity]);
-  show('limits', () => ((db.limits.attach = 3), db.limits.attach));
-  show('image', () => {
-    const [one, two] = [1, 2].map(() => new DatabaseSync(':memory:'));
-    one.exec('create table u (a); insert into u values (1)');
-    two.deserialize(one.serialize());
-    return two.prepare('select * from u').all();
-  });
-  db.setAuthorizer((action) => (action === constants.SQLITE_DELETE ? constants.SQLITE_DENY : 0));
-  show('authorizer', () => db.exec('select 1; delete from t'));
-  db.setAuthorizer(null);
-}
+const sql = db.createTagStore(1);
+show('tags', () => [sql.get`select ${1} a`, sql.all`select ${'b'} b`, sql.size, sql.capacity]);
+show('limits', () => ((db.limits.attach = 3), db.limits.attach));
+show('image', () => {
+  const [one, two] = [1, 2].map(() => new DatabaseSync(':memory:'));
+  one.exec('create table u (a); insert into u values (1)');
+  two.deserialize(one.serialize());
+  return two.prepare('select * from u').all();
+});
+db.setAuthorizer((action) => (action === constants.SQLITE_DELETE ? constants.SQLITE_DENY : 0));
+show('authorizer', () => db.exec('select 1; delete from t'));
+db.setAuthorizer(null);
+show('array buffer', () =>
+  db.prepare('select quote(?) a, quote(?) b').get(new ArrayBuffer(1), new ArrayBuffer(2)),
+);
 
 showAsync('backup', async () => {
   const pages = await backup(db, 'backup.db', {
