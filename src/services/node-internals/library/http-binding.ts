@@ -78,6 +78,8 @@ class Parser {
   /** The time at which the current message began, or 0 if there is none. */
   startedUs = 0;
   hasHeaders = false;
+  /** False until the first message of the connection begins. */
+  isUsed = false;
   readonly #loop: EventLoop;
   readonly native = new Native();
   #connections: ConnectionsList | null = null;
@@ -103,6 +105,7 @@ class Parser {
   ): void {
     this.#scope = this.#loop.scope();
     this.#connections = connections;
+    this.isUsed = false;
     // Start the timeout now, so that it also applies to a client that connects and sends nothing.
     this.#begin();
     outside.runInAsyncScope(() => {
@@ -118,6 +121,7 @@ class Parser {
   }
 
   dispatch(callback: number, args: readonly unknown[]): unknown {
+    this.isUsed = true;
     if (callback === kOnMessageBegin) this.#begin();
     else if (callback === kOnHeadersComplete) this.hasHeaders = true;
     else if (callback === kOnMessageComplete) this.#connections?.markIdle(this);
@@ -196,7 +200,7 @@ class ConnectionsList {
   }
 
   idle(): Parser[] {
-    return this.all().filter((parser) => !this.#active.has(parser));
+    return this.all().filter((parser) => !parser.isUsed || !this.#active.has(parser));
   }
 
   /** Returns the connections that have timed out. Each is returned only once. */

@@ -44,3 +44,12 @@ const second = get({ host: HOST, port });
 print(await text((await once(second, 'response'))[0]), second.reusedSocket);
 server.closeAllConnections();
 await once(server.close(), 'close');
+
+{
+  const server = http.createServer();
+  const unused = net.connect(await listen(server), '127.0.0.1').resume();
+  await once(server, 'connection');
+  server.close();
+  await once(unused, 'close');
+  console.log('close() ends a connection that has sent nothing');
+}
