@@ -46,8 +46,8 @@ server.closeAllConnections();
 await once(server.close(), 'close');
 
 {
-  const server = http.createServer();
-  const unused = net.connect(await listen(server), '127.0.0.1').resume();
+  const server = createServer();
+  const unused = connect(await listen(server), HOST).resume();
   await once(server, 'connection');
   server.close();
   await once(unused, 'close');
