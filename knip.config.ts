@@ -37,6 +37,7 @@ export default {
     'test/services/define/programs/verdicts/*.mjs',
     'test/services/project/compose/project/*/*.mjs',
     'test/services/runtime/{http2,net}/run-case.ts',
+    'test/services/runtime/members/{call-members,simulation}.mjs',
     'test/conformance/programs/xa-faults.ts',
     // `npm run docs` runs these by path.
     'tools/docs/{config,consensus,gallery,locks,readme,reference,replication,scenario-index}.mjs',

@@ -3,10 +3,19 @@
 //   npm run bench -- compare COMMIT_OR_BUILT_CHECKOUT [--pairs 3] [--seeds N] [--only core,ci,fuzz,run]
 //
 // `--only log,store,lock,transactions` measures the templates of `init --adapter`.
+// `--only start,start-globals` measures 500 starts of a simulated process.
 // It needs GNU `time`.
 
 import { execFileSync } from 'node:child_process';
-import { existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, symlinkSync } from 'node:fs';
+import {
+  existsSync,
+  mkdirSync,
+  mkdtempSync,
+  readFileSync,
+  rmSync,
+  symlinkSync,
+  writeFileSync,
+} from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { parseArgs } from 'node:util';
@@ -14,6 +23,7 @@ import { parseArgs } from 'node:util';
 const ROOT = join(import.meta.dirname, '../..');
 /** A short command varies more, so it is measured this many times as often. */
 const SHORT_COMMAND_FACTOR = 4;
+const STARTS = 500;
 
 const { values, positionals } = parseArgs({
   allowPositionals: true,
@@ -37,12 +47,48 @@ function defineAdapter(template) {
   return { ...defineCampaign(`simulation/${template}/simulation.mjs`, '100'), template };
 }
 
+/** Kills one service again and again, so that the run consists of its starts. */
+function defineStarts(source) {
+  const faults = Array.from({ length: STARTS }, (_, index) => ({
+    at: `${10 * index + 5}ms`,
+    kind: 'kill',
+    target: 'app',
+    for: '5ms',
+  }));
+  const scenario = {
+    name: 'starts',
+    services: { app: { entry: './app.mjs' } },
+    clients: { entry: './client.mjs' },
+    faults,
+    duration: `${10 * STARTS + 1_000}ms`,
+  };
+  return {
+    args: ['run', 'scenario.yaml', '--no-files'],
+    env: {},
+    pairs: Number(values.pairs),
+    files: { 'app.mjs': source, 'client.mjs': CLIENT, 'scenario.yaml': JSON.stringify(scenario) },
+  };
+}
+
+const SERVER = `import { createServer } from 'node:http';
+createServer((_, response) => response.end()).listen(3000);`;
+const CLIENT = `export async function client({ http, wait }) {
+  await wait('${10 * STARTS + 100}ms');
+  await http.get('app', '/');
+}`;
+const USES_GLOBALS = `import { randomUUID } from 'node:crypto';
+import { existsSync } from 'node:fs';
+import { format } from 'node:util';
+globalThis.id = format('%s %d %s', randomUUID(), performance.now(), existsSync('data'));`;
+
 const COMMANDS = {
   core: defineCampaign('core', '100'),
   ci: defineCampaign('core', '50', { CI: 'true' }),
   fuzz: defineCampaign('default-faults', '1000'),
   // Start-up takes nearly all the time of one run, so its events are not counted.
   run: { args: ['run', 'showcase'], env: {}, pairs: SHORT_COMMAND_FACTOR * Number(values.pairs) },
+  start: defineStarts(SERVER),
+  'start-globals': defineStarts(`${SERVER}\n${USES_GLOBALS}`),
   ...Object.fromEntries(
     ['log', 'store', 'lock', 'transactions'].map((name) => [name, defineAdapter(name)]),
   ),
@@ -74,8 +120,9 @@ function writeTemplate(checkout, template, cwd) {
   );
 }
 
-function measure(checkout, { args, env, template }, scratch) {
+function measure(checkout, { args, env, template, files = {} }, scratch) {
   const cwd = mkdtempSync(join(scratch, 'run-'));
+  for (const [name, text] of Object.entries(files)) writeFileSync(join(cwd, name), text);
   if (template !== undefined) writeTemplate(checkout, template, cwd);
   const report = join(cwd, 'time.txt');
   const command = [process.execPath, join(checkout, 'bin/splitbrain.js'), ...args];

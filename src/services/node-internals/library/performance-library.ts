@@ -7,7 +7,7 @@ import { createProcessLibrary } from './process-library.ts';
 type Exports = Record<string, unknown>;
 type Method = (this: PerformanceObserver, ...args: unknown[]) => unknown;
 
-export interface PerformanceClock {
+interface PerformanceClock {
   /** The time since the process started. */
   readonly nowMs: () => number;
   /** The part of that time in which the event loop waited. */

@@ -32,7 +32,7 @@ export class StrongRef<T> {
 
 /** Replaces `FinalizationRegistry`. Finalizers never run, because nothing is collected. */
 export class NoopRegistry {
-  readonly #tokens = new WeakSet<WeakKey>();
+  readonly #tokens = new WeakSet();
 
   constructor(cleanup: unknown) {
     if (typeof cleanup !== 'function')

@@ -26,7 +26,9 @@ class Worker extends EventEmitter {
 
   /** A replica that acts as a worker has no primary, so it can only exit. */
   [CONTROL]: Control = {
-    kill: () => this.process.exit?.(0),
+    kill: () => {
+      this.process.exit?.(0);
+    },
     disconnect: () => undefined,
   };
 

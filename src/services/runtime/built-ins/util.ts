@@ -45,9 +45,10 @@ export function createUtilModule(
 }
 
 function defineDebuglog(process: NodeJS.Process): unknown {
-  return (section: string, onReady?: (log: unknown) => void): unknown => {
+  return (name: unknown, onReady?: (log: unknown) => void): unknown => {
+    const section = String(name);
     const sections = (process.env['NODE_DEBUG'] ?? '').split(',');
-    const enabled = wildcardMatch(sections, { separator: false, flags: 'i' })(`${section}`);
+    const enabled = wildcardMatch(sections, { separator: false, flags: 'i' })(section);
     const state = { isReady: false };
     const write = (...args: unknown[]): void => {
       if (enabled)

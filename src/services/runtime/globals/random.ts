@@ -22,7 +22,7 @@ import { serviceGlobal } from '../isolation/service-global.ts';
 type Done = (error: Error | null, value?: unknown) => void;
 
 /** Runs a callback in a later event, as if the thread pool had completed the work. */
-export type Later = (name: string, callback: () => void) => void;
+type Later = (name: string, callback: () => void) => void;
 
 const UUID_GROUPS = [8, 12, 16, 20];
 const BYTE_RANGE = 256;
@@ -83,7 +83,9 @@ export function createMath({ fraction }: ProcessRng): Math {
 
 /** Calls the host's function, so that invalid arguments throw the error of this Node.js release. */
 function checkOnHost(name: keyof typeof hostCrypto, args: readonly unknown[]): void {
-  AmbientGuard.runUnguarded(() => Reflect.apply(hostCrypto[name] as () => void, hostCrypto, args));
+  AmbientGuard.runUnguarded((): unknown =>
+    Reflect.apply(hostCrypto[name] as () => void, hostCrypto, args),
+  );
 }
 
 const hostWebCrypto = hostCrypto.webcrypto;

@@ -26,7 +26,7 @@ const allocateZeros: Replacement = (_process, _args, callHost) => (callHost() as
 const createObjectURL: Replacement = ({ objectUrls, createUuid }, [blob]) => {
   if (!(blob instanceof Blob)) throw createNodeError('ERR_INVALID_ARG_TYPE', 'obj', 'Blob', blob);
   const url = `blob:nodedata:${createUuid()}`;
-  objectUrls.set(url, blob as globalThis.Blob);
+  objectUrls.set(url, blob);
   return url;
 };
 

@@ -73,7 +73,7 @@ export function findOwner(root: object, path: string): object | undefined {
   for (const step of path === '' ? [] : path.split('.'))
     owner =
       step === '__proto__'
-        ? Reflect.getPrototypeOf(Object(owner))
+        ? Reflect.getPrototypeOf(Object(owner) as object)
         : Reflect.get(Object(owner), step);
   return Object(owner) === owner ? (owner as object) : undefined;
 }

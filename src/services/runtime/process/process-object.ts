@@ -120,16 +120,18 @@ export function createProcessObject(start: ProcessStart, deps: ProcessDeps): Pro
       if (mask !== undefined) state.umask = parseFileMode(mask, 'mask') & 0o777;
       return before;
     },
-    emitWarning: (...args: unknown[]) =>
-      (deps.library().loadPart('warning')['emitWarning'] as (...all: unknown[]) => void)(...args),
+    emitWarning: (...args: unknown[]) => {
+      (deps.library().loadPart('warning')['emitWarning'] as (...all: unknown[]) => void)(...args);
+    },
     exit: (code?: number) => deps.exit(code),
     reallyExit: (code?: number) => deps.exit(code),
     abort: () => {
       deps.signal('SIGABRT');
     },
-    kill: (pid: number, signal: string | number = 'SIGTERM') => {
+    kill: (pid: unknown, signal: string | number = 'SIGTERM') => {
       // eslint-disable-next-line eqeqeq -- Node.js accepts a string of digits
-      if (pid != (pid | 0)) throw createNodeError('ERR_INVALID_ARG_TYPE', 'pid', 'number', pid);
+      if (pid != (Number(pid) | 0))
+        throw createNodeError('ERR_INVALID_ARG_TYPE', 'pid', 'number', pid);
       if (signal !== 0) getSignalName(signal);
       if (Number(pid) !== deps.pid)
         throw Object.assign(new Error('kill ESRCH'), { code: 'ESRCH', errno: -3, syscall: 'kill' });
@@ -196,7 +198,9 @@ export function createProcessObject(start: ProcessStart, deps: ProcessDeps): Pro
     },
     mainModule: {
       get: deps.getMainModule,
-      set: (value: unknown) => Object.defineProperty(self, 'mainModule', { value, writable: true }),
+      set: (value: unknown) => {
+        Object.defineProperty(self, 'mainModule', { value, writable: true });
+      },
       configurable: true,
     },
   });

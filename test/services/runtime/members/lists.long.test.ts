@@ -4,6 +4,7 @@ import { join } from 'node:path';
 
 import { expect, test } from 'vitest';
 
+import { readLibraryFile } from '../../../../src/services/node-internals/library/node-library.ts';
 import { replaceHostPrimordials } from '../../../../src/services/node-internals/library/primordials.ts';
 import { CATALOGUE } from '../../../../src/services/runtime/members/catalogue.ts';
 import { findOwner } from '../../../../src/services/runtime/members/member-lists.ts';
@@ -130,7 +131,7 @@ test('a refused member ends the run with its name', ON_RECENT_NODE, async () => 
 const HARMLESS = /^(?:Object|Reflect|AtomicsLoad$)/;
 
 test('the library has no primordial for a member of the language that is simulated', () => {
-  const source = (process as any).binding('natives')['internal/per_context/primordials'];
+  const source = readLibraryFile('internal/per_context/primordials');
   const primordials = {};
   new Function('exports', 'primordials', source)({}, primordials);
   const capitalize = (name: string) => name[0]!.toUpperCase() + name.slice(1);
