@@ -19,8 +19,11 @@ const UNSEEN_WORK_US = 6_000_000;
 /** Requests that reach a paused process are handled together when it resumes. */
 const GATHER_US = 50_000;
 const BURST_WIDTH = 3;
-/** Lets a new request of a burst arrive between two calls of an earlier one. */
-const BURST_DELAY_US = 10_000;
+/**
+ * Lets a new request of a burst arrive before an earlier one makes its second call. The response
+ * that frees its place, the handshake and the request take four latencies, each up to 10 ms by default.
+ */
+const BURST_DELAY_US = 40_000;
 const BURST_TIMEOUT_US = 1_000_000;
 
 export interface Stage {
