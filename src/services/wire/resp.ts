@@ -2,6 +2,9 @@
 
 import { MalformedMessage } from './bytes.ts';
 
+/** A verbatim string begins with its format, such as `txt:`. */
+const VERBATIM_PREFIX_LENGTH = 4;
+
 /** A RESP value with its type byte. The content of a null is null. */
 export interface Value {
   readonly type: string;
@@ -23,8 +26,10 @@ export function parseValue(bytes: Buffer, offset = 0): Value {
   if ('+-:,#('.includes(type)) return { type, content: line, end };
   const size = type === '_' ? -1 : Number(line.toString('latin1'));
   if (size < 0) return { type, content: null, end };
-  if ('$!='.includes(type))
-    return { type, content: bytes.subarray(end, end + size), end: end + size + 2 };
+  if ('$!='.includes(type)) {
+    const start = type === '=' ? end + VERBATIM_PREFIX_LENGTH : end;
+    return { type, content: bytes.subarray(start, end + size), end: end + size + 2 };
+  }
   if (!'*~>%|'.includes(type)) throw new MalformedMessage('it is not RESP');
   const content: Value[] = [];
   const count = '%|'.includes(type) ? 2 * size : size;

@@ -97,6 +97,15 @@ describe('Redis', () => {
     expect(matchesCall('eval return 1 0', calls[0]!)).toBe(true);
   });
 
+  test('a verbatim string is shown without its format', () => {
+    expect(listCalls(command('info'), '=6\r\ntxt:up\r\n')).toEqual(['INFO => up']);
+  });
+
+  test('HELLO is optional, unless it logs in', () => {
+    const calls = decode([command('hello', '3') + command('hello', '3', 'auth', 'ann', 'secret')]);
+    expect(calls.map(({ routine }) => routine)).toEqual(['optional', 'setup']);
+  });
+
   test('passwords and long values are not shown', () => {
     const [auth, hello, set] = decode([
       command('auth', 'ann', 'secret') +

@@ -48,7 +48,9 @@ const TAKES_WORK = /^(?:B[LRZ](?:M?POP|MOVE)|XREAD)/;
 
 /** `name` is in upper case. */
 export function findRedisMeaning(name: string, args: readonly string[]): RequestMeaning {
-  const known = MEANINGS.get(name);
+  // A client can fall back to RESP2, but it cannot continue without its login.
+  const isLogin = name === 'HELLO' && args.some((arg) => arg.toUpperCase() === 'AUTH');
+  const known = MEANINGS.get(isLogin ? 'AUTH' : name);
   if (known !== undefined) return known;
   if (/^[PS]?UNSUBSCRIBE$/.test(name))
     return { effect: 'none', intake: { step: 'unsubscribe', source: name.replace('UN', '') } };
