@@ -4,7 +4,7 @@ import { runSeed } from '../renaming/verdicts.ts';
 
 const FILE = 'test/packages/lock.sim.js';
 /** With this seed, a worker outlives its lease. */
-const LATE_WRITE = 4;
+const LATE_WRITE = 1;
 
 it("a holder that outlives its lease overwrites the next holder's write", async () => {
   expect(await runSeed(`${FILE}:lock`, `${LATE_WRITE}`)).toContain('a worker overwrote version');

@@ -14,7 +14,7 @@ const PROJECTS: Readonly<Record<string, [line: string, files: Readonly<Record<st
     'nothing yet': ['npx vitest run simulation/order-numbers.test.ts', {}],
     'vitest, JavaScript': [
       'npx vitest run simulation/order-numbers.test.mjs',
-      { 'package.json': manifest({ devDependencies: { vitest: '4' } }), 'src/index.js': '' },
+      { 'package.json': manifest({ devDependencies: { vitest: '5' } }), 'src/index.js': '' },
     ],
     'jest as it comes': [
       'npx jest simulation/order-numbers.test.js',
@@ -37,7 +37,7 @@ const PROJECTS: Readonly<Record<string, [line: string, files: Readonly<Record<st
       'npx jest simulation/order-numbers.test.ts',
       {
         'package.json': manifest({
-          devDependencies: { jest: '30', '@babel/preset-typescript': '7' },
+          devDependencies: { jest: '30', '@babel/preset-typescript': '8' },
         }),
         'babel.config.js': `module.exports = {
           presets: [['@babel/preset-env', { targets: { node: 'current' } }], '@babel/preset-typescript'],

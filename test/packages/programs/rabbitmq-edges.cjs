@@ -67,7 +67,7 @@ async function main() {
   await ask('same tag', async (channel) => {
     await channel.assertQueue('q');
     await channel.consume('q', () => undefined, { consumerTag: 'mine' });
-    return channel.cancel('mine');
+    await channel.cancel('mine');
   });
   await ask('cancelled', async (channel) => {
     const told = [];

@@ -1,6 +1,6 @@
 import { createServer } from 'node:http';
 
-import PgBoss from 'pg-boss';
+import { PgBoss } from 'pg-boss';
 
 const boss = new PgBoss(process.env.DATABASE_URL);
 await boss.start();
