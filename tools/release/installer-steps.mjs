@@ -6,9 +6,9 @@ import { pathToFileURL } from 'node:url';
 import { ROOT } from './command.mjs';
 import { ADAPTER_RUN, createProjectStep, SERVICE_RUN } from './project.mjs';
 
-const PNPM = 'pnpm@10.34.11';
+const PNPM = 'pnpm@12.32.0';
 const YARN_1 = 'yarn@1.22.22';
-const YARN_4 = '@yarnpkg/cli-dist@4.18.1';
+const YARN_4 = '@yarnpkg/cli-dist@4.19.0';
 const SUITE_RUN = 'run redlock --seed 17';
 const GIT_URL = `"git+${pathToFileURL(ROOT)}#$(git -C "$CHECKOUT" rev-parse HEAD)"`;
 
