@@ -1,7 +1,7 @@
 // Invitations by mail. The pg-boss job is created in the transaction of its invitation, and a
 // repeated mail has the same Message-ID.
 import nodemailer from 'nodemailer';
-import PgBoss from 'pg-boss';
+import { PgBoss } from 'pg-boss';
 
 import { createApp, listen } from '../lib/express.js';
 import { createPool, runTransaction } from '../lib/postgres.js';
