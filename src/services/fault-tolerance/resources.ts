@@ -11,10 +11,13 @@ import type { FailurePlace } from '../../scenario/run/run-result.ts';
 const START_UP_US = 1_000_000;
 const MAX_CODE_LENGTH = 100;
 
-/** The connections of a process to one server, or its timers with one delay and callback. */
+/**
+ * The connections of a process to one server, its timers with one delay and callback, or its
+ * descriptors of one file.
+ */
 export interface ResourceGroup {
   readonly owner: NodeActivity;
-  readonly type: 'connections' | 'timers';
+  readonly type: 'connections' | 'timers' | 'files';
   /** Identifies the group among those of its owner, in any run. */
   readonly key: string;
   /** The same for all replicas, and after an edit elsewhere. */
@@ -30,7 +33,11 @@ export interface ResourceGroup {
 
 export function listResources(phase: CheckPhase, owner: NodeActivity): ResourceGroup[] {
   if (owner.machine.host.isDown) return [];
-  return [...listConnectionGroups(phase, owner), ...listTimerGroups(phase, owner)];
+  return [
+    ...listConnectionGroups(phase, owner),
+    ...listTimerGroups(phase, owner),
+    ...listFileGroups(owner),
+  ];
 }
 
 function listConnectionGroups(phase: CheckPhase, owner: NodeActivity): ResourceGroup[] {
@@ -108,6 +115,27 @@ function listTimerGroups({ timerLevels }: CheckPhase, owner: NodeActivity): Reso
           ? fact`Their callback is ${shortCode}`
           : fact`They are created at ${site}.`;
       },
+    };
+  });
+}
+
+/** A program may keep each of its files open, but it needs no file twice, and no deleted one. */
+function listFileGroups(owner: NodeActivity): ResourceGroup[] {
+  const groups = Map.groupBy(owner.listOpenFiles(), ({ inode }) =>
+    inode.links === 0 ? null : inode,
+  );
+  return [...groups].map(([inode, files]) => {
+    const { name } = files.at(-1)!.location;
+    return {
+      owner,
+      type: 'files',
+      key: `files ${inode?.number ?? 'deleted'}`,
+      place: {},
+      count: files.length,
+      surplus: files.length - (inode === null ? 0 : 1),
+      noun: inode === null ? 'deleted files open' : `descriptors of the ${inode.kind} ${name}`,
+      describeOrigin: () =>
+        fact`The last one was opened as ${name}, and never closed. Node.js crashes when it collects such a FileHandle.`,
     };
   });
 }

@@ -6,6 +6,7 @@ import {
   LIBUV_PROBES,
   type Call,
   type ConnectionObserver,
+  type OpenFile,
   type TcpEnd,
   type TcpMachine,
 } from '../../sim/index.ts';
@@ -174,6 +175,8 @@ export class NodeActivity {
   entry: string | undefined;
   /** Lists the timers of the latest process's main thread. */
   listTimers: () => readonly PendingTimer[] = () => [];
+  /** Lists the files that the latest process has open. */
+  listOpenFiles: () => Iterable<OpenFile> = () => [];
   /** Whether the latest process's main thread is resolving a host name. */
   hasPendingLookup: () => boolean = () => false;
   /** The client's function has returned or thrown. */

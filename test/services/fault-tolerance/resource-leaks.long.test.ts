@@ -35,6 +35,9 @@ test.for<[string, Definition, string, RegExp?]>([
     /requests.*setInterval|requests.*=> undefined/s,
   ],
   ['a timeout for each request', repeat('/timeout'), 'passed'],
+  ['a descriptor for each request', repeat('/file'), `${NAME}: api files`, /api\.mjs/],
+  ['replaced files that stay open', repeat('/replace'), `${NAME}: api files`, /deleted/],
+  ['a new file for each request', repeat('/segment'), 'passed'],
   ['a pool that fills up', repeat('/pooled'), 'passed'],
   [
     'a pool that fills up during faults',

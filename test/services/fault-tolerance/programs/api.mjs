@@ -1,3 +1,4 @@
+import { openSync, renameSync } from 'node:fs';
 import { createServer } from 'node:http';
 import { hostname } from 'node:os';
 import { setTimeout as sleep } from 'node:timers/promises';
@@ -16,6 +17,7 @@ let redis;
 
 const pool = { idle: [], size: 0 };
 const names = new Set();
+const files = [];
 const routes = {
   'GET /count': () => redis('GET', 'count'),
   'POST /count': () => redis('INCR', 'count'),
@@ -40,6 +42,12 @@ const routes = {
   },
   'GET /interval': () => void setInterval(() => undefined, 60_000),
   'GET /timeout': () => void setTimeout(() => undefined, 5_000),
+  'GET /file': () => void files.push(openSync(import.meta.filename)),
+  'GET /replace': () => {
+    files.push(openSync('/tmp/new', 'w'));
+    renameSync('/tmp/new', '/tmp/data');
+  },
+  'GET /segment': () => void files.push(openSync(`/tmp/${files.length}`, 'w')),
   'GET /connection': () => connectRedis()('GET', 'count'),
   'GET /pooled': async () => {
     if (HEARTBEAT === 'pooled' && pool.size < 8) setInterval(() => undefined, 30_000);

@@ -337,8 +337,8 @@ export class Vfs {
     // No other process can run during a blocking wait, so the wait would always time out.
     else if (conflicts.length > 0 && conflicts.every(({ owner }) => owner !== this.owner))
       this.#host.boundary.reject(
-        `a blocking wait for a SQLite lock that ${conflicts[0]!.owner.node} holds`,
-        'Finish each transaction without an await, or let only one service open the database.',
+        `a blocking wait for a SQLite lock that another process or thread of ${conflicts[0]!.owner.node} holds`,
+        'Finish each transaction without an await, or open the database in only one thread.',
       );
     else this.#host.clocks.wait(forUs);
     return forUs;
