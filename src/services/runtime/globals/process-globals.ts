@@ -19,7 +19,8 @@ import { registerZoneSource } from './local-time.ts';
 import { serviceGlobal } from '../isolation/service-global.ts';
 import { hostStructuredClone, type Transfer } from './message-clone.ts';
 
-const hostTemporal = serviceGlobal.Temporal;
+/** Some builds of Node.js 26 lack it, such as that of conda-forge. */
+const hostTemporal = serviceGlobal.Temporal as typeof Temporal | undefined;
 
 type Class = (new (...args: unknown[]) => object) & { readonly prototype: object };
 
@@ -105,7 +106,7 @@ export function createProcessGlobals(deps: GlobalDeps): Values {
     queueMicrotask: () => builtIns.queueMicrotask,
     Blob: () => getBlobClasses(clocks).Blob,
     File: () => getBlobClasses(clocks).File,
-    Temporal: () => createTemporal(clocks),
+    ...(hostTemporal && { Temporal: () => createTemporal(hostTemporal, clocks) }),
     navigator: () => navigator()['navigator'],
     Navigator: () => navigator()['Navigator'],
     Storage: () => storage().Storage,
@@ -213,12 +214,11 @@ function createLazyClass(loadClass: () => unknown): unknown {
   return proxy;
 }
 
-function createTemporal(clocks: Clocks): object {
-  const instant = (): Temporal.Instant =>
-    hostTemporal.Instant.fromEpochMilliseconds(clocks.nowMs());
+function createTemporal(host: typeof Temporal, clocks: Clocks): object {
+  const instant = (): Temporal.Instant => host.Instant.fromEpochMilliseconds(clocks.nowMs());
   const zonedDateTimeISO = (zone: string = clocks.zone.name): Temporal.ZonedDateTime =>
     instant().toZonedDateTimeISO(zone);
-  const Now = withOverrides(hostTemporal.Now, {
+  const Now = withOverrides(host.Now, {
     instant,
     zonedDateTimeISO,
     timeZoneId: () => clocks.zone.name,
@@ -226,5 +226,5 @@ function createTemporal(clocks: Clocks): object {
     plainDateISO: (zone?: string) => zonedDateTimeISO(zone).toPlainDate(),
     plainTimeISO: (zone?: string) => zonedDateTimeISO(zone).toPlainTime(),
   });
-  return withOverrides(hostTemporal, { Now });
+  return withOverrides(host, { Now });
 }

@@ -10,7 +10,7 @@ import type { Replacements } from '../../../util/index.ts';
 import { createNodeError } from '../../node-internals/index.ts';
 import { findActiveProcess, type ActiveProcess } from './active-process.ts';
 import { serviceGlobal } from './service-global.ts';
-import { HIDDEN } from '../members/hidden-classes.ts';
+import { getHiddenClasses } from '../members/hidden-classes.ts';
 
 type Method = (this: unknown, ...args: unknown[]) => unknown;
 type Replacement = (
@@ -73,30 +73,39 @@ export function noteHostRandomness(boundary: ActiveProcess['boundary'], operatio
   );
 }
 
-/** Created once, because packages hold references to these functions across runs. */
-const METHODS = (
-  [
+function listReplacements(): (readonly [owner: object, key: PropertyKey, Replacement])[] {
+  const { PrivateKeyObject, RecordableHistogram } = getHiddenClasses();
+  return [
     [serviceGlobal.Buffer, 'allocUnsafe', allocateZeros],
     [serviceGlobal.Buffer, 'allocUnsafeSlow', allocateZeros],
     [serviceGlobal.URL, 'createObjectURL', createObjectURL],
     [serviceGlobal.URL, 'revokeObjectURL', revokeObjectURL],
-    [HIDDEN.PrivateKeyObject.prototype, 'export', exportPrivateKey],
-    [HIDDEN.RecordableHistogram.prototype, 'recordDelta', recordDelta],
-    [Reflect.getPrototypeOf(HIDDEN.RecordableHistogram.prototype)!, 'reset', resetHistogram],
+    [PrivateKeyObject.prototype, 'export', exportPrivateKey],
+    [RecordableHistogram.prototype, 'recordDelta', recordDelta],
+    [Reflect.getPrototypeOf(RecordableHistogram.prototype)!, 'reset', resetHistogram],
     [AsyncResource.prototype, 'asyncId', readAsyncId],
     [AsyncResource.prototype, 'triggerAsyncId', readAsyncId],
     [serviceGlobal.Event.prototype, inspect.custom, inspectEvent],
-  ] as const
-).map(([owner, name, replacement]) => {
-  const original = Reflect.get(owner, name) as Method;
+  ];
+}
+
+function wrap(original: Method, replacement: Replacement): Method {
   const apply = (_: Method, self: unknown, args: unknown[]): unknown => {
     const process = findActiveProcess();
     const callHost = (): unknown => Reflect.apply(original, self, args);
     return process === undefined ? callHost() : replacement(process, args, callHost, self);
   };
-  return { owner, name, value: new Proxy(original, { apply }) };
-});
+  return new Proxy(original, { apply });
+}
+
+/** Created once, because packages hold references to these functions across runs. */
+let methods: readonly (readonly [owner: object, key: PropertyKey, Method])[] | undefined;
 
 export function redirectSharedMethods(replacements: Replacements): void {
-  for (const { owner, name, value } of METHODS) replacements.setValue(owner, name, value);
+  methods ??= listReplacements().map(([owner, key, replacement]) => [
+    owner,
+    key,
+    wrap(Reflect.get(owner, key) as Method, replacement),
+  ]);
+  for (const method of methods) replacements.setValue(...method);
 }

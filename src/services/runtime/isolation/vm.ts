@@ -33,7 +33,7 @@ const PRELUDE = new vm.Script(
     define(globalThis, 'Date', SimulatedDate);
     define(Math, 'random', own.Math.random);
     for (const name of ['Atomics', 'WeakRef', 'FinalizationRegistry', 'Temporal', 'WebAssembly'])
-      define(globalThis, name, own[name]);
+      if (name in globalThis) define(globalThis, name, own[name]);
     define(Intl, 'DateTimeFormat', own.Intl.DateTimeFormat);
     return globalThis;
   }`,

@@ -7,7 +7,7 @@ import type { Boundary } from '../isolation/boundary.ts';
 import { serviceGlobal } from '../isolation/service-global.ts';
 import { UNLISTED } from './advice.ts';
 import { CATALOGUE } from './catalogue.ts';
-import { HIDDEN } from './hidden-classes.ts';
+import { getHiddenClasses } from './hidden-classes.ts';
 import {
   findOwner,
   isPublic,
@@ -44,7 +44,7 @@ export function findRoot(module: string): string | null {
 
 /** Returns the host's version of what a part of the catalogue describes. */
 export function loadHostRoot(root: string): object {
-  if (root === 'hidden') return HIDDEN;
+  if (root === 'hidden') return getHiddenClasses();
   if (['globalThis', 'navigator', 'undici'].includes(root)) return serviceGlobal;
   if (root === 'process') return serviceGlobal.process;
   return hostRequire(`node:${root}`) as object;

@@ -3,7 +3,7 @@
 
 import { builtinModules, createRequire } from 'node:module';
 
-import { HIDDEN } from '../../../../src/services/runtime/members/hidden-classes.ts';
+import { getHiddenClasses } from '../../../../src/services/runtime/members/hidden-classes.ts';
 import { listMembers } from '../../../../src/services/runtime/members/member-lists.ts';
 
 const require = createRequire(import.meta.url);
@@ -71,7 +71,7 @@ function visit(root, path, object, shouldEnter = () => true) {
 visit('globalThis', '', globalThis, (name) => !FROM_MODULES.test(name) && !UNDICI.includes(name));
 for (const name of UNDICI) visit('undici', name, globalThis[name]);
 visit('navigator', 'Navigator', Navigator);
-for (const name of Object.keys(HIDDEN)) visit('hidden', name, HIDDEN[name]);
+for (const [name, type] of Object.entries(getHiddenClasses())) visit('hidden', name, type);
 // The module that defines a class must come before those that only export it again.
 for (const name of [
   'console',
