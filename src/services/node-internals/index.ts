@@ -23,7 +23,7 @@ export {
 export type { StreamSocketClass } from './library/stream-socket.ts';
 export type { PendingTimer, TimersBinding, WaitingInterval } from './library/timers-binding.ts';
 export { isTestedRelease, NEWEST_TESTED_RELEASES } from './releases.ts';
-export { splitPem, type Pem } from './tls/certificates.ts';
+export type { Pem } from './tls/certificates.ts';
 export { decodeMessage, encodeMessage, type ClientHello } from './tls/handshake.ts';
 export { SecureContexts } from './tls/secure-contexts.ts';
 export {

@@ -53,6 +53,7 @@ export { Http2Connection, type HeadersInfo } from './http2/connection.ts';
 export {
   encodeSettings,
   encodeUint32s,
+  ERROR,
   FRAME,
   SETTING,
   type Frame,
@@ -60,7 +61,7 @@ export {
 } from './http2/frames.ts';
 export type { DecodedHeaders } from './http2/header-codec.ts';
 export type { Header } from './http2/header-table.ts';
-export type { Stream } from './http2/stream.ts';
+export { Stream } from './http2/stream.ts';
 export {
   errorResponse,
   getBody,

@@ -4,6 +4,7 @@ import { AmbientGuard, ProcessExit, type Inode } from '../../../sim/index.ts';
 import { copyFile } from './copy-file.ts';
 import { TreeCopier, type CopyOptions } from './copy-tree.ts';
 import { createFileJobs } from './file-jobs.ts';
+import { NATIVE_CHECKS, toWritePosition } from './native-checks.ts';
 import { joinRelative, readTree } from './read-tree.ts';
 import { findCompletion, FSReqCallback, usePromises, type Completion } from './requests.ts';
 import { toStatArray, getStatFields } from './stat-fields.ts';
@@ -47,7 +48,9 @@ export function createFileBindings(calls: SystemCalls): Readonly<Record<string, 
    */
   const makeAsyncCapable = (name: string, make: Call): Call => {
     const syncCalls = hideInternalFrames(make);
+    const check = NATIVE_CHECKS[name];
     return (...args) => {
+      check?.(args);
       const completion = prepareCompletion(args);
       if (completion === null) return syncCalls(...args);
       calls.files.markAsyncWork();
@@ -61,6 +64,7 @@ export function createFileBindings(calls: SystemCalls): Readonly<Record<string, 
   const sync =
     (syscall: 'fsync' | 'fdatasync'): Call =>
     (descriptor: number, ...args: never[]) => {
+      NATIVE_CHECKS[syscall]!([descriptor]);
       const completion = prepareCompletion(args);
       if (completion === null) {
         calls.sync(syscall, descriptor);
@@ -187,16 +191,19 @@ export function createFileBindings(calls: SystemCalls): Readonly<Record<string, 
       view: ArrayBufferView,
       offset: number,
       length: number,
-      position: number | null,
-    ) => calls.write(descriptor, [toBytes(view).subarray(offset, offset + length)], position),
-    writeBuffers: (descriptor: number, views: ArrayBufferView[], position: number | null) =>
-      calls.write(descriptor, views.map(toBytes), position),
-    writeString: (
-      descriptor: number,
-      text: string,
-      position: number | null,
-      encoding: BufferEncoding | undefined,
-    ) => calls.write(descriptor, [Buffer.from(text, encoding)], position),
+      position: unknown,
+    ) =>
+      calls.write(
+        descriptor,
+        [toBytes(view).subarray(offset, offset + length)],
+        toWritePosition(position),
+      ),
+    writeBuffers: (descriptor: number, views: ArrayBufferView[], position: unknown) =>
+      calls.write(descriptor, views.map(toBytes), toWritePosition(position)),
+    writeString: (descriptor: number, text: string, position: unknown, encoding: string) => {
+      const bytes = Buffer.from(text, Buffer.isEncoding(encoding) ? encoding : 'utf8');
+      return calls.write(descriptor, [bytes], toWritePosition(position));
+    },
     rename: (from: FilePath, to: FilePath) => {
       calls.rename(from, to);
     },
@@ -269,7 +276,11 @@ export function createFileBindings(calls: SystemCalls): Readonly<Record<string, 
       copyFile(calls, from, to, mode);
     },
     cpSyncCopyDir: (from: FilePath, to: FilePath, ...options: CopyOptions) => {
-      copier.copyFolder(from, to, ...options);
+      copier.copyFolder(from, to, true, ...options);
+    },
+    // Only `CpDirJob` calls this.
+    cpCopyDir: (from: FilePath, to: FilePath, ...options: CopyOptions) => {
+      copier.copyFolder(from, to, false, ...options);
     },
     chmod: (path: FilePath, mode: number) => {
       calls.change('chmod', path, { mode });

@@ -61,14 +61,19 @@ export class TreeCopier {
   }
 
   replaceFile(from: FilePath, to: FilePath, mode: number, preserveTimestamps: boolean): void {
-    const source = this.#calls.stat('stat', from);
     if (this.#find(pathToString(to), false) !== null) this.#calls.removeFile(to);
+    this.#writeFile(from, to, mode, preserveTimestamps);
+  }
+
+  #writeFile(from: FilePath, to: FilePath, mode: number, preserveTimestamps: boolean): void {
+    const source = this.#calls.stat('stat', from);
     copyFile(this.#calls, from, to, mode);
     this.#calls.change('chmod', to, { mode: source.mode });
     if (preserveTimestamps) this.#copyTimes(source, to);
   }
 
-  copyFolder(from: FilePath, to: FilePath, ...options: CopyOptions): void {
+  /** `cpSync` overwrites an existing file in place, whereas `cp` deletes it first. */
+  copyFolder(from: FilePath, to: FilePath, isInPlace: boolean, ...options: CopyOptions): void {
     const [force, dereference, errorOnExist, verbatimSymlinks, preserveTimestamps, mode = 0] =
       options;
     const folder = this.#calls.stat('stat', from);
@@ -80,8 +85,9 @@ export class TreeCopier {
         posix.join(pathToString(to), name),
       ];
       const { kind } = dereference ? this.#calls.stat('stat', source) : entry;
-      if (kind === 'folder') this.copyFolder(source, target, ...options);
+      if (kind === 'folder') this.copyFolder(source, target, isInPlace, ...options);
       else if (kind === 'link') this.#copyLink(source, target, verbatimSymlinks);
+      else if (force && isInPlace) this.#writeFile(source, target, mode, preserveTimestamps);
       else if (force || this.#find(target, false) === null)
         this.replaceFile(source, target, mode, preserveTimestamps);
       else if (errorOnExist)

@@ -75,7 +75,7 @@ export function createFileJobs(binding: Calls): Readonly<Record<string, unknown>
     }
 
     run(): void {
-      call('cpSyncCopyDir', this.#args, (error) => {
+      call('cpCopyDir', this.#args, (error) => {
         this.ondone(error);
       });
     }

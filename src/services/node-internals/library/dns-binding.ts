@@ -1,3 +1,6 @@
+import { isIP } from 'node:net';
+
+import { isLoopback } from '../../../sim/index.ts';
 import type { EventLoop } from './event-loop.ts';
 import { parseIpv6 } from './ipv6.ts';
 import { getErrorNumber } from './uv.ts';
@@ -9,7 +12,7 @@ type DnsRequest = { oncomplete(error: unknown, ...getResult: unknown[]): void };
 class RequestWrap {}
 
 const NOT_FOUND = 'ENOTFOUND';
-const NAME_SERVER = ['127.0.0.53', 53];
+const NAME_SERVER = ['127.0.0.53', 53] as const;
 
 /**
  * Implements the `cares_wrap` binding behind `dns`. Names resolve only to IPv4 addresses.
@@ -24,11 +27,34 @@ export function createDnsBinding(loop: EventLoop): object {
     return 0;
   };
 
-  /** Fails a DNS query, because simulated machines only have `A` records. */
-  const failQuery = (request: DnsRequest): number => completeLater(request, () => [NOT_FOUND]);
   class ChannelWrap {
+    /** Only stored, because the simulated name server answers every query. */
+    #servers: (readonly [address: string, port: number])[] = [NAME_SERVER];
+    #cancellations = 0;
+
+    static {
+      // Simulated machines only have `A` records.
+      function value(this: ChannelWrap, request: DnsRequest): number {
+        return this.#query(request, () => [NOT_FOUND]);
+      }
+      for (const kind of 'Any Aaaa Caa Cname Mx Ns Txt Tlsa Srv Ptr Naptr Soa'.split(' '))
+        Object.defineProperty(this.prototype, `query${kind}`, { value });
+    }
+
+    #query(request: DnsRequest, getResult: () => readonly unknown[]): number {
+      const before = this.#cancellations;
+      return completeLater(request, () =>
+        this.#cancellations === before ? getResult() : ['ECANCELLED'],
+      );
+    }
+
+    getHostByAddr(request: DnsRequest, address: string): number {
+      if (isIP(address) === 0) return getErrorNumber('EINVAL');
+      return this.#query(request, () => [NOT_FOUND]);
+    }
+
     queryA(request: DnsRequest, hostname: string): number {
-      return completeLater(request, () => {
+      return this.#query(request, () => {
         if (loop.isLookupFailing(hostname)) return ['ETIMEOUT'];
         const addresses = loop.lookUp(hostname);
         return addresses.length === 0 ? [NOT_FOUND] : [null, addresses, addresses.map(() => 0)];
@@ -36,10 +62,11 @@ export function createDnsBinding(loop: EventLoop): object {
     }
 
     getServers(): unknown[] {
-      return [[...NAME_SERVER]];
+      return this.#servers.map((server) => [...server]);
     }
 
-    setServers(): number {
+    setServers(servers: readonly [family: number, address: string, port: number][]): number {
+      this.#servers = servers.map(([, address, port]) => [address, port]);
       return 0;
     }
 
@@ -48,13 +75,9 @@ export function createDnsBinding(loop: EventLoop): object {
     }
 
     cancel(): void {
-      // Queries complete immediately, so there is nothing to cancel.
+      this.#cancellations += 1;
     }
   }
-  for (const kind of ['Any', 'Aaaa', 'Caa', 'Cname', 'Mx', 'Ns', 'Txt', 'Tlsa', 'Srv', 'Ptr'])
-    Object.defineProperty(ChannelWrap.prototype, `query${kind}`, { value: failQuery });
-  for (const name of ['queryNaptr', 'querySoa', 'getHostByAddr'])
-    Object.defineProperty(ChannelWrap.prototype, name, { value: failQuery });
 
   return {
     GetAddrInfoReqWrap: RequestWrap,
@@ -75,7 +98,10 @@ export function createDnsBinding(loop: EventLoop): object {
         return addresses.length === 0 ? [getErrorNumber('EAI_NONAME')] : [null, addresses];
       }),
     getnameinfo: (request: DnsRequest, address: string, port: number) =>
-      completeLater(request, () => [null, loop.nameOf(address) ?? address, String(port)]),
+      completeLater(request, () => {
+        const name = isLoopback(address) ? 'localhost' : loop.nameOf(address);
+        return [null, name ?? address, String(port)];
+      }),
     convertIpv6StringToBuffer: parseIpv6,
   };
 }

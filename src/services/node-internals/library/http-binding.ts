@@ -12,6 +12,7 @@ type Callback = (this: Parser, ...args: unknown[]) => unknown;
 /** The native HTTP parser of Node.js (llhttp). */
 interface NativeParser {
   [callback: number]: (...args: unknown[]) => unknown;
+  maxHeaderPairs?: number;
   initialize(type: number, resource: object, maxHeaderBytes: number, lenient: number): void;
   close(): void;
 }
@@ -80,6 +81,8 @@ class Parser {
   hasHeaders = false;
   /** False until the first message of the connection begins. */
   isUsed = false;
+  /** The library sets this, and the native parser rejects a request that exceeds it. */
+  maxHeaderPairs = 0;
   readonly #loop: EventLoop;
   readonly native = new Native();
   #connections: ConnectionsList | null = null;
@@ -136,6 +139,7 @@ class Parser {
   /** While async hooks are on, the native parser can lose the exception of a callback. */
   callNative(name: string, args: unknown[]): unknown {
     this.#thrown = null;
+    this.native.maxHeaderPairs = this.maxHeaderPairs;
     const result = Native.prototype[name]!.apply(this.native, args);
     const thrown = this.#thrown as { readonly error: unknown } | null;
     if (thrown !== null) throw thrown.error;

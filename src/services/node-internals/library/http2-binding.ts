@@ -3,6 +3,7 @@ import { createRequire } from 'node:module';
 import { encodeSettings, SETTING } from '../../wire/index.ts';
 import type { EventLoop } from './event-loop.ts';
 import { CALLBACKS, type Http2Context, type StreamStateIndexes } from './http2-context.ts';
+import { OPTIONS_LENGTH, readOptions } from './http2-options.ts';
 import { BIT, FIELD, FIELD_BYTES, Http2Session } from './http2-session.ts';
 import { readSettings, SETTINGS_LENGTH, writeSettings } from './http2-settings.ts';
 import { Http2StreamHandle } from './http2-stream.ts';
@@ -14,7 +15,6 @@ export interface StreamWrap extends StreamStateIndexes {
   readonly streamBaseState: Int32Array;
 }
 
-const OPTIONS_LENGTH = 16;
 const STATE_LENGTH = 9;
 /** The nghttp2 messages for the error codes that the Node.js library can encounter. */
 const ERROR_MESSAGES: Readonly<Record<number, string>> = {
@@ -50,6 +50,7 @@ export function createHttp2Binding(
 ): object {
   const hostHttp2 = hostRequire('node:http2') as typeof import('node:http2');
   const settingsBuffer = new Uint32Array(SETTINGS_LENGTH);
+  const optionsBuffer = new Uint32Array(OPTIONS_LENGTH);
   const streamState = new Float64Array(STATE_LENGTH);
   const sessionState = new Float64Array(STATE_LENGTH);
   const callbacks: Record<string, unknown> = {};
@@ -96,7 +97,7 @@ export function createHttp2Binding(
     settingsBuffer,
     streamState,
     sessionState,
-    optionsBuffer: new Uint32Array(OPTIONS_LENGTH),
+    optionsBuffer,
     kBitfield: FIELD.bits,
     kSessionPriorityListenerCount: FIELD.priorityListeners,
     kSessionFrameErrorListenerCount: FIELD.frameErrorListeners,
@@ -110,7 +111,8 @@ export function createHttp2Binding(
     Http2Stream: Http2StreamHandle,
     Http2Session: class extends Http2Session {
       constructor(type: number) {
-        super(context, type);
+        const isServer = type === 0;
+        super(context, isServer, readOptions(optionsBuffer, isServer));
       }
     },
     setCallbackFunctions: (...args: unknown[]) => {

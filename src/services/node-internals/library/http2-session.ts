@@ -2,15 +2,26 @@ import type { Readable } from 'node:stream';
 
 import {
   encodeUint32s,
+  ERROR,
   FRAME,
   Http2Connection,
   type DecodedHeaders,
   type Frame,
   type HeadersInfo,
-  type Stream,
+  SETTING,
+  Stream,
+  type Header,
 } from '../../wire/index.ts';
 import { hostNextTick } from '../../../sim/host/index.ts';
 import type { Http2Context, HeaderList } from './http2-context.ts';
+import {
+  dropPaddedFields,
+  estimateBlock,
+  findBodyBytes,
+  findField,
+  measureList,
+} from './http2-headers.ts';
+import type { SessionOptions } from './http2-options.ts';
 import { readSettings, writeSettings } from './http2-settings.ts';
 import { decodeHeaders, Http2StreamHandle } from './http2-stream.ts';
 import type { Request, StreamWrites } from './stream-writes.ts';
@@ -18,7 +29,6 @@ import type { Request, StreamWrites } from './stream-writes.ts';
 /** The header categories of nghttp2. */
 const CATEGORY = { request: 0, response: 1, pushResponse: 2, headers: 3 } as const;
 const PROTOCOL_ERROR = -505;
-const MAX_OUTSTANDING = 10;
 const EMPTY_PAYLOAD = 1;
 export const FIELD_BYTES = 12;
 /** The indexes into `fields`. `BIT` lists the flags in its first byte. */
@@ -46,6 +56,7 @@ export class Http2Session {
   ongracefulclosecomplete: (() => void) | null = null;
   readonly #context: Http2Context;
   readonly #isServer: boolean;
+  readonly #options: SessionOptions;
   readonly #streams = new Map<number, Http2StreamHandle>();
   readonly #pushed = new Set<number>();
   readonly #pings: Outstanding[] = [];
@@ -62,18 +73,22 @@ export class Http2Session {
   /** Stream resets that are deferred until the current write completes. */
   #afterWrite: (() => void)[] = [];
 
-  constructor(context: Http2Context, type: number) {
+  constructor(context: Http2Context, isServer: boolean, options: SessionOptions) {
     this.#context = context;
-    this.#isServer = type === 0;
+    this.#isServer = isServer;
+    this.#options = options;
     this.connection = new Http2Connection(this.#isServer, {
       headers: (id, block) => {
         this.#onHeaders(id, block);
       },
       data: (id, bytes) => {
-        this.#streams.get(id)?.received(bytes);
+        const handle = this.#streams.get(id);
+        if (handle !== undefined && this.#checkBody(handle, bytes.length, false))
+          handle.received(bytes);
       },
       ended: (id) => {
-        this.#streams.get(id)?.ended();
+        const handle = this.#streams.get(id);
+        if (handle !== undefined && this.#checkBody(handle, 0, true)) handle.ended();
       },
       closed: (id, code) => {
         this.#onStreamClosed(id, code);
@@ -104,6 +119,8 @@ export class Http2Session {
         this.#emit(this, 'error', PROTOCOL_ERROR);
       },
     });
+    if (options.connectionWindowSize !== undefined)
+      this.connection.setWindow(options.connectionWindowSize);
   }
 
   #hasListeners(bit: number): boolean {
@@ -223,9 +240,26 @@ export class Http2Session {
   request(list: HeaderList, options: number): Http2StreamHandle {
     const { headers, secret } = decodeHeaders(list);
     const isEmpty = (options & EMPTY_PAYLOAD) !== 0;
-    const stream = this.connection.request(headers, isEmpty, secret);
+    const id = this.connection.nextStream;
+    if (!this.checkSendable(id, headers, ERROR.refused)) {
+      this.connection.nextStream += 2;
+      return this.add(new Stream(id, 0), options);
+    }
+    const handle = this.add(this.connection.request(headers, isEmpty, secret), options);
+    handle.method = findField(headers, ':method');
     this.schedule();
-    return this.add(stream, options);
+    return handle;
+  }
+
+  /** Reports headers that are too large to send, and then closes their stream with `closeCode`. */
+  checkSendable(id: number, headers: readonly Header[], closeCode?: number): boolean {
+    if (estimateBlock(headers) <= this.#options.maxSendHeaderBlockLength) return true;
+    this.#context.loop.scheduleCallback('http2 write', () => {
+      if (this.#isClosed) return;
+      this.#emit(this, 'frameError', id, FRAME.headers, ERROR.frameSize);
+      if (closeCode !== undefined) this.#onStreamClosed(id, closeCode);
+    });
+    return false;
   }
 
   add(stream: Stream, options = 0): Http2StreamHandle {
@@ -239,7 +273,7 @@ export class Http2Session {
   }
 
   settings(callback: Outstanding['callback']): boolean {
-    if (this.#settings.length === MAX_OUTSTANDING) return false;
+    if (this.#settings.length >= this.#options.maxOutstandingSettings) return false;
     this.#settings.push({ callback, sinceUs: this.#context.loop.nowUs });
     this.connection.settings(readSettings(this.#context.settingsBuffer));
     this.schedule();
@@ -247,7 +281,7 @@ export class Http2Session {
   }
 
   ping(payload: Uint8Array | undefined, callback: Outstanding['callback']): boolean {
-    if (this.#pings.length === MAX_OUTSTANDING) {
+    if (this.#pings.length >= this.#options.maxOutstandingPings) {
       callback(false, 0);
       return false;
     }
@@ -271,12 +305,6 @@ export class Http2Session {
 
   goaway(code: number, lastStream: number, data?: Uint8Array): void {
     this.connection.goaway(code, lastStream, data ?? Buffer.alloc(0));
-    this.schedule();
-  }
-
-  prioritize(id: number, parent: number, weight: number, isExclusive: boolean): void {
-    const dependency = encodeUint32s((parent | (isExclusive ? 0x8000_0000 : 0)) >>> 0);
-    this.connection.send(FRAME.priority, id, Buffer.from([...dependency, weight - 1]));
     this.schedule();
   }
 
@@ -372,12 +400,31 @@ export class Http2Session {
 
   #onHeaders(id: number, block: DecodedHeaders & HeadersInfo): void {
     const stream = this.connection.streams.get(id)!;
-    const known = this.#streams.get(id);
-    const handle = known ?? this.add(stream);
+    const { isStrictAboutWhitespace, maxHeaderListPairs } = this.#options;
+    const fields = isStrictAboutWhitespace ? dropPaddedFields(block.headers) : block.headers;
+    const maxBytes = this.connection.local.get(SETTING.maxHeaderListSize)!;
+    if (fields.length > maxHeaderListPairs || measureList(fields) > maxBytes) {
+      this.connection.abort(stream, ERROR.enhanceYourCalm);
+      return;
+    }
+    const handle = this.#streams.get(id) ?? this.add(stream);
+    handle.method ??= findField(fields, ':method');
+    if (block.pushedBy === undefined) handle.missingBytes ??= findBodyBytes(fields, handle.method);
+    if (!this.#checkBody(handle, 0, block.isEnd)) return;
     if (block.pushedBy !== undefined) this.#pushed.add(id);
     const category = this.#categoryOf(id, block);
-    const headers = block.headers.flat();
+    const headers = fields.flat();
     this.#emit(this, 'headers', handle, id, category, block.flags, headers, block.secret);
+  }
+
+  /** A body that is shorter than its `content-length` fails the stream, and a longer one the session. */
+  #checkBody(handle: Http2StreamHandle, bytes: number, isEnd: boolean): boolean {
+    if (handle.missingBytes === null) return true;
+    handle.missingBytes -= bytes;
+    if (handle.missingBytes < 0) this.#emit(this, 'error', PROTOCOL_ERROR);
+    else if (isEnd && handle.missingBytes > 0) this.connection.abort(handle.stream, ERROR.protocol);
+    else return true;
+    return false;
   }
 
   #categoryOf(id: number, { isFirst, pushedBy }: HeadersInfo): number {

@@ -16,6 +16,9 @@ export class Http2StreamHandle extends StreamWrites {
   reading = false;
   onread: ((buffer?: ArrayBufferLike) => unknown) | null = null;
   readonly stream: Stream;
+  method: string | undefined;
+  /** How much of the announced body has not arrived yet, or null if its size is unknown. */
+  missingBytes: number | null = null;
   readonly #session: Http2Session;
   readonly #context: Http2Context;
   #isReading = false;
@@ -49,6 +52,7 @@ export class Http2StreamHandle extends StreamWrites {
 
   respond(list: HeaderList, options: number): number {
     const { headers, secret } = decodeHeaders(list);
+    if (!this.#session.checkSendable(this.stream.id, headers)) return 0;
     if ((options & GET_TRAILERS) !== 0) this.stream.hasTrailers = true;
     const isEnd = this.#isShut || (options & EMPTY_PAYLOAD) !== 0;
     this.#session.connection.headers(this.stream, headers, isEnd, { secret });
@@ -65,6 +69,7 @@ export class Http2StreamHandle extends StreamWrites {
 
   trailers(list: HeaderList): number {
     const { headers, secret } = decodeHeaders(list);
+    if (!this.#session.checkSendable(this.stream.id, headers)) return 0;
     if (headers.length === 0) this.stream.isEnding = true;
     else this.#session.connection.headers(this.stream, headers, true, { secret });
     this.#session.schedule();
@@ -76,11 +81,6 @@ export class Http2StreamHandle extends StreamWrites {
     const stream = this.#session.connection.push(this.stream, headers, secret);
     this.#session.schedule();
     return this.#session.add(stream, options);
-  }
-
-  /** Node.js only calls this up to version 22. */
-  priority(parent: number, weight: number, isExclusive: boolean, isSilent: boolean): void {
-    if (!isSilent) this.#session.prioritize(this.stream.id, parent, weight, isExclusive);
   }
 
   /** Resets the stream after the pending frames have been sent. */

@@ -1,3 +1,4 @@
+import type * as nodeChannels from 'node:diagnostics_channel';
 import type * as nodeNet from 'node:net';
 
 import type { BindingContext } from './binding-context.ts';
@@ -21,16 +22,14 @@ import { createTcpBindings } from './tcp-binding.ts';
 import { TimersBinding } from './timers-binding.ts';
 import { createZlibBinding } from './zlib-binding.ts';
 
-interface Channel {
-  readonly hasSubscribers: boolean;
-}
+type Channel = nodeChannels.Channel;
 
 /** The parts that Node's `diagnostics_channel` needs in order to run once for each process. */
 interface DiagnosticsChannels {
   readonly bindings: Readonly<Record<string, object>>;
   /** Replacements for members of `internal/util`. */
   readonly utilities: Readonly<Record<string, unknown>>;
-  readonly hasSubscribers: () => boolean;
+  readonly listActive: () => Channel[];
 }
 
 const noop = (): undefined => undefined;
@@ -82,8 +81,6 @@ const HOST_BINDINGS = ['uv', 'constants', 'natives', 'util', 'config'];
 export class LibraryModules {
   readonly timers: TimersBinding;
   readonly loop: EventLoop;
-  /** Whether any diagnostics channel of the process has a subscriber. */
-  readonly hasSubscribers: () => boolean;
   /** Makes timers and I/O carry `AsyncLocalStorage` contexts from now on. */
   readonly trackContexts: () => void;
   /** The primordials that read the clock and the seed of the process. */
@@ -91,6 +88,7 @@ export class LibraryModules {
   readonly #parts: LibraryParts;
   readonly #library: NodeLibrary;
   readonly #bindings: Exports;
+  readonly #listActiveChannels: () => Channel[];
   readonly #http2: ReturnType<typeof createHttp2Parts>;
   /** `http` and `https`, once they are loaded. */
   readonly #modulesWithAgents = new Set<Exports>();
@@ -120,7 +118,7 @@ export class LibraryModules {
       ...this.#http2.bindings,
     };
     const channels = createDiagnosticsChannels(parts.fail);
-    this.hasSubscribers = channels.hasSubscribers;
+    this.#listActiveChannels = channels.listActive;
     this.#library = createProcessLibrary({
       bindings: {
         ...this.#bindings,
@@ -171,6 +169,13 @@ export class LibraryModules {
     return load();
   }
 
+  /** Whether any diagnostics channel of the process has a subscriber. */
+  readonly hasSubscribers = (): boolean => this.#listActiveChannels().length > 0;
+
+  /** Returns a diagnostics channel if it has subscribers. */
+  readonly findChannel = (name: string): Channel | undefined =>
+    this.#listActiveChannels().find((channel) => channel.name === name);
+
   /** Loads a part of a module, or a global, that Node.js keeps in a file of its own. */
   loadPart(name: keyof typeof PARTS): Exports {
     return this.#library.require(PARTS[name]) as Exports;
@@ -205,6 +210,9 @@ export class LibraryModules {
       readLibraryFile(UNDICI) + EXPORT_RESET,
       `node:${UNDICI}.cjs`,
     );
+    // The global is the host's class, so that the events of message ports do not load undici.
+    const { prototype } = this.#undici['MessageEvent'] as typeof MessageEvent;
+    Object.setPrototypeOf(prototype, MessageEvent.prototype);
     const dispatching = this.#undici as unknown as Dispatching;
     const Dispatcher = dispatching.getGlobalDispatcher().constructor;
     this.#useNewDispatcher = () => {
@@ -253,7 +261,7 @@ function createDiagnosticsChannels(fail: (error: unknown) => void): DiagnosticsC
   return {
     bindings: {
       errors: { triggerUncaughtException: fail },
-      // Native code of Node.js publishes nothing in a simulated process.
+      // The replacements of native code publish through `findChannel` instead.
       diagnostics_channel: {
         subscribers: [],
         getOrCreateChannelIndex: noop,
@@ -263,6 +271,6 @@ function createDiagnosticsChannels(fail: (error: unknown) => void): DiagnosticsC
       },
     },
     utilities: { WeakReference },
-    hasSubscribers: () => channels.some((channel) => channel.hasSubscribers),
+    listActive: () => channels.filter((channel) => channel.hasSubscribers),
   };
 }

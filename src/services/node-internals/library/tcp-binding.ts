@@ -37,6 +37,8 @@ const STATE = {
 } as const;
 
 const MAPPED = '::ffff:';
+/** Linux keeps these bits of a TCP socket's type of service for itself. */
+const ECN_BITS = 0b11;
 const SECOND_US = 1_000_000;
 /** The flags of `bind`. */
 const UV_TCP_IPV6ONLY = 1;
@@ -240,7 +242,10 @@ export function createTcpBindings(
 
     getsockname(name: SocketName): number {
       if (this.#end === null) {
-        const { address, port } = this.#localAddress;
+        const { address, port, flags } = this.#localAddress;
+        // libuv reports a failed `bind` only now.
+        const isExclusive = this.#listener === null && (flags & UV_TCP_REUSEPORT) === 0;
+        if (isExclusive && context.tcp.ports.includes(port)) return getErrorNumber('EADDRINUSE');
         return port === 0 ? getErrorNumber('EBADF') : this.#fillName(name, address, port);
       }
       const { fromClient, fromPort, serverAddress } = this.#end.route;
@@ -322,7 +327,7 @@ export function createTcpBindings(
      * packets.
      */
     setTypeOfService(value: number): number {
-      this.#typeOfService = value;
+      this.#typeOfService = value & ~ECN_BITS;
       return 0;
     }
 

@@ -10,6 +10,7 @@ interface NativeStream {
   init: Method;
   write: Method;
   writeSync: Method;
+  reset: Method;
 }
 
 /**
@@ -33,6 +34,12 @@ function simulateAsyncWrites(
 ): new (mode: number) => NativeStream {
   const SimulatedStream = class extends Native {
     #written: Method = () => undefined;
+    #isWriting = false;
+
+    override readonly reset = (): unknown => {
+      if (this.#isWriting) throw new Error('Cannot reset zlib stream while a write is in progress');
+      return super.reset();
+    };
 
     override readonly init = (...args: unknown[]): unknown => {
       this.#written = args.find((one) => typeof one === 'function') as Method;
@@ -47,7 +54,9 @@ function simulateAsyncWrites(
       };
       this.writeSync(...args);
       this.onerror = onerror;
+      this.#isWriting = true;
       loop.scheduleCallback('zlib', () => {
+        this.#isWriting = false;
         complete();
       });
     };

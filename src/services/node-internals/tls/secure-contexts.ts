@@ -1,6 +1,7 @@
 import { constants, type X509Certificate } from 'node:crypto';
 import hostTls, { type SecureContext, type SecureContextOptions } from 'node:tls';
 
+import { createNodeError, validate } from '../library/shared-library.ts';
 import { buildChain, parseCertificates, splitPem, type Pem, type Trust } from './certificates.ts';
 
 /** The parts of a secure context that a simulated handshake uses. */
@@ -17,6 +18,8 @@ export interface Credentials {
 export interface ContextDependencies {
   /** The contents of the file that NODE_EXTRA_CA_CERTS names. */
   readonly readExtraAuthorities: () => Pem;
+  /** The process's `tls` module, whose defaults a program may change. */
+  readonly getDefaults: () => Pick<typeof hostTls, 'DEFAULT_MIN_VERSION' | 'DEFAULT_MAX_VERSION'>;
   readonly rejectOption: (option: string, advice: string) => void;
 }
 
@@ -77,7 +80,7 @@ export class SecureContexts {
         authorities: [...added, ...(authorities ?? this.#loadDefaultAuthorities())],
         allowsPartialChain: options.allowPartialTrustChain === true,
       }),
-      versions: listVersions(options),
+      versions: listVersions(options, this.#dependencies.getDefaults()),
       algorithms: listAlgorithms(options),
     });
     // An SNI callback may return the inner context object.
@@ -92,6 +95,29 @@ export class SecureContexts {
     throw Object.assign(new TypeError('context must be a SecureContext'), {
       code: 'ERR_TLS_INVALID_CONTEXT',
     });
+  }
+
+  has(context: object): boolean {
+    return this.#credentials.has(context);
+  }
+
+  /** Implements `tls.setDefaultCACertificates`. */
+  setDefaultAuthorities(certificates: readonly Pem[]): void {
+    validate('Array', certificates, 'certs');
+    for (const [index, one] of certificates.entries())
+      if (typeof one !== 'string' && !ArrayBuffer.isView(one))
+        throw createNodeError(
+          'ERR_INVALID_ARG_TYPE',
+          `certs[${index}]`,
+          ['string', 'ArrayBufferView'],
+          one,
+        );
+    const unique = new Set(parseCertificates(splitPem(certificates)).map(String));
+    if (unique.size === 0 && certificates.length > 0)
+      throw Object.assign(new Error('No valid certificates found in the provided array'), {
+        code: 'ERR_CRYPTO_OPERATION_FAILED',
+      });
+    this.defaultAuthorities = [...unique];
   }
 
   listDefaultAuthorities(): readonly string[] {
@@ -109,11 +135,14 @@ export class SecureContexts {
   }
 }
 
-function listVersions(options: SecureContextOptions): string[] {
+function listVersions(
+  options: SecureContextOptions,
+  defaults: ReturnType<ContextDependencies['getDefaults']>,
+): string[] {
   const method = /^(TLSv1)(?:_(\d))?_/.exec(options.secureProtocol ?? '');
   const only = method === null ? undefined : method.slice(1).filter(Boolean).join('.');
-  const min = only ?? options.minVersion ?? hostTls.DEFAULT_MIN_VERSION;
-  const max = only ?? options.maxVersion ?? hostTls.DEFAULT_MAX_VERSION;
+  const min = only ?? options.minVersion ?? defaults.DEFAULT_MIN_VERSION;
+  const max = only ?? options.maxVersion ?? defaults.DEFAULT_MAX_VERSION;
   return VERSIONS.filter(
     ([version, disabled]) =>
       version >= min && version <= max && ((options.secureOptions ?? 0) & disabled) === 0,

@@ -8,6 +8,8 @@ import type * as nodeNet from 'node:net';
 import type { Duplex } from 'node:stream';
 import hostTls, { type SecureContext, type SecureContextOptions } from 'node:tls';
 
+import { ProcessExit } from '../../../sim/index.ts';
+import { createNodeError } from '../library/shared-library.ts';
 import type { StreamSocketClass } from '../library/stream-socket.ts';
 import { buildChain, describeChain, parseCertificates, verifyChain } from './certificates.ts';
 import {
@@ -28,8 +30,12 @@ export interface TlsOptions
   extends
     nodeNet.SocketConstructorOpts,
     SecureContextOptions,
-    Pick<hostTls.ConnectionOptions, 'checkServerIdentity' | 'host' | 'servername' | 'timeout'> {
+    Pick<
+      hostTls.ConnectionOptions,
+      'checkServerIdentity' | 'host' | 'path' | 'port' | 'servername' | 'timeout'
+    > {
   readonly socket?: Duplex;
+  readonly localAddress?: string;
   readonly isServer?: boolean;
   readonly secureContext?: SecureContext;
   readonly requestCert?: boolean;
@@ -111,7 +117,8 @@ export function defineTlsSocket(dependencies: TlsSocketDependencies): TlsSocketC
     alpnProtocol: string | false | null = null;
     servername: string | false = false;
     secureConnecting = true;
-    #isSecure = false;
+    /** `https` and `http2` read this. */
+    _secureEstablished = false;
     /** A TLS 1.3 client finishes its handshake before it learns that the server has rejected it. */
     #expectsAlert = false;
     #received = NO_BYTES as Buffer;
@@ -122,6 +129,8 @@ export function defineTlsSocket(dependencies: TlsSocketDependencies): TlsSocketC
 
     constructor(transport?: Duplex | null, options: TlsOptions = {}) {
       const credentials = contexts.get(options.secureContext ?? contexts.create(options));
+      if (options.onread != null && transport == null)
+        throw dependencies.rejectOption('onread', "Listen to the socket's `data` event instead.");
       const isSocket =
         transport instanceof net.Socket &&
         (transport as unknown as SocketInternals)._handle !== null;
@@ -177,7 +186,7 @@ export function defineTlsSocket(dependencies: TlsSocketDependencies): TlsSocketC
     }
 
     #whenSecure(action: () => void): void {
-      if (this.#isSecure) action();
+      if (this._secureEstablished) action();
       else
         this.once('secure', () => {
           if (!this.destroyed) action();
@@ -185,17 +194,19 @@ export function defineTlsSocket(dependencies: TlsSocketDependencies): TlsSocketC
     }
 
     get #isHandshaking(): boolean {
-      return !this.#isSecure || this.#expectsAlert;
+      return !this._secureEstablished || this.#expectsAlert;
     }
 
     override push(chunk: Buffer | null, encoding?: BufferEncoding): boolean {
       if (!this.#isHandshaking) return super.push(chunk, encoding);
       if (chunk !== null) return this.#readHandshake(chunk);
+      const { isServer, path, host, port, localAddress } = this.#options;
       const message =
-        this.#options.isServer === true
+        isServer === true
           ? 'socket hang up'
           : 'Client network socket disconnected before secure TLS connection was established';
-      this.destroy(Object.assign(new Error(message), { code: 'ECONNRESET' }));
+      const address = isServer === true ? {} : { path, host, port, localAddress };
+      this.destroy(Object.assign(new Error(message), { code: 'ECONNRESET', ...address }));
       return false;
     }
 
@@ -231,15 +242,31 @@ export function defineTlsSocket(dependencies: TlsSocketDependencies): TlsSocketC
         this.#sendServerHello(hello);
         return;
       }
-      SNICallback.call(this, hello.servername, (error, context) => {
+      const done: Parameters<typeof SNICallback>[1] = (error, context) => {
         if (error != null) this.destroy(error);
+        else if (context != null && !contexts.has(context))
+          this.destroy(new TypeError('Invalid SNI context'));
         if (this.destroyed) return;
         if (context != null) {
           const { chain, trust } = contexts.get(context);
           this.#credentials = { ...this.#credentials, chain, trust };
         }
         this.#sendServerHello(hello);
+      };
+      this.#catchCallbackError(() => {
+        SNICallback.call(this, hello.servername!, done);
       });
+    }
+
+    /** An exception from a callback of the server's options only fails the connection. */
+    #catchCallbackError<T>(callback: () => T): T | undefined {
+      try {
+        return callback();
+      } catch (error) {
+        if (error instanceof ProcessExit) throw error;
+        this.destroy(error as Error);
+        return undefined;
+      }
     }
 
     #sendServerHello({ protocols, versions, algorithms }: ClientHello): void {
@@ -250,6 +277,7 @@ export function defineTlsSocket(dependencies: TlsSocketDependencies): TlsSocketC
         return;
       }
       const protocol = this.#selectProtocol(protocols);
+      if (this.destroyed) return;
       if (protocol === undefined) {
         this.#abortHandshake('no application protocol', 'tlsv1 alert no application protocol');
         return;
@@ -277,7 +305,11 @@ export function defineTlsSocket(dependencies: TlsSocketDependencies): TlsSocketC
       const { ALPNCallback, ALPNProtocols } = this.#options;
       if (protocols.length === 0) return false;
       if (ALPNCallback !== undefined)
-        return ALPNCallback.call(this, { servername: this.servername, protocols });
+        return this.#catchCallbackError(() => {
+          const selected = ALPNCallback.call(this, { servername: this.servername, protocols });
+          if (selected === undefined || protocols.includes(selected)) return selected;
+          throw createNodeError('ERR_TLS_ALPN_CALLBACK_INVALID_RESULT', selected, protocols);
+        });
       const supported = listProtocols(ALPNProtocols);
       return supported.length === 0 ? false : supported.find((one) => protocols.includes(one));
     }
@@ -326,7 +358,7 @@ export function defineTlsSocket(dependencies: TlsSocketDependencies): TlsSocketC
     }
 
     #becomeSecure(): void {
-      this.#isSecure = true;
+      this._secureEstablished = true;
       this.secureConnecting = false;
       this.emit('secure');
     }

@@ -1,7 +1,6 @@
 // Overview: Supplies each simulated process with its `node:*` modules. A module is simulated,
 // wrapped with overrides, or rejected. `../members` lists what each of its members does.
 
-import type diagnostics from 'node:diagnostics_channel';
 import { createRequire } from 'node:module';
 
 import { getBlobClasses } from '../globals/blobs.ts';
@@ -109,14 +108,15 @@ export class BuiltIns {
       loop.scheduleCallback(name, callback);
     };
     const refusals = new UnsupportedApis(context);
-    const childDeps = { ...deps.workers, context, loop, process, print: deps.print };
+    const { findChannel } = library;
+    const childDeps = { ...deps.workers, context, loop, process, print: deps.print, findChannel };
     const fork = createFork(childDeps, () => this.ports);
     const setTimer = (library.require('timers') as Exports)['setTimeout'] as typeof setTimeout;
     this.#factories = {
       fs,
       'fs/promises': () => this.load('fs')['promises'],
       process: () => process,
-      console: () => createConsole(process),
+      console: () => createConsole(process, library.findChannel),
       buffer: () =>
         extendHostModule('buffer', {
           ...getBlobClasses(clocks),
@@ -139,10 +139,6 @@ export class BuiltIns {
             ports: this.ports,
             setTimer,
             loadLocks: () => library.loadPart('locks')['locks'],
-            publish: (name, message) => {
-              const channels = this.load('diagnostics_channel') as unknown as typeof diagnostics;
-              channels.channel(name).publish(message);
-            },
             refuse: refusals.replace('worker_threads.Worker with stdin or a data: URL'),
           }),
         ),

@@ -79,7 +79,12 @@ export function createClusterModule(process: NodeJS.Process, fork: Fork, later: 
   let lastId = 0;
 
   const setupPrimary = (settings: ClusterSettings = {}): void => {
-    const defaults = { exec: process.argv[1], args: process.argv.slice(2), silent: false };
+    const defaults = {
+      exec: process.argv[1],
+      args: process.argv.slice(2),
+      execArgv: process.execArgv,
+      silent: false,
+    };
     cluster.settings = { ...defaults, ...cluster.settings, ...settings };
     later('cluster setup', () => cluster.emit('setup', cluster.settings));
   };
@@ -198,7 +203,7 @@ function joinCluster(
     primary.onLeave();
     const closed = [...servers].map((server) => new Promise((resolve) => server.close(resolve)));
     void Promise.all(closed).then(() => {
-      ipc.disconnect();
+      if (ipc.connected) ipc.disconnect();
     });
   };
   const kill = (): void => {

@@ -2,11 +2,14 @@ import { EventEmitter } from 'node:events';
 import { resolve } from 'node:path/posix';
 import { PassThrough, Writable } from 'node:stream';
 import { inspect } from 'node:util';
-import type { ForkOptions } from 'node:child_process';
+import { deserialize, serialize } from 'node:v8';
+import { ChildProcess, type ForkOptions } from 'node:child_process';
 
 import { ProcessExit } from '../../../sim/index.ts';
 import { toError } from '../../../util/index.ts';
+import { withEnvironments } from '../globals/message-clone.ts';
 import type { Ports } from '../globals/message-ports.ts';
+import { serviceGlobal } from '../isolation/service-global.ts';
 import { getSignalName } from '../process/process-object.ts';
 import {
   createChildPrint,
@@ -17,7 +20,7 @@ import {
 } from '../worker-threads/child-program.ts';
 import type { WorkerThread } from '../worker-threads/worker-thread.ts';
 import { rejectFeature } from './unsupported-apis.ts';
-import { fileUrlToPosixPath } from '../../node-internals/index.ts';
+import { createNodeError, fileUrlToPosixPath } from '../../node-internals/index.ts';
 import { SIGNALS } from '../process/signals.ts';
 
 type Port = InstanceType<Ports['MessagePort']>;
@@ -46,6 +49,7 @@ export type Fork = (
 ) => { readonly child: ForkedProcess; readonly thread: WorkerThread };
 
 const SIGNAL_EXIT_CODE = 128;
+const MESSAGE_TYPES = ['string', 'object', 'number', 'boolean'];
 const STDIO = ['stdin', 'stdout', 'stderr'] as const;
 
 export function createFork(deps: ChildDeps, getPorts: () => Ports): Fork {
@@ -59,13 +63,8 @@ export function createFork(deps: ChildDeps, getPorts: () => Ports): Fork {
     const { port1, port2 } = new (getPorts().MessageChannel)();
     const task = loop.task();
     task.begin('ProcessWrap');
-    /** Signals that the child has been sent, by the exit code that they cause. */
+    /** Signals that the child had no listener for, by the exit code that they cause. */
     const signals = new Map<number, string>();
-    const recordSignal = (signal: string | number): string => {
-      const name = getSignalName(signal);
-      signals.set(SIGNAL_EXIT_CODE + SIGNALS[name as NodeJS.Signals], name);
-      return name;
-    };
     let childPort: Pick<Port, 'close'> = port1;
     let deliverSignal: ((name: string) => void) | null = null;
     const thread = group.add((code, uncaught) => {
@@ -87,7 +86,7 @@ export function createFork(deps: ChildDeps, getPorts: () => Ports): Fork {
     });
     const kill = (signal: string | number = 'SIGTERM'): boolean => {
       if (signal === 0 || !thread.isRunning) return thread.isRunning;
-      const name = recordSignal(signal);
+      const name = getSignalName(signal);
       child.killed = true;
       thread.schedule(name, context.host.nowUs, () => deliverSignal?.(name));
       return true;
@@ -95,7 +94,9 @@ export function createFork(deps: ChildDeps, getPorts: () => Ports): Fork {
     const write = (): never => {
       throw reject('the stdin of a forked process', 'Send the input with child.send().');
     };
-    const child = Object.assign(connectIpc(new EventEmitter(), port1, options, reject), {
+    // The constructor would create a native handle.
+    const emitter = Reflect.construct(EventEmitter, [], ChildProcess) as EventEmitter;
+    const child = Object.assign(connectIpc(emitter, port1, options, reject), {
       pid: process.pid * 100 + group.startedCount,
       exitCode: null as number | null,
       signalCode: null as string | null,
@@ -117,17 +118,33 @@ export function createFork(deps: ChildDeps, getPorts: () => Ports): Fork {
 
     const cwd = resolve(process.cwd(), toPath(options.cwd ?? '.'));
     const entry = resolve(cwd, toPath(script));
+    const spawnargs = [
+      process.execPath,
+      ...(options.execArgv ?? process.execArgv),
+      toPath(script),
+      ...args.map(String),
+    ];
+    const stdio = [child.stdin, child.stdout, child.stderr, null];
+    Object.assign(child, { stdio, spawnfile: process.execPath, spawnargs });
+    const spawnOptions = { ...options, file: process.execPath, args: spawnargs };
+    deps.findChannel('child_process')?.publish({ process: child });
+    deps
+      .findChannel('tracing:child_process.spawn:start')
+      ?.publish({ process: child, options: spawnOptions });
+    deps.findChannel('tracing:child_process.spawn:end')?.publish({ process: child });
     const env = toEnv(options.env ?? process.env);
     if (prepare === undefined) delete env['NODE_UNIQUE_ID'];
     const channel = getPorts().pack(port2, [port2]);
     const connect: ThreadStart['connect'] = (unpack, own) => {
       const [ownPid, killSelf] = [own.pid, own.kill.bind(own)];
-      deliverSignal = (name) => killSelf(ownPid, name);
       const killAny = (pid: number, signal?: string | number): boolean => {
         if (pid !== child.pid) return process.kill(pid, signal);
-        if (signal !== 0) recordSignal(signal ?? 'SIGTERM');
+        const name = signal === 0 ? null : getSignalName(signal ?? 'SIGTERM');
+        if (name !== null && own.listenerCount(name) === 0)
+          signals.set(SIGNAL_EXIT_CODE + SIGNALS[name as NodeJS.Signals], name);
         return killSelf(ownPid, signal);
       };
+      deliverSignal = (name) => killAny(child.pid, name);
       Object.assign(own, { pid: child.pid, ppid: process.pid, kill: killAny });
       const port = unpack(channel) as Port;
       childPort = port;
@@ -143,7 +160,7 @@ export function createFork(deps: ChildDeps, getPorts: () => Ports): Fork {
       void thread.program.onStart?.();
     });
     loop.scheduleCallback('spawn', () => child.emit('spawn'));
-    if ((options.execArgv?.length ?? 0) > 0)
+    if (options.execArgv !== process.execArgv && (options.execArgv?.length ?? 0) > 0)
       context.host.simulation.limits.note({
         kind: 'worker-options',
         message: `${context.env.name} passes execArgv to a forked process. It has no effect in the simulation.`,
@@ -164,6 +181,8 @@ function findPipes(
     throw reject('child_process.fork with signal or timeout', 'Call child.kill() instead.');
   if (execPath !== undefined && !/\bnode$/.test(execPath))
     throw reject('child_process.fork with execPath', 'Run that program as a separate service.');
+  if (Array.isArray(stdio) && !stdio.includes('ipc'))
+    throw createNodeError('ERR_CHILD_PROCESS_IPC_REQUIRED', 'options.stdio');
   const modes = Array.isArray(stdio)
     ? stdio
     : STDIO.map(() => stdio ?? (silent ? 'pipe' : 'inherit'));
@@ -177,7 +196,18 @@ function connectIpc(
   { serialization }: ForkOptions,
   reject: (feature: string, advice: string) => Error,
 ): IpcEnd {
+  const encode = (message: unknown): unknown =>
+    serialization === 'advanced'
+      ? new Uint8Array(withEnvironments(message, serialize))
+      : JSON.stringify(message);
+  const decode = (data: unknown): unknown =>
+    typeof data === 'string'
+      ? serviceGlobal.JSON.parse(data)
+      : deserialize(Buffer.from(data as Uint8Array));
   const send = (message: unknown, ...rest: unknown[]): boolean => {
+    if (message === undefined) throw createNodeError('ERR_MISSING_ARGS', 'message');
+    if (end.connected && !MESSAGE_TYPES.includes(typeof message))
+      throw createNodeError('ERR_INVALID_ARG_TYPE', 'message', MESSAGE_TYPES, message);
     const done = rest.find((one) => typeof one === 'function') as
       | ((error: Error | null) => void)
       | undefined;
@@ -189,10 +219,7 @@ function connectIpc(
     const error = end.connected
       ? null
       : Object.assign(new Error('Channel closed'), { code: 'ERR_IPC_CHANNEL_CLOSED' });
-    if (error === null)
-      port.postMessage(
-        serialization === 'advanced' ? message : JSON.parse(JSON.stringify(message)),
-      );
+    if (error === null) port.postMessage(encode(message));
     void Promise.resolve().then(() => {
       if (done !== undefined) done(error);
       else if (error !== null) end.emit('error', error);
@@ -200,6 +227,7 @@ function connectIpc(
     return error === null;
   };
   const disconnect = (): void => {
+    if (!end.connected) end.emit('error', createNodeError('ERR_IPC_DISCONNECTED'));
     end.connected = false;
     port.close();
   };
@@ -213,14 +241,14 @@ function connectIpc(
   };
   const end: IpcEnd = Object.assign(emitter, { connected: true, send, disconnect, channel });
   port.on('close', () => {
-    end.connected = false;
+    Object.assign(end, { connected: false, channel: null });
     end.emit('disconnect');
   });
   // As in Node.js, messages wait for the first listener, and listeners keep the process alive.
   const isIpcEvent = (name: unknown): boolean => name === 'message' || name === 'disconnect';
   end.on('newListener', (name: string) => {
     if (name === 'message' && port.listenerCount(name) === 0)
-      port.on(name, (message) => end.emit(name, message));
+      port.on(name, (data) => end.emit(name, decode(data), undefined));
     if (isIpcEvent(name)) port.ref();
   });
   end.on('removeListener', (name: string) => {

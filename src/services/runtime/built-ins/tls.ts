@@ -6,10 +6,10 @@ import type * as nodeNet from 'node:net';
 import hostTls, { type SecureContext, type SecureContextOptions } from 'node:tls';
 
 import {
+  createNodeError,
   defineTlsSocket,
   readConnectedHost,
   SecureContexts,
-  splitPem,
   validate,
   type Pem,
   type SimulatedTlsSocket,
@@ -51,7 +51,11 @@ export function createTls(processContext: ProcessContext, deps: TlsDeps): object
     const path = process.env['NODE_EXTRA_CA_CERTS'];
     return path !== undefined && fs.existsSync(path) ? fs.readFileSync(path) : '';
   };
-  const contexts = new SecureContexts({ rejectOption, readExtraAuthorities });
+  const contexts: SecureContexts = new SecureContexts({
+    rejectOption,
+    readExtraAuthorities,
+    getDefaults: () => tls,
+  });
   processContext.onReuse(() => {
     contexts.defaultAuthorities = null;
   });
@@ -61,7 +65,16 @@ export function createTls(processContext: ProcessContext, deps: TlsDeps): object
 
   const connect = (...args: unknown[]): SimulatedTlsSocket => {
     const rejectUnauthorized = process.env['NODE_TLS_REJECT_UNAUTHORIZED'] !== '0';
-    const options = { rejectUnauthorized, ...parseConnectArguments(args) };
+    const { checkServerIdentity } = tls;
+    const options = { rejectUnauthorized, checkServerIdentity, ...parseConnectArguments(args) };
+    validate('Function', options.checkServerIdentity, 'options.checkServerIdentity');
+    if (options.servername && net.isIP(options.servername) !== 0)
+      throw createNodeError(
+        'ERR_INVALID_ARG_VALUE',
+        'options.servername',
+        options.servername,
+        'Setting the TLS ServerName to an IP address is not permitted.',
+      );
     const socket = new TLSSocket(options.socket, options);
     socket.once('verifyServer', () => {
       verifyServer(socket, options);
@@ -80,11 +93,10 @@ export function createTls(processContext: ProcessContext, deps: TlsDeps): object
       return type === 'system' ? [] : hostTls.getCACertificates(type as 'bundled');
     },
     setDefaultCACertificates: (certificates: readonly Pem[]) => {
-      validate('Array', certificates, 'certs');
-      contexts.defaultAuthorities = splitPem(certificates);
+      contexts.setDefaultAuthorities(certificates);
     },
   };
-  return copyBuiltIn('tls', hostTls, {
+  const tls: typeof hostTls = copyBuiltIn('tls', hostTls, {
     TLSSocket,
     Server,
     connect,
@@ -95,6 +107,7 @@ export function createTls(processContext: ProcessContext, deps: TlsDeps): object
     },
     ...authorities,
   });
+  return tls;
 }
 
 function parseConnectArguments(args: readonly unknown[]): TlsOptions {
@@ -112,7 +125,7 @@ function verifyServer(socket: SimulatedTlsSocket, options: TlsOptions): void {
   const certificate = socket.getPeerCertificate(true);
   const wrappedHost = readConnectedHost(options.socket);
   const name = options.servername || options.host || wrappedHost || 'localhost';
-  const check = options.checkServerIdentity ?? hostTls.checkServerIdentity;
+  const check = options.checkServerIdentity!;
   // A server without a certificate is accepted, with a note in the summary.
   const failure: NodeJS.ErrnoException | undefined =
     'raw' in certificate ? (socket.verifyPeer() ?? check(name, certificate)) : undefined;
@@ -186,6 +199,11 @@ function defineServer(
     if (args[0] != null) validate('Object', args[0], 'options', ANY_OBJECT);
     const options = (args.find((one) => typeof one === 'object') ?? {}) as TlsOptions;
     const listener = args.find((one) => typeof one === 'function') as (() => void) | undefined;
+    if (options.ALPNCallback && options.ALPNProtocols)
+      throw createNodeError('ERR_TLS_ALPN_CALLBACK_WITH_PROTOCOLS');
+    if (options.handshakeTimeout)
+      validate('Number', options.handshakeTimeout, 'options.handshakeTimeout');
+    if (options.SNICallback) validate('Function', options.SNICallback, 'options.SNICallback');
     servers.set(this, { main: contexts.create(options), byName: [] });
     this.requestCert = options.requestCert === true;
     this.rejectUnauthorized = options.rejectUnauthorized !== false;
@@ -208,7 +226,7 @@ function defineServer(
         .map((text) => RegExp.escape(text))
         .join('[^.]*');
       const context = 'context' in args ? args : contexts.create(args);
-      servers.get(this)!.byName.push({ pattern: new RegExp(`^${source}$`), context });
+      servers.get(this)!.byName.push({ pattern: new RegExp(`^${source}$`, 'i'), context });
     },
   });
   return Server;

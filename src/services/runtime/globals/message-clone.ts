@@ -81,14 +81,28 @@ function cloneValue(value: unknown, standIns: ReadonlyMap<object, object>, buffe
     source,
     root: hostStructuredClone({ value: source }, { transfer: buffers as ArrayBuffer[] }),
   });
-  const find = (one: object): object | undefined =>
-    ENVIRONMENTS.has(one) ? { ...one } : standIns.get(one);
+  if (standIns.size > 0)
+    return clone(substitute(value, (one) => copyEnvironment(one) ?? standIns.get(one)));
+  return withEnvironments(value, clone);
+}
+
+const copyEnvironment = (one: object): object | undefined =>
+  ENVIRONMENTS.has(one) ? { ...one } : undefined;
+
+/** Calls `clone` with `value`. If `process.env` in it made that fail, calls it again with a copy. */
+export function withEnvironments<T>(value: unknown, clone: (value: unknown) => T): T {
   try {
-    if (standIns.size === 0) return clone(value);
-  } catch {
-    // Copying is slow, and few messages contain `process.env`.
+    return clone(value);
+  } catch (error) {
+    // Copying is slow, and loses the mark of `markAsUncloneable`.
+    const found = new Set<object>();
+    const copy = substitute(value, (one) => {
+      if (ENVIRONMENTS.has(one)) found.add(one);
+      return copyEnvironment(one);
+    });
+    if (found.size === 0) throw error;
+    return clone(copy);
   }
-  return clone(substitute(value, find));
 }
 
 export function packMessage(sender: Sender, value: unknown, transfer?: Transfer): PackedMessage {

@@ -18,7 +18,7 @@ import { createVmModule } from './vm.ts';
 
 type Exports = Record<string, unknown>;
 
-export interface IsolationDeps extends Pick<SqliteDeps, 'clocks' | 'loop'> {
+export interface IsolationDeps extends Pick<SqliteDeps, 'clocks' | 'findChannel' | 'loop'> {
   readonly process: () => NodeJS.Process;
   readonly globals: () => object;
   /** See {@link RealmPatches.classProxies}. */

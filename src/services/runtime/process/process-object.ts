@@ -20,7 +20,7 @@ import type { Clocks } from '../globals/clocks.ts';
 import { ExceptionCapture } from './exception-capture.ts';
 import { definePlatform } from './platform.ts';
 import { RELEASE_PROPERTIES, createSystemInfo } from './system-info.ts';
-import { SIGNALS } from './signals.ts';
+import { rejectUncatchableSignal, SIGNALS } from './signals.ts';
 
 /** The names that `process.binding()` accepts in Node.js (DEP0111). */
 const NAMES = new Set(
@@ -215,13 +215,16 @@ export function createProcessObject(start: ProcessStart, deps: ProcessDeps): Pro
   const onWarning = (warning: unknown): void => {
     if (isPrinted(warning, self)) deps.print(2, Buffer.from(formatWarning(warning, self.pid)));
   };
-  self.on('warning', onWarning);
+  const addOwnListeners = (): void => {
+    self.on('warning', onWarning).on('newListener', rejectUncatchableSignal);
+  };
+  addOwnListeners();
   const reset = (properties: PropertyDescriptorMap): void => {
     for (const key of Reflect.ownKeys(self))
       if (!(key in properties)) Reflect.deleteProperty(self, key);
     Object.defineProperties(self, { ...properties, _events: { value: undefined, writable: true } });
     Reflect.apply(EventEmitter, self, []);
-    self.on('warning', onWarning);
+    addOwnListeners();
     getFinalization = lazily(createFinalization);
     self.exitCode = undefined;
     self.argv.splice(0, Infinity, ...start.argv);
@@ -244,13 +247,22 @@ function createRefCaller(name: 'ref' | 'unref'): (target?: Record<PropertyKey, u
 
 /** Creates `process.env`, which converts assigned values to strings, as in Node.js. */
 function createEnv(variables: Record<string, string>, clocks: Clocks): Record<string, string> {
-  const set = (target: object, name: string, value: unknown): boolean => {
+  const set = (target: object, name: string | symbol, value: unknown): boolean => {
+    if (typeof name === 'symbol' || typeof value === 'symbol')
+      throw new TypeError('Cannot convert a Symbol value to a string');
     if (name === 'TZ') clocks.setTimeZone(String(value));
-    return Reflect.set(target, name, String(value));
+    return name === '' || Reflect.set(target, name, String(value));
   };
   const env = new Proxy<Record<string, string>>(variables, {
     set,
-    defineProperty: (target, name: string, { value }) => set(target, name, value),
+    defineProperty: (target, name, property) => {
+      if ('get' in property || 'set' in property)
+        throw Object.assign(
+          new TypeError("'process.env' does not accept an accessor(getter/setter) descriptor"),
+          { code: 'ERR_INVALID_OBJECT_DEFINE_PROPERTY' },
+        );
+      return set(target, name, property.value);
+    },
     deleteProperty: (target, name) => {
       if (name === 'TZ') clocks.setTimeZone('');
       return Reflect.deleteProperty(target, name);

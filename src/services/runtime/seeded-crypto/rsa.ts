@@ -65,14 +65,18 @@ export function signPss(
 export function encryptOaep(
   key: KeyObject,
   message: Buffer,
-  { hash, label }: { readonly hash: string; readonly label: Buffer },
+  {
+    hash,
+    maskHash,
+    label,
+  }: { readonly hash: string; readonly maskHash: string; readonly label: Buffer },
   random: RandomBytes,
 ): Buffer {
   const labelHash = hashAll(hash, label);
   const zeros = Buffer.alloc(getModulusBytes(key) - message.length - 2 * labelHash.length - 2);
   const seed = random(labelHash.length);
-  const block = mask(Buffer.concat([labelHash, zeros, Buffer.of(1), message]), seed, hash);
-  return encryptPadded(key, [Buffer.of(0), mask(seed, block, hash), block]);
+  const block = mask(Buffer.concat([labelHash, zeros, Buffer.of(1), message]), seed, maskHash);
+  return encryptPadded(key, [Buffer.of(0), mask(seed, block, maskHash), block]);
 }
 
 /** Encrypts with RSAES-PKCS1-v1_5 (section 7.2.1). */

@@ -16,6 +16,7 @@ interface KeyOptions {
   readonly saltLength?: number;
   readonly dsaEncoding?: string;
   readonly oaepHash?: string;
+  readonly mgf1Hash?: string;
   readonly oaepLabel?: Data;
   readonly encoding?: BufferEncoding;
 }
@@ -61,13 +62,19 @@ export class SeededOperations {
   }
 
   encrypt(input: unknown, data: Data): Buffer | null {
-    const { padding, oaepHash = 'sha1', oaepLabel = '', encoding } = Object(input) as KeyOptions;
+    const {
+      padding,
+      oaepHash = 'sha1',
+      mgf1Hash = oaepHash,
+      oaepLabel = '',
+      encoding,
+    } = Object(input) as KeyOptions;
     if (padding === RSA_NO_PADDING) return null;
     const key = toKeyObject(input, hostCrypto.createPublicKey);
     const message = toBuffer(data, encoding);
     if (padding === RSA_PKCS1_PADDING) return encryptPkcs1(key, message, this.random);
     const label = toBuffer(oaepLabel, encoding);
-    return encryptOaep(key, message, { hash: oaepHash, label }, this.random);
+    return encryptOaep(key, message, { hash: oaepHash, maskHash: mgf1Hash, label }, this.random);
   }
 
   /** Recomputes a `crypto.subtle` call that has succeeded on the host. */

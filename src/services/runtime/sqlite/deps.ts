@@ -1,4 +1,4 @@
-import type { EventLoop } from '../../node-internals/index.ts';
+import type { EventLoop, LibraryModules } from '../../node-internals/index.ts';
 import type { Clocks } from '../globals/clocks.ts';
 import type { Boundary } from '../isolation/boundary.ts';
 import type { ProcessContext } from '../process-context.ts';
@@ -10,4 +10,5 @@ export interface SqliteDeps {
   readonly clocks: Clocks;
   readonly process: () => NodeJS.Process;
   readonly loop: () => EventLoop;
+  readonly findChannel: LibraryModules['findChannel'];
 }

@@ -1,6 +1,6 @@
 import type { Writable } from 'node:stream';
 
-import type { EventLoop } from '../../node-internals/index.ts';
+import type { EventLoop, LibraryModules } from '../../node-internals/index.ts';
 import type { NodeStart } from '../command/command-plan.ts';
 import type { Ports } from '../globals/message-ports.ts';
 import type { ProcessContext } from '../process-context.ts';
@@ -47,6 +47,7 @@ export interface ChildDeps extends WorkerDeps {
   readonly loop: EventLoop;
   readonly process: NodeJS.Process;
   readonly print: Print;
+  readonly findChannel: LibraryModules['findChannel'];
 }
 
 /** Sends a child's output to its pipes, or else to the parent's output. */

@@ -8,6 +8,7 @@ import { findCaller } from '../caller.ts';
 import { defineBroadcastChannel } from '../globals/broadcast-channel.ts';
 import type { Ports } from '../globals/message-ports.ts';
 import type { ProcessContext } from '../process-context.ts';
+import { rejectUncatchableSignal } from '../process/signals.ts';
 import { createChildPrint, NO_PRELOADS, toEnv, type ChildDeps } from './child-program.ts';
 import type { WorkerThread } from './worker-thread.ts';
 import { defineThreadMessages } from './thread-messages.ts';
@@ -27,8 +28,6 @@ interface ModuleDeps extends ChildDeps {
   readonly ports: Ports;
   readonly setTimer: typeof setTimeout;
   readonly loadLocks: () => unknown;
-  /** Publishes a message on a diagnostics channel of the thread. */
-  readonly publish: (channel: string, message: object) => void;
 }
 
 /** Creates the exports of `node:worker_threads` that depend on the thread. */
@@ -143,14 +142,13 @@ function defineWorker(deps: ModuleDeps, environment: ReadonlyMap<unknown, unknow
         };
         const program = deps.createProgram({ entry, argv, env, cwd, preloads: NO_PRELOADS }, start);
         thread.program = program;
-        // Signals go to the whole process.
-        Object.assign(program.process, { pid: process.pid, kill: process.kill.bind(process) });
+        restrictToThread(program.process, process);
         if (options.env === SHARE_ENV) program.process.env = process.env;
         loop.scheduleCallback('worker online', () => this.emit('online'));
         void program.onStart?.();
       });
       process.nextTick(() => process.emit('worker', this as never));
-      deps.publish('worker_threads', { worker: this });
+      deps.findChannel('worker_threads')?.publish({ worker: this });
     }
 
     get threadId(): number {
@@ -247,6 +245,27 @@ function defineWorker(deps: ModuleDeps, environment: ReadonlyMap<unknown, unknow
       this.#port.unref();
     }
   };
+}
+
+/** Removes from a thread's `process` what concerns the whole process. */
+function restrictToThread(own: NodeJS.Process, parent: NodeJS.Process): void {
+  const disable = (operation: string): (() => never) =>
+    Object.assign(
+      () => {
+        throw createNodeError('ERR_WORKER_UNSUPPORTED_OPERATION', operation);
+      },
+      { disabled: true },
+    );
+  own.off('newListener', rejectUncatchableSignal);
+  Object.assign(own, {
+    pid: parent.pid,
+    kill: parent.kill.bind(parent),
+    cwd: () => parent.cwd(),
+    abort: disable('process.abort()'),
+    chdir: disable('process.chdir()'),
+    umask: (mask?: number) =>
+      mask === undefined ? parent.umask(mask as never) : disable('Setting process.umask()')(),
+  });
 }
 
 function validateOptions(

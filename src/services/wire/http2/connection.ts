@@ -234,6 +234,12 @@ export class Http2Connection {
     });
   }
 
+  /** Resets a stream on which the peer has made an error, and ignores its further frames. */
+  abort(stream: Stream, code: number): void {
+    this.send(FRAME.reset, stream.id, encodeUint32s(code));
+    this.#close(stream, code);
+  }
+
   /**
    * Records that the application consumed stream data, and sends WINDOW_UPDATE once half the window
    * is used.

@@ -40,6 +40,7 @@ export const ERROR = {
   refused: 7,
   cancel: 8,
   compression: 9,
+  enhanceYourCalm: 11,
 } as const;
 
 export const SETTING = {

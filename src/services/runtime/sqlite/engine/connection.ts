@@ -35,8 +35,11 @@ export class Connection {
   readonly defaults: PragmaDefaults;
   /** The `sqlite3*`, or 0 once the connection is closed. */
   pointer: number;
-  /** Closes objects that must not outlive the connection. */
+  readonly statements: Set<Statement> = new Set();
+  /** Closes other objects that must not outlive the connection. */
   readonly onClose: Set<() => void> = new Set();
+  /** Called when a statement starts to execute. It may return a function to call at the end. */
+  onExecute: ((statement: Statement) => (() => void) | undefined) | undefined;
   readonly #host: ConnectionHost;
 
   constructor(host: ConnectionHost, driver: Driver, name: string, flags: number) {
@@ -171,6 +174,7 @@ export class Connection {
 
   /** Finalizes all statements and closes the connection. */
   close(): void {
+    for (const statement of this.statements) statement.finalize();
     for (const close of this.onClose) close();
     this.c.sqlite3_close_v2(this.pointer);
     this.pointer = 0;

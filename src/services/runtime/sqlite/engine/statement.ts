@@ -9,7 +9,8 @@ interface Owner {
   readonly c: CApi;
   readonly engine: Engine;
   readonly defaults: PragmaDefaults;
-  readonly onClose: Set<() => void>;
+  readonly statements: Set<Statement>;
+  readonly onExecute: ((statement: Statement) => (() => void) | undefined) | undefined;
   check(code: number): void;
   createError(): unknown;
 }
@@ -33,11 +34,14 @@ export class Statement {
   pointer: number;
   /** The name of each parameter with its prefix, or null for `?`. SQLite counts them from 1. */
   readonly parameterNames: readonly (string | null)[];
+  /** True while SQLite executes it, which a user-defined function can observe. */
+  isStepping = false;
   readonly #owner: Owner;
   readonly #changesDefaults: boolean;
   /** Null until the current execution has returned a row. A schema change can alter the names. */
   #columnNames: string[] | null = null;
   #isRunning = false;
+  #onEnd: (() => void) | undefined;
 
   constructor(owner: Owner, pointer: number) {
     const { engine, c } = owner;
@@ -48,7 +52,7 @@ export class Statement {
       engine.readOptionalText(c.sqlite3_bind_parameter_name(pointer, n + 1)),
     );
     this.#changesDefaults = owner.defaults.inspect(this.sql);
-    owner.onClose.add(this.finalize);
+    owner.statements.add(this);
   }
 
   get isReadOnly(): boolean {
@@ -97,12 +101,17 @@ export class Statement {
     if (!this.#isRunning) {
       this.#columnNames = null;
       owner.defaults.update();
+      if (!owner.defaults.isRunning) this.#onEnd = owner.onExecute?.(this);
     }
+    this.isStepping = true;
     const code = owner.c.sqlite3_step(this.pointer);
+    this.isStepping = false;
     this.#isRunning = code === ROW;
     if (this.#changesDefaults) owner.defaults.invalidate();
-    if ((code === ROW || code === DONE) && owner.engine.callbackFailure === null)
+    if ((code === ROW || code === DONE) && owner.engine.callbackFailure === null) {
+      if (code === DONE) this.#reportEnd();
       return code === ROW;
+    }
     const error = owner.createError();
     this.reset();
     throw error;
@@ -111,7 +120,15 @@ export class Statement {
   /** Ends the execution, which may commit. Returns the result code. */
   reset(): number {
     this.#isRunning = false;
-    return this.#owner.c.sqlite3_reset(this.pointer);
+    const code = this.#owner.c.sqlite3_reset(this.pointer);
+    this.#reportEnd();
+    return code;
+  }
+
+  #reportEnd(): void {
+    const onEnd = this.#onEnd;
+    this.#onEnd = undefined;
+    onEnd?.();
   }
 
   readArray<T>(convert: (value: SqlValue) => T): T[] {
@@ -129,7 +146,7 @@ export class Statement {
   }
 
   readonly finalize = (): void => {
-    this.#owner.onClose.delete(this.finalize);
+    this.#owner.statements.delete(this);
     this.#owner.c.sqlite3_finalize(this.pointer);
     this.pointer = 0;
   };

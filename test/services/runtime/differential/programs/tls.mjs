@@ -14,7 +14,7 @@ const describe = (socket) => [
   socket.alpnProtocol,
 ];
 // OpenSSL 3.2 renamed its "sslv3" alerts.
-const codeOf = ({ code }) =>
+const codeOf = ({ message, code = message }) =>
   code.replace(/SSL\/TLS|SSL_TLS_/, (old) => (old.endsWith('_') ? 'SSL_SSLV3_' : 'SSLV3'));
 
 async function handshake(name, serverOptions, clientOptions, prepare) {
@@ -80,3 +80,24 @@ await handshake('addContext', {}, { servername: 'other.test' }, (server) => {
 });
 await handshake('replaced', {}, {}, (server) => server.setSecureContext(identity('expired')));
 print(await attempt(() => tls.createServer({ key: 'none', cert: ca })));
+
+const fail = () => {
+  throw new Error('from the callback');
+};
+const named = { servername: 'localhost', ALPNProtocols: ['a'] };
+await handshake('SNI callback throws', { SNICallback: fail }, named);
+await handshake('SNI without a context', { SNICallback: (_, done) => done(null, {}) }, named);
+await handshake('ALPN callback throws', { ALPNCallback: fail }, named);
+await handshake('ALPN not offered', { ALPNCallback: () => 'b' }, named);
+await handshake('SNI in capitals', {}, { servername: 'OTHER.test' }, (server) => {
+  server.addContext('other.test', identity('other'));
+});
+print(await attempt(() => tls.createServer({ ALPNCallback: fail, ALPNProtocols: ['a'] })));
+print(await attempt(() => tls.connect({ port: 1, servername: '127.0.0.1' })));
+print(await attempt(() => tls.connect({ port: 1, checkServerIdentity: undefined })));
+print(await attempt(() => tls.setDefaultCACertificates(['no certificate'])));
+tls.setDefaultCACertificates([ca, ca]);
+print(tls.getCACertificates().length);
+tls.DEFAULT_MAX_VERSION = 'TLSv1.2';
+tls.checkServerIdentity = () => undefined;
+await handshake('changed defaults', {}, { ca: undefined, servername: 'other.test' });

@@ -35,6 +35,15 @@ export function createTypeError(name: string, expected: string): Error {
   return createNodeError('ERR_INVALID_ARG_TYPE', message, TypeError);
 }
 
+export function createRangeError(name: string, expected: string): Error {
+  const message = `The "${name}" argument must be ${expected}.`;
+  return createNodeError('ERR_OUT_OF_RANGE', message, RangeError);
+}
+
+export function createValueError(message: string): Error {
+  return createNodeError('ERR_INVALID_ARG_VALUE', message, TypeError);
+}
+
 export function readString(value: unknown, name: string): string {
   if (typeof value !== 'string') throw createTypeError(name, 'a string');
   return value;

@@ -5,13 +5,16 @@ import {
   defineFunction,
   setAuthorizer,
   type FunctionOptions,
+  type UserFunction,
 } from '../../engine/functions.ts';
 import { EXTENSION_ADVICE } from '../../engine/missing-features.ts';
 import type { SqliteHost } from '../../host.ts';
 import {
   createNodeError,
+  createRangeError,
   createStateError,
   createTypeError,
+  createValueError,
   fromJavaScript,
   NODE_SQLITE,
   Options,
@@ -22,57 +25,10 @@ import {
   readString,
   toJavaScript,
 } from './arguments.ts';
+import { checkNotAuthorizing, checkNotInCallback, trackCallback } from './callbacks.ts';
 import { applyChangeset, type SessionClass } from './session.ts';
 import type { StatementClass, StatementSettings } from './statement.ts';
-
-type Statement = InstanceType<StatementClass>;
-
-/** Runs tagged templates, and keeps the statements that were used most recently. */
-class SQLTagStore {
-  readonly db: { prepare(sql: string): Statement };
-  readonly capacity: number;
-  readonly #statements = new Map<string, Statement>();
-
-  constructor(database: SQLTagStore['db'], capacity: number) {
-    this.db = database;
-    this.capacity = capacity;
-  }
-
-  get size(): number {
-    return this.#statements.size;
-  }
-
-  run(strings: unknown, ...values: unknown[]): unknown {
-    return this.#prepare(strings).run({}, ...values);
-  }
-
-  get(strings: unknown, ...values: unknown[]): unknown {
-    return this.#prepare(strings).get({}, ...values);
-  }
-
-  all(strings: unknown, ...values: unknown[]): unknown {
-    return this.#prepare(strings).all({}, ...values);
-  }
-
-  iterate(strings: unknown, ...values: unknown[]): unknown {
-    return this.#prepare(strings).iterate({}, ...values);
-  }
-
-  clear(): void {
-    this.#statements.clear();
-  }
-
-  #prepare(strings: unknown): Statement {
-    if (!Array.isArray(strings)) throw createTypeError('strings', 'a template literal');
-    const sql = strings.join('?');
-    const statements = this.#statements;
-    const statement = statements.get(sql) ?? this.db.prepare(sql);
-    statements.delete(sql);
-    statements.set(sql, statement);
-    if (statements.size > this.capacity) statements.delete(statements.keys().next().value!);
-    return statement;
-  }
-}
+import { SQLTagStore, type PreparedStatement } from './tag-store.ts';
 
 const DEFAULT_SETTINGS: StatementSettings = {
   readBigInts: false,
@@ -92,6 +48,13 @@ const DEFAULT_TAG_CAPACITY = 1_000;
 const connections = new WeakMap<object, Connection | null>();
 
 export function getConnection(database: unknown): Connection {
+  const connection = getOpenConnection(database);
+  checkNotAuthorizing(connection);
+  return connection;
+}
+
+/** For the members that an authorizer may use. */
+function getOpenConnection(database: unknown): Connection {
   const connection = connections.get(database as object);
   if (connection === undefined) throw createTypeError('sourceDb', 'an object');
   if (connection === null) throw createStateError('database is not open');
@@ -106,11 +69,13 @@ export function defineDatabaseClass(
     readonly #connect: () => Connection;
     readonly #settings: StatementSettings;
     readonly #allowsExtensions: boolean;
+    #limits: object | undefined;
 
     constructor(path: unknown, given?: unknown) {
       const name = readPath(path, 'path');
       const options = new Options(given);
-      this.#connect = readConnectOptions(host, name, options);
+      const connect = readConnectOptions(host, name, options);
+      this.#connect = () => publishQueries(host, connect(), this);
       this.#settings = readSettings(options, DEFAULT_SETTINGS);
       this.#allowsExtensions = options.boolean('allowExtension') ?? false;
       connections.set(this, (options.boolean('open') ?? true) ? this.#connect() : null);
@@ -125,15 +90,16 @@ export function defineDatabaseClass(
     }
 
     get isTransaction(): boolean {
-      return getConnection(this).isInTransaction;
+      return getOpenConnection(this).isInTransaction;
     }
 
     get limits(): object {
       const accessors = LIMITS.map((name, id): [string, PropertyDescriptor] => {
-        const change = (value: number): number => changeLimit(getConnection(this), id, value);
-        return [name, { enumerable: true, get: () => change(-1), set: change }];
+        const change = (value: number): number => changeLimit(getOpenConnection(this), id, value);
+        const set = (value: unknown): number => change(readLimit(value));
+        return [name, { enumerable: true, get: () => change(-1), set }];
       });
-      return Object.defineProperties({}, Object.fromEntries(accessors));
+      return (this.#limits ??= Object.defineProperties({}, Object.fromEntries(accessors)));
     }
 
     open(): void {
@@ -142,7 +108,9 @@ export function defineDatabaseClass(
     }
 
     close(): void {
-      getConnection(this).close();
+      const connection = getOpenConnection(this);
+      checkNotInCallback(connection, 'closed');
+      connection.close();
       connections.set(this, null);
     }
 
@@ -151,10 +119,18 @@ export function defineDatabaseClass(
     }
 
     prepare(sql: unknown, options?: unknown): InstanceType<StatementClass> {
+      return this.#prepare(sql, options).statement;
+    }
+
+    #prepare(sql: unknown, given?: unknown): PreparedStatement {
       const connection = getConnection(this);
-      const settings = readSettings(new Options(options), this.#settings);
-      const { statement } = connection.prepare(readString(sql, 'sql'));
-      return new StatementSync(connection, statement, settings);
+      const options = new Options(given);
+      const settings = readSettings(options, this.#settings);
+      // It is only a hint to SQLite's allocator.
+      options.boolean('persistent');
+      const { statement: native } = connection.prepare(readString(sql, 'sql'));
+      if (native === null) throw createValueError('The SQL query contains no statements.');
+      return { statement: new StatementSync(connection, native, settings), native };
     }
 
     exec(sql: unknown): void {
@@ -162,7 +138,7 @@ export function defineDatabaseClass(
     }
 
     location(schema: unknown = 'main'): string | null {
-      return getConnection(this).findPath(readString(schema, 'dbName'));
+      return getOpenConnection(this).findPath(readString(schema, 'dbName'));
     }
 
     function(name: unknown, ...args: unknown[]): void {
@@ -170,7 +146,7 @@ export function defineDatabaseClass(
       const options = new Options(args.length > 1 ? args.shift() : undefined);
       const implementation = readFunction(args[0], 'function');
       const declared = readFunctionOptions(name, options, implementation.length);
-      defineFunction(connection, declared, implementation);
+      defineFunction(connection, declared, trackCallback(connection, implementation));
     }
 
     aggregate(name: unknown, given: unknown): void {
@@ -185,19 +161,21 @@ export function defineDatabaseClass(
       );
       const argumentCount = Math.max(step.length, inverse?.length ?? 0, 1) - 1;
       const declared = readFunctionOptions(name, options, argumentCount);
-      defineAggregate(connection, declared, { start, step, inverse, result });
+      const track = (callback: UserFunction): UserFunction => trackCallback(connection, callback);
+      defineAggregate(connection, declared, {
+        start: typeof start === 'function' ? track(start as UserFunction) : start,
+        step: track(step),
+        inverse: inverse && track(inverse),
+        result: result && track(result),
+      });
     }
 
     createTagStore(capacity: unknown = DEFAULT_TAG_CAPACITY): SQLTagStore {
       getConnection(this);
       if (typeof capacity !== 'number') throw createTypeError('maxSize', 'a number');
       if (!Number.isInteger(capacity) || capacity < 1)
-        throw createNodeError(
-          'ERR_OUT_OF_RANGE',
-          'The "maxSize" argument must be a positive integer.',
-          RangeError,
-        );
-      return new SQLTagStore(this, capacity);
+        throw createRangeError('maxSize', 'a positive integer');
+      return new SQLTagStore(this, capacity, (sql) => this.#prepare(sql));
     }
 
     createSession(options?: unknown): object {
@@ -215,15 +193,21 @@ export function defineDatabaseClass(
 
     deserialize(image: unknown, options?: unknown): void {
       const schema = new Options(options).string('dbName') ?? 'main';
-      getConnection(this).deserialize(schema, readBytes(image, 'buffer'), false);
+      const connection = getOpenConnection(this);
+      checkNotInCallback(connection, 'deserialized');
+      const bytes = readBytes(image, 'buffer');
+      if (bytes.length === 0) throw createValueError('The "buffer" argument must not be empty.');
+      for (const statement of connection.statements) statement.finalize();
+      connection.deserialize(schema, bytes, false);
     }
 
     setAuthorizer(callback: unknown): void {
-      const authorize = callback === null ? null : readFunction(callback, 'callback');
-      setAuthorizer(
-        getConnection(this),
-        authorize && ((...args) => checkVerdict(authorize(...args))),
-      );
+      const connection = getConnection(this);
+      const authorize =
+        callback === null
+          ? null
+          : trackCallback(connection, readFunction(callback, 'callback'), 'authorizer');
+      setAuthorizer(connection, authorize && ((...args) => checkVerdict(authorize(...args))));
     }
 
     enableDefensive(isOn: unknown): void {
@@ -255,6 +239,8 @@ function readConnectOptions(host: SqliteHost, path: string, options: Options): (
   const timeoutMs = options.integer('timeout') ?? 0;
   const isDefensive = options.boolean('defensive') ?? true;
   const limits = new Options(options.get('limits'), 'options.limits');
+  const negative = LIMITS.find((name) => (limits.integer(name) ?? 0) < 0);
+  if (negative !== undefined) throw createRangeError(`options.limits.${negative}`, 'non-negative');
   return () => {
     const connection = new Connection(host, driver, path, flags | OPEN.URI);
     connection.setBusyTimeout(timeoutMs);
@@ -263,6 +249,29 @@ function readConnectOptions(host: SqliteHost, path: string, options: Options): (
       changeLimit(connection, id, limits.integer(name) ?? -1);
     return connection;
   };
+}
+
+function publishQueries(host: SqliteHost, connection: Connection, database: object): Connection {
+  connection.onExecute = (statement) => {
+    const channel = host.findChannel('sqlite.db.query');
+    if (channel === undefined) return undefined;
+    const startUs = host.clocks.monotonicUs;
+    return () => {
+      const duration = (host.clocks.monotonicUs - startUs) * 1_000;
+      channel.publish({ sql: statement.expandedSql, database, duration });
+    };
+  };
+  return connection;
+}
+
+function readLimit(value: unknown): number {
+  if (!Number.isInteger(value) && value !== Infinity) {
+    const message = 'Limit value must be a non-negative integer or Infinity.';
+    throw createNodeError('ERR_INVALID_ARG_TYPE', message, TypeError);
+  }
+  if ((value as number) < 0)
+    throw createNodeError('ERR_OUT_OF_RANGE', 'Limit value must be non-negative.', RangeError);
+  return value as number;
 }
 
 /** Returns the previous limit. A negative value changes nothing. */

@@ -9,7 +9,7 @@ import { Connection } from '../../engine/connection.ts';
 import { BUSY, DONE, LOCKED, OK } from '../../engine/result-codes.ts';
 import type { SqliteHost } from '../../host.ts';
 import { ThreadPool } from '../../thread-pool.ts';
-import { createNodeError, NODE_SQLITE, Options, readPath } from './arguments.ts';
+import { createNodeError, createRangeError, NODE_SQLITE, Options, readPath } from './arguments.ts';
 import { defineDatabaseClass, getConnection } from './database.ts';
 import { defineSessionClass } from './session.ts';
 import { defineStatementClass } from './statement.ts';
@@ -48,6 +48,7 @@ export function createNodeSqliteModule(host: SqliteHost): object {
     const targetPath = readPath(path, 'destination');
     const options = new Options(given);
     const pageCount = options.integer('rate') ?? DEFAULT_BACKUP_PAGES;
+    if (pageCount < 1) throw createRangeError('options.rate', 'a positive integer');
     const [sourceName = 'main', targetName = 'main'] = ['source', 'target'].map((name) =>
       options.string(name),
     );

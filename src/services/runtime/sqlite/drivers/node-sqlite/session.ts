@@ -3,6 +3,7 @@
 import type { Connection } from '../../engine/connection.ts';
 import { OK } from '../../engine/result-codes.ts';
 import { createNodeError, createStateError, Options } from './arguments.ts';
+import { trackCallback } from './callbacks.ts';
 
 export type SessionClass = new (connection: Connection, options: Options) => object;
 
@@ -81,7 +82,10 @@ export function applyChangeset(
   options: Options,
 ): boolean {
   const { engine, c, pointer } = connection;
-  const [onConflict, filter] = [options.function('onConflict'), options.function('filter')];
+  const [onConflict, filter] = ['onConflict', 'filter'].map((name) => {
+    const callback = options.function(name);
+    return callback && trackCallback(connection, callback);
+  });
   const includes = engine.addFunction('iii', (_: number, table: number) =>
     engine.runCallback(() => Number(Boolean(filter?.(engine.readText(table)) ?? !filter)), 0),
   );

@@ -3,14 +3,15 @@ import { types } from 'node:util';
 import type { SqlValue } from '../../engine/c-api.ts';
 import type { Connection } from '../../engine/connection.ts';
 import type { Statement } from '../../engine/statement.ts';
-import { fromSqlValue } from '../../engine/values.ts';
 import {
   createNodeError,
   createStateError,
+  createValueError,
   fromJavaScript,
   readBoolean,
   toJavaScript,
 } from './arguments.ts';
+import { checkNotAuthorizing } from './callbacks.ts';
 
 export interface StatementSettings {
   readBigInts: boolean;
@@ -21,7 +22,7 @@ export interface StatementSettings {
 
 export type StatementClass = new (
   connection: Connection,
-  statement: Statement | null,
+  statement: Statement,
   settings: StatementSettings,
 ) => Record<'run' | 'get' | 'all' | 'iterate', (...args: unknown[]) => unknown>;
 
@@ -31,11 +32,12 @@ const ITERATOR_PROTOTYPE = Reflect.getPrototypeOf(Reflect.getPrototypeOf([].valu
 export function defineStatementClass(): StatementClass {
   return class StatementSync {
     readonly #connection: Connection;
-    /** Null if the SQL contains no statement. */
-    readonly #prepared: Statement | null;
+    readonly #prepared: Statement;
     readonly #settings: StatementSettings;
+    /** Each execution invalidates the iterators of earlier ones. */
+    #executions = 0;
 
-    constructor(connection: Connection, statement: Statement | null, settings?: StatementSettings) {
+    constructor(connection: Connection, statement: Statement, settings?: StatementSettings) {
       if (settings?.readBigInts === undefined)
         throw createNodeError('ERR_ILLEGAL_CONSTRUCTOR', 'Illegal constructor');
       this.#connection = connection;
@@ -58,8 +60,8 @@ export function defineStatementClass(): StatementClass {
       connection.check(statement.reset());
       const { readBigInts } = this.#settings;
       return {
-        changes: fromSqlValue(BigInt(connection.changes), readBigInts),
-        lastInsertRowid: fromSqlValue(connection.lastInsertRowid, readBigInts),
+        changes: toJavaScript(BigInt(connection.changes), readBigInts),
+        lastInsertRowid: toJavaScript(connection.lastInsertRowid, readBigInts),
       };
     }
 
@@ -85,15 +87,19 @@ export function defineStatementClass(): StatementClass {
 
     iterate(...args: unknown[]): object {
       this.#start(args);
+      const execution = this.#executions;
       let isDone = false;
       const createResult = (value: unknown): object =>
         Object.assign(Object.create(null) as object, { done: isDone, value });
       const next = (): object => {
-        isDone ||= !this.#require().step();
+        if (isDone) return createResult(null);
+        const statement = this.#requireIdle();
+        if (execution !== this.#executions) throw createStateError('iterator was invalidated');
+        isDone = !statement.step();
         return createResult(isDone ? null : this.#readRow());
       };
       const finish = (): object => {
-        this.#require().reset();
+        this.#requireIdle().reset();
         isDone = true;
         return createResult(null);
       };
@@ -125,11 +131,11 @@ export function defineStatementClass(): StatementClass {
     }
 
     close(): void {
-      this.#require().finalize();
+      this.#requireIdle().finalize();
     }
 
     [Symbol.dispose](): void {
-      this.#prepared?.finalize();
+      if (this.#prepared.pointer !== 0) this.close();
     }
 
     #set(name: keyof StatementSettings, isOn: unknown): void {
@@ -138,13 +144,20 @@ export function defineStatementClass(): StatementClass {
     }
 
     #require(): Statement {
-      if (this.#prepared === null || this.#prepared.pointer === 0)
-        throw createStateError('statement has been finalized');
+      if (this.#prepared.pointer === 0) throw createStateError('statement has been finalized');
       return this.#prepared;
     }
 
-    #start(args: unknown[]): Statement {
+    #requireIdle(): Statement {
       const statement = this.#require();
+      checkNotAuthorizing(this.#connection);
+      if (statement.isStepping) throw createStateError('statement is already being executed');
+      return statement;
+    }
+
+    #start(args: unknown[]): Statement {
+      const statement = this.#requireIdle();
+      this.#executions += 1;
       statement.reset();
       statement.clearBindings();
       const [first] = args;
@@ -195,8 +208,7 @@ function convertParameter(value: unknown, position: number): SqlValue {
     return value === undefined ? null : BigInt(value);
   const converted = fromJavaScript(value);
   if (converted !== undefined) return converted;
-  if (typeof value === 'bigint')
-    throw createNodeError('ERR_INVALID_ARG_VALUE', 'BigInt value is too large to bind.', TypeError);
+  if (typeof value === 'bigint') throw createValueError('BigInt value is too large to bind.');
   const message = `Provided value cannot be bound to SQLite parameter ${position}.`;
   throw createNodeError('ERR_INVALID_ARG_TYPE', message, TypeError);
 }

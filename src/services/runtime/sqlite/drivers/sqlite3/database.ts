@@ -44,7 +44,7 @@ export function defineDatabaseClass(host: SqliteHost, pool: ThreadPool): object 
     close(given?: unknown): this {
       const callback = readCallback(given, 0);
       const close = (): void => {
-        if (this.#connection.onClose.size > 0)
+        if (this.#connection.statements.size + this.#connection.onClose.size > 0)
           throw SQLITE3.createError(
             BUSY,
             'unable to close due to unfinalized statements or unfinished backups',
