@@ -8,9 +8,13 @@ import { join } from 'node:path';
 
 import { afterAll, beforeAll, expect, test } from 'vitest';
 
+import { ON_RECENT_NODE } from '../../../support/skip.ts';
 import { runRealUntilEqual, runSimulated } from './run-program.ts';
 
 const MAX_REAL_RUNS = 5;
+/** These cover behaviour that has changed since the oldest supported release. */
+const RECENT =
+  /^(?:child-programs|crypto-options|file-arguments|http-timeouts|network-limits|sqlite|tls)\./;
 
 const folder = realpathSync(mkdtempSync(join(tmpdir(), 'splitbrain-differential-')));
 const programs = readdirSync(join(import.meta.dirname, 'programs'));
@@ -23,7 +27,7 @@ afterAll(() => {
   rmSync(folder, { recursive: true });
 });
 
-test.each(programs)('a service behaves as in Node.js: %s', async (name) => {
+async function compare(name: string): Promise<void> {
   const file = join(folder, 'programs', name);
   const { result, unsupported, errors } = await runSimulated(file, folder, true);
   expect(unsupported).toEqual([]);
@@ -31,4 +35,9 @@ test.each(programs)('a service behaves as in Node.js: %s', async (name) => {
   expect(result).toEqual(await runRealUntilEqual(file, result, MAX_REAL_RUNS));
   expect(result.code).toBe(0);
   expect(result.lines).not.toEqual([]);
-});
+}
+
+for (const name of programs)
+  test(`a service behaves as in Node.js: ${name}`, RECENT.test(name) ? ON_RECENT_NODE : {}, () =>
+    compare(name),
+  );

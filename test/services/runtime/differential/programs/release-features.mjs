@@ -1,6 +1,5 @@
 // Library code that only some Node.js releases have, or that calls other native functions in each
 // of them.
-import crypto from 'node:crypto';
 import dns from 'node:dns/promises';
 import { once } from 'node:events';
 import http from 'node:http';
@@ -48,8 +47,3 @@ if (zlib.ZipEntry) {
   const read = new zlib.ZipBuffer(archive).get('é.txt');
   console.log(read.name, (await read.content()).length);
 }
-
-const { privateKey, publicKey } = crypto.generateKeyPairSync('rsa', { modulusLength: 1_024 });
-const hashes = { oaepHash: 'sha256', mgf1Hash: 'sha1' };
-const encrypted = crypto.publicEncrypt({ key: publicKey, ...hashes }, Buffer.from('mgf1Hash'));
-console.log(String(crypto.privateDecrypt({ key: privateKey, ...hashes }, encrypted)));
