@@ -176,6 +176,14 @@ export class LibraryModules {
   readonly findChannel = (name: string): Channel | undefined =>
     this.#listActiveChannels().find((channel) => channel.name === name);
 
+  /** Returns a tracing channel if any of its events has subscribers. */
+  readonly findTracingChannel = (name: string): nodeChannels.TracingChannel | undefined =>
+    this.#listActiveChannels().some((channel) =>
+      String(channel.name).startsWith(`tracing:${name}:`),
+    )
+      ? (this.require('diagnostics_channel') as typeof nodeChannels).tracingChannel(name)
+      : undefined;
+
   /** Loads a part of a module, or a global, that Node.js keeps in a file of its own. */
   loadPart(name: keyof typeof PARTS): Exports {
     return this.#library.require(PARTS[name]) as Exports;

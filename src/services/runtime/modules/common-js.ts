@@ -2,6 +2,7 @@ import { basename, dirname, isAbsolute, join } from 'node:path/posix';
 
 import { hostModule } from './host-loader.ts';
 import type {
+  FindTracingChannel,
   AddOnLoader,
   CommonJsModule,
   CommonJsSide,
@@ -54,6 +55,7 @@ export interface CommonJsDeps {
   readonly esModules: EsModuleSide;
   readonly packages: PackageLoads | undefined;
   readonly onEvaluated: OnEvaluated | undefined;
+  readonly findTracingChannel: FindTracingChannel | undefined;
   readonly addOns: AddOnLoader;
   readonly typescript: TypeScriptRules;
   readonly reject: Reject;
@@ -247,7 +249,10 @@ export function createCommonJsLoader(deps: CommonJsDeps): CommonJs {
           `The argument 'id' must be a non-empty string. Received ''`,
           TypeError,
         );
-      return Module._load(specifier, this, false);
+      const channel = deps.findTracingChannel?.('module.require');
+      if (channel === undefined) return Module._load(specifier, this, false);
+      const message = { parentFilename: this.filename, id: specifier };
+      return channel.traceSync(() => Module._load(specifier, this, false), message);
     }
 
     /** Without a format, the syntax decides, whatever the file's name and package say. */

@@ -6,6 +6,7 @@ import { findCommonJsExports, type ScriptReader } from './common-js-names.ts';
 import { Evaluator } from './evaluate.ts';
 import { createImportMeta } from './import-meta.ts';
 import type {
+  FindTracingChannel,
   CommonJsSide,
   EsModuleSide,
   OnEvaluated,
@@ -40,6 +41,7 @@ export interface EsModuleDeps extends ScriptReader {
   readonly registerSetter: (path: string) => RegisterFile;
   readonly packages: PackageLoads | undefined;
   readonly onEvaluated: OnEvaluated | undefined;
+  readonly findTracingChannel: FindTracingChannel | undefined;
   readonly commonJs: CommonJsSide;
   /** Compiles an ES module whose code is not the text of a file. */
   readonly compileModule: (name: string, code: string) => SourceUnit;
@@ -125,8 +127,12 @@ export class EsModules implements EsModuleSide {
   }
 
   createHelpers(path: string, { syntax }: SourceUnit, url?: string): unknown[] {
-    const importCall = (name: unknown, options?: unknown): Promise<unknown> =>
-      this.import(name, path, options);
+    const importCall = (name: unknown, options?: unknown): Promise<unknown> => {
+      const channel = this.#deps.findTracingChannel?.('module.import');
+      if (channel === undefined) return this.import(name, path, options);
+      const parentURL = this.#deps.paths.toSimulatedText(url ?? pathToFileURL(path).href);
+      return channel.tracePromise(() => this.import(name, path, options), { parentURL, url: name });
+    };
     importCall.source = (name: unknown, options?: unknown): Promise<unknown> =>
       this.import(name, path, options, true);
     if (syntax?.usesImportMeta !== true) return [importCall];

@@ -1,3 +1,5 @@
+import type { TracingChannel } from 'node:diagnostics_channel';
+
 import type { ModuleVariable } from './module-variables.ts';
 import type { SourceUnit } from './source-unit.ts';
 
@@ -68,3 +70,6 @@ export interface AddOnLoader {
   /** Returns the replacement for a request that leads to an add-on, or undefined if it has none. */
   substitute(request: string, parentFile: string): unknown;
 }
+
+/** Returns a tracing channel of the process, if it has subscribers. */
+export type FindTracingChannel = (name: string) => TracingChannel | undefined;

@@ -10,6 +10,7 @@ import { type CommonJs, createCommonJsLoader } from './common-js.ts';
 import type { HandlerCoverage } from './error-handlers/handler-coverage.ts';
 import { EsModules } from './es-modules.ts';
 import type {
+  FindTracingChannel,
   AddOnLoader,
   OnEvaluated,
   PackageLoads,
@@ -66,6 +67,7 @@ export interface ModuleEnvironment {
   /** Called before the code of a file runs. */
   readonly onLoad?: () => void;
   readonly onEvaluated?: OnEvaluated;
+  readonly findTracingChannel?: FindTracingChannel;
   /** Called if no `node_modules` has a package. It may throw a more accurate error. */
   readonly onMissingPackage?: (name: string) => void;
   /** Returns the record of the error handlers that ran, if the current run keeps one. */
@@ -131,6 +133,7 @@ export class ModuleGraph {
       readGlobals: ({ globals }: SourceUnit) => globals.map((name) => this.#readGlobal(name)),
       packages: environment.packages,
       onEvaluated: environment.onEvaluated,
+      findTracingChannel: environment.findTracingChannel,
       registerSetter: (path: string): RegisterFile => {
         environment.onLoad?.();
         return (set, variables = []) => {

@@ -107,6 +107,8 @@ export function rewriteEsModule(
   return new ModuleRewriter(source, file, yieldsRequests).result(globals);
 }
 
+const ASSERT_MODULE = /^(?:node:)?assert(?:\/strict)?$/;
+
 class ModuleRewriter {
   readonly #source: string;
   readonly #edits: Edits;
@@ -152,6 +154,8 @@ class ModuleRewriter {
       readers,
       omitDeclared(globals, this.#program),
     );
+    for (const [local, { request }] of this.#origins)
+      if (ASSERT_MODULE.test(this.#requests[request]!.specifier)) rewriter.assertions.add(local);
     for (const node of body) {
       if (node.type === 'ImportDeclaration') continue;
       if (node.type === 'ExportNamedDeclaration') {
@@ -185,7 +189,7 @@ class ModuleRewriter {
   }
 
   #emit(
-    { hasTopLevelAwait, usesImportMeta }: BodyRewriter,
+    { hasTopLevelAwait, usesImportMeta, assertions }: BodyRewriter,
     importAccesses: ReadonlyMap<string, string>,
   ): EsModuleSyntax {
     const localExports: string[] = [];
@@ -200,7 +204,8 @@ class ModuleRewriter {
     }
     const { link } = this.#helperNames;
     const parameters = [link, ...this.#requests.map(({ variable }) => variable)].join();
-    const start = `${hasTopLevelAwait ? 'async ' : ''}function*(${parameters}){'use strict';${link}({__proto__:null,${getters.join()}});yield;`;
+    const variables = assertions.size === 0 ? '' : `let ${[...assertions].join()};`;
+    const start = `${hasTopLevelAwait ? 'async ' : ''}function*(${parameters}){'use strict';${variables}${link}({__proto__:null,${getters.join()}});yield;`;
     return {
       code: `${start}${this.#edits.toString().replace(/^#!/, '//')}\n}`,
       headLength: start.length,

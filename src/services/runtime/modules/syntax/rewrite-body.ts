@@ -30,6 +30,8 @@ const IMPORT_CALL = /(?<![.\w$])import\(/;
 export class BodyRewriter {
   hasTopLevelAwait = false;
   usesImportMeta = false;
+  /** The imports from `node:assert`, for each of which the module must declare a variable. */
+  readonly assertions: Set<string> = new Set();
   readonly #edits: Edits;
   readonly #helperNames: HelperNames;
   /** Maps each imported name to the expression that reads it. */
@@ -235,9 +237,24 @@ export class BodyRewriter {
   }
 
   #call(node: CallExpression): void {
-    if (node.callee.type === 'Identifier') this.#callee(node.callee);
+    const assignment = this.#findAssertAssignment(node);
+    if (assignment !== undefined)
+      this.#edits.insert(node.start, `${this.#separator(node)}(${assignment},`);
+    else if (node.callee.type === 'Identifier') this.#callee(node.callee);
     else this.visit(node.callee);
     for (const argument of node.arguments) this.visit(argument);
+    if (assignment !== undefined) this.#edits.insert(node.end, ')');
+  }
+
+  /**
+   * A failed `assert(x)` or `assert.ok(x)` quotes its source. So the call keeps its text, and a
+   * variable with the imported name is assigned just before it.
+   */
+  #findAssertAssignment({ callee }: CallExpression): string | undefined {
+    const root = callee.type === 'MemberExpression' && !callee.computed ? callee.object : callee;
+    if (root.type !== 'Identifier' || !this.assertions.has(root.name)) return undefined;
+    const reader = this.#findImportAccess(root);
+    return reader && `${root.name}=${reader}`;
   }
 
   /**
