@@ -27,6 +27,15 @@ export function dropPaddedFields(headers: readonly Header[]): Header[] {
   return headers.filter(([, value]) => !/^[ \t]|[ \t]$/.test(value));
 }
 
+/** Whether the path or the length is invalid, which fails the stream. */
+export function isMalformed(headers: readonly Header[]): boolean {
+  const [path = '/', length = '0'] = [':path', 'content-length'].map((name) =>
+    findField(headers, name),
+  );
+  // @standard RFC 9113
+  return !/^(?:\*|\/[!-~\x80-\uffff]*)$/.test(path) || !/^\d+$/.test(length);
+}
+
 export function findField(headers: readonly Header[], name: string): string | undefined {
   return headers.find((header) => header[0] === name)?.[1];
 }

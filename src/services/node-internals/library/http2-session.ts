@@ -19,6 +19,7 @@ import {
   estimateBlock,
   findBodyBytes,
   findField,
+  isMalformed,
   measureList,
 } from './http2-headers.ts';
 import type { SessionOptions } from './http2-options.ts';
@@ -405,6 +406,10 @@ export class Http2Session {
     const maxBytes = this.connection.local.get(SETTING.maxHeaderListSize)!;
     if (fields.length > maxHeaderListPairs || measureList(fields) > maxBytes) {
       this.connection.abort(stream, ERROR.enhanceYourCalm);
+      return;
+    }
+    if (isMalformed(fields)) {
+      this.connection.abort(stream, ERROR.protocol);
       return;
     }
     const handle = this.#streams.get(id) ?? this.add(stream);

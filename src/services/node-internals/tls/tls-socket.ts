@@ -117,6 +117,7 @@ export function defineTlsSocket(dependencies: TlsSocketDependencies): TlsSocketC
     alpnProtocol: string | false | null = null;
     servername: string | false = false;
     secureConnecting = true;
+    readonly socket: Duplex | null;
     /** `https` and `http2` read this. */
     _secureEstablished = false;
     /** A TLS 1.3 client finishes its handshake before it learns that the server has rejected it. */
@@ -136,20 +137,42 @@ export function defineTlsSocket(dependencies: TlsSocketDependencies): TlsSocketC
         (transport as unknown as SocketInternals)._handle !== null;
       const socket = transport == null || isSocket ? transport : new StreamSocket(transport);
       const internals = (socket ?? null) as unknown as SocketInternals | null;
-      const handle = internals?._handle ?? undefined;
-      super({ ...options, ...(handle === undefined ? {} : { handle: handle as never }) });
+      // Until it has connected, a socket needs its handle, and may replace it.
+      const isConnecting = isSocket && transport.connecting;
+      const handle = isConnecting ? undefined : (internals?._handle ?? undefined);
+      super({
+        ...options,
+        ...(transport != null && { allowHalfOpen: transport.allowHalfOpen }),
+        ...(handle !== undefined && { handle: handle as never }),
+      });
+      this.socket = transport ?? null;
       this.#options = options;
       this.#credentials = credentials;
       if (socket != null && internals !== null) {
         // The wrapped socket no longer reads or writes, and closes with this one.
-        internals._handle = null;
+        if (isConnecting) this.#takeOverOnConnect(transport);
+        else internals._handle = null;
         this.once('close', () => socket.destroy());
-        if (!isSocket)
+        if (!isSocket || isConnecting)
           socket.once('error', (error) => this.destroy(error)).once('close', () => this.destroy());
       }
       if (options.isServer === true) return;
       if (handle === undefined) this.once('connect', this.#sendHello);
       else this.#sendHello();
+    }
+
+    #takeOverOnConnect(socket: nodeNet.Socket): void {
+      Object.assign(this, { connecting: true });
+      socket.once('connect', () => {
+        if (this.destroyed) return;
+        const internals = socket as unknown as SocketInternals;
+        const handle = internals._handle!;
+        // The handle refers to its socket under a private symbol.
+        for (const key of Object.getOwnPropertySymbols(handle))
+          if (Reflect.get(handle, key) === socket) Reflect.set(handle, key, this);
+        internals._handle = null;
+        Object.assign(this, { _handle: handle, connecting: false }).emit('connect');
+      });
     }
 
     readonly #sendHello = (): void => {

@@ -3,6 +3,7 @@ import { EventEmitter } from 'node:events';
 import { PassThrough } from 'node:stream';
 import { promisify } from 'node:util';
 
+import { validate } from '../../node-internals/index.ts';
 import type { Fork } from './fork.ts';
 import { copyBuiltIn } from './with-overrides.ts';
 import type { UnsupportedApis } from './unsupported-apis.ts';
@@ -94,6 +95,7 @@ export function createChildProcessModule(
   return copyBuiltIn('child_process', hostChildProcess, {
     spawn: (file: string, ...rest: unknown[]) => start('spawn', file, ...rest),
     fork: (script: string | URL, ...rest: unknown[]) => {
+      if (rest[0] != null && typeof rest[0] !== 'object') validate('Array', rest[0], 'args');
       const options = rest.find((one) => one != null && !Array.isArray(one)) ?? {};
       return fork(script, toArguments(rest[0]), options).child;
     },

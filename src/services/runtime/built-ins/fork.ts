@@ -190,6 +190,12 @@ function findPipes(
   return { stdin: stdin!, stdout: stdout!, stderr: stderr! };
 }
 
+/** Node.js reserves these messages for itself. */
+function isInternal(message: unknown): boolean {
+  const { cmd } = Object(message) as { readonly cmd?: unknown };
+  return typeof cmd === 'string' && cmd.startsWith('NODE_');
+}
+
 function connectIpc(
   emitter: NodeJS.EventEmitter,
   port: Port,
@@ -248,7 +254,10 @@ function connectIpc(
   const isIpcEvent = (name: unknown): boolean => name === 'message' || name === 'disconnect';
   end.on('newListener', (name: string) => {
     if (name === 'message' && port.listenerCount(name) === 0)
-      port.on(name, (data) => end.emit(name, decode(data), undefined));
+      port.on(name, (data) => {
+        const message = decode(data);
+        end.emit(isInternal(message) ? 'internalMessage' : name, message, undefined);
+      });
     if (isIpcEvent(name)) port.ref();
   });
   end.on('removeListener', (name: string) => {

@@ -86,6 +86,11 @@ export function defineMessagePorts(loop: EventLoop, reject: Sender['reject']): P
       ENDPOINTS.set(this, endpoint);
       const onClose = (): void => {
         loop.scheduleCallback('close', () => {
+          // The messages that were sent before are delivered first.
+          if (this.#isStarted && this.#getInbox().length > 0) {
+            onClose();
+            return;
+          }
           this.#task.end();
           this.emit('close');
         });

@@ -90,11 +90,15 @@ export class EsModules implements EsModuleSide {
   /**
    * Runs the entry module and returns its namespace, or a promise for it if the graph uses
    * top-level await.
+   * @param unit The module, if it has no file.
    */
-  start(path: string): unknown {
+  start(path: string, unit?: SourceUnit): unknown {
     const url = pathToFileURL(path).href;
-    const format = this.#getFormat(url);
-    const record = this.#link((linking) => this.#findOrCreate(url, format, linking));
+    const record = this.#link((linking) =>
+      unit === undefined
+        ? this.#findOrCreate(url, this.#getFormat(url), linking)
+        : this.#addSource(url, unit, linking),
+    );
     if (hasAsyncGraph(record))
       return Promise.resolve()
         .then(() => this.#evaluator.evaluate(record))

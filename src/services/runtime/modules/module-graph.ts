@@ -250,6 +250,26 @@ export class ModuleGraph {
     return this.#esModules.import(specifier, from);
   }
 
+  /**
+   * Compiles the code of a worker with `eval: true`, which may be TypeScript. Returns its
+   * JavaScript, and a function that runs it if it is an ES module.
+   */
+  compileEval(path: string, text: string): { code: string; start: (() => unknown) | null } {
+    const compile = (code: string): ReturnType<ModuleGraph['compileEval']> => {
+      const unit = this.#compile(path, code, 'detect');
+      return {
+        code,
+        start: unit.format === 'module' ? () => this.#esModules.start(path, unit) : null,
+      };
+    };
+    try {
+      return compile(text);
+    } catch (error) {
+      if ((error as Error).name !== 'SyntaxError') throw error;
+      return compile(AmbientGuard.runUnguarded(() => stripTypes(path, text)));
+    }
+  }
+
   #readGlobal(name: string): unknown {
     return this.#assignedGlobals.has(name)
       ? this.#assignedGlobals.get(name)

@@ -49,7 +49,8 @@ export function generateSeededKey(args: readonly unknown[], random: RandomBytes)
   ) as KeyAlgorithm | null;
   if (typeof algorithm?.name !== 'string' || !Array.isArray(usages)) return null;
   const bits = secretBits(algorithm);
-  if (bits !== null) return { secret: ['raw', random(bits / 8), algorithm, extractable, usages] };
+  if (bits !== null)
+    return { secret: ['raw-secret', random(bits / 8), algorithm, extractable, usages] };
   const jwk = generatePrivateJwk(algorithm, random);
   if (jwk === null) return null;
   const publicJwk = createPublicKey({ key: jwk, format: 'jwk' }).export({ format: 'jwk' });

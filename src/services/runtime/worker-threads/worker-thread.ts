@@ -11,6 +11,7 @@ import {
   type TcpMachine,
   type UncaughtOrigin,
 } from '../../../sim/index.ts';
+import { toRejectionError } from '../process/rejection-error.ts';
 import { ProcessContext } from '../process-context.ts';
 import { overlay } from './overlay.ts';
 
@@ -116,7 +117,9 @@ export class WorkerThread {
     if (error instanceof ProcessExit || !this.isRunning) return;
     if (this.context.host.interceptError?.(error, origin, promise) === true) return;
     if (this.context.host.onUncaught?.(error, origin, promise) !== true)
-      this.end(this.program?.exitCode ?? 1, { error });
+      this.end(this.program?.exitCode ?? 1, {
+        error: promise === undefined ? error : toRejectionError(error),
+      });
   }
 
   end(exitCode: number, uncaught: Parameters<OnEnd>[1] = null): void {

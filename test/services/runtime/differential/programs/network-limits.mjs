@@ -99,5 +99,6 @@ await exchange('lenient', {
 });
 await exchange('short body', { reply: { 'content-length': 5 } });
 await exchange('long body', { reply: { 'content-length': 3 } });
+await exchange('space in the path', { headers: { ':path': '/a b' } });
 await exchange('HEAD', { headers: { ':method': 'HEAD' }, reply: { 'content-length': 5 } });
 await exchange('window', { options: { connectionWindowSize: 1_000_000 } });

@@ -1,4 +1,5 @@
 import { once } from 'node:events';
+import net from 'node:net';
 import tls from 'node:tls';
 
 import { attempt, listen, print, readPem } from '../support/helpers.mjs';
@@ -98,6 +99,16 @@ print(await attempt(() => tls.connect({ port: 1, checkServerIdentity: undefined 
 print(await attempt(() => tls.setDefaultCACertificates(['no certificate'])));
 tls.setDefaultCACertificates([ca, ca]);
 print(tls.getCACertificates().length);
+
+const echo = tls.createServer(identity('server'), (socket) => socket.pipe(socket));
+const port = await listen(echo);
+for (const isListening of [true, false]) {
+  const socket = net.connect(port, '127.0.0.1');
+  const client = tls.connect({ socket, servername: 'localhost' }).end('over a connecting socket');
+  print(await attempt(async () => String(await client.toArray())), client.socket === socket);
+  if (isListening) await once(echo.close(), 'close');
+}
+
 tls.DEFAULT_MAX_VERSION = 'TLSv1.2';
 tls.checkServerIdentity = () => undefined;
 await handshake('changed defaults', {}, { ca: undefined, servername: 'other.test' });
