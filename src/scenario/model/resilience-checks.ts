@@ -13,7 +13,8 @@ export const WORKS_WITHOUT_FAULTS = 'works-without-faults';
 export const CHECK_STATEMENTS = {
   [REQUESTS_RECOVER]: 'A request that succeeds without faults succeeds again after recovery.',
   [WORKERS_RECOVER]: 'A process that takes work from a server does so again after recovery.',
-  [NO_RESOURCE_LEAKS]: 'Connections, timers, open files and open transactions do not grow without bound.',
+  [NO_RESOURCE_LEAKS]:
+    'Connections, timers, open files and open transactions do not grow without bound.',
   [GRACEFUL_SHUTDOWN]: 'A request that a process received before SIGTERM gets its response.',
   [WORKS_WITHOUT_FAULTS]: 'Without faults, no service responds with 5xx, exits or fails to listen.',
 } as const;

@@ -8,6 +8,7 @@ import { Interface } from 'node:readline';
 import { promisify } from 'node:util';
 
 import { createFileBindings } from './binding.ts';
+import { openFileBlob } from './file-blob.ts';
 import { createProcessLibrary } from '../library/process-library.ts';
 import { SystemCalls, type FileContext, type FileProcess } from './system-calls.ts';
 import { createPathModule } from './posix-modules.ts';
@@ -20,8 +21,6 @@ export interface FsOptions extends Partial<FileProcess> {
    * directory.
    */
   readonly process?: object;
-  /** The class that `fs.openAsBlob` creates. */
-  readonly Blob?: typeof Blob;
   /** The primordials that read the clock. */
   readonly language: Readonly<Record<string, unknown>>;
   /** Replacements for modules that the `fs` sources load, such as `timers` and `path`. */
@@ -50,7 +49,7 @@ export function createFs(context: FileContext, options: FsOptions): NodeFs {
       'internal/readline/interface': { Interface },
       'internal/blob': {
         createBlobFromFilePath: (file: string, blobOptions: object) =>
-          new (options.Blob ?? Blob)([fs.readFileSync(file)], blobOptions),
+          openFileBlob(fs, file, blobOptions),
       },
       ...options.modules,
     },

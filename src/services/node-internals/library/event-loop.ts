@@ -13,6 +13,8 @@ export interface LoopTask {
   readonly hasRef: boolean;
 }
 
+export type Scheduler = (name: string, callback: () => void) => void;
+
 /**
  * The event loop of one simulated process, as its bindings use it: callback scheduling, liveness
  * and name resolution.
@@ -78,6 +80,17 @@ export class EventLoop {
     this.phases.scheduleCallback(name, this.pending(callback));
   }
 
+  /**
+   * Returns a {@link scheduleCallback} whose callbacks run in the current async context, as those of
+   * a handle do. Another thread must use one, or its own context would leak into this thread.
+   */
+  createScheduler(): Scheduler {
+    const scope = this.scope();
+    return (name, callback) => {
+      if (!this.hasExited) this.phases.scheduleCallback(name, this.pending(callback, scope));
+    };
+  }
+
   /** Runs the close callback of a handle, after the pending immediates. */
   afterClose(callback: () => void): void {
     if (!this.hasExited) this.phases.scheduleClose(this.pending(callback));
@@ -87,8 +100,10 @@ export class EventLoop {
    * Wraps a completion callback. The process stays alive until it is called, and it runs in the
    * current async context.
    */
-  pending<T extends unknown[]>(callback: (...args: T) => void): (...args: T) => void {
-    const scope = this.scope();
+  pending<T extends unknown[]>(
+    callback: (...args: T) => void,
+    scope: Scope = this.scope(),
+  ): (...args: T) => void {
     this.#requestCount += 1;
     return (...args) => {
       this.#requestCount -= 1;

@@ -2,7 +2,7 @@
 
 import { types } from 'node:util';
 
-import type { EventLoop } from './event-loop.ts';
+import type { EventLoop, Scheduler } from './event-loop.ts';
 
 interface LockInfo {
   readonly name: string;
@@ -13,6 +13,7 @@ interface LockInfo {
 interface LockRequest {
   readonly info: LockInfo;
   readonly loop: EventLoop;
+  readonly schedule: Scheduler;
   /** Calls the request's callback, with null if the lock is not available. */
   readonly start: (info: LockInfo | null) => void;
   readonly reject: (error: Error) => void;
@@ -43,7 +44,7 @@ export class LockTable {
       if (request === undefined) return;
       this.pending.splice(this.pending.indexOf(request), 1);
       this.held.add(request);
-      runIn(request.loop, current, () => {
+      runIn(request, current, () => {
         request.start(request.info);
       });
     }
@@ -62,9 +63,9 @@ export class LockTable {
   }
 }
 
-function runIn(loop: EventLoop, current: EventLoop | null, work: () => void): void {
+function runIn({ loop, schedule }: LockRequest, current: EventLoop | null, work: () => void): void {
   if (loop === current) work();
-  else loop.scheduleCallback('lock', work);
+  else schedule('lock', work);
 }
 
 /** Creates the `locks` binding of one thread. */
@@ -73,7 +74,7 @@ export function createLocksBinding(table: LockTable, loop: EventLoop): object {
     for (const holder of table.held) {
       if (holder.info.name !== name) continue;
       table.held.delete(holder);
-      runIn(holder.loop, loop, () => {
+      runIn(holder, loop, () => {
         holder.reject(new Error(STOLEN));
       });
     }
@@ -101,7 +102,13 @@ export function createLocksBinding(table: LockTable, loop: EventLoop): object {
         reject(error);
       }
     };
-    const own: LockRequest = { info: { name, mode, clientId }, loop, start, reject };
+    const own: LockRequest = {
+      info: { name, mode, clientId },
+      loop,
+      schedule: loop.createScheduler(),
+      start,
+      reject,
+    };
     if (steals) {
       steal(name);
       table.pending.unshift(own);

@@ -3,7 +3,7 @@ import { addAbortListener, EventEmitter, on } from 'node:events';
 import { constants as osConstants } from 'node:os';
 
 import { BlockList, SocketAddress } from 'node:net';
-import { Duplex, getDefaultHighWaterMark, isWritable } from 'node:stream';
+import { Duplex, getDefaultHighWaterMark, isWritable, PassThrough } from 'node:stream';
 import { urlToHttpOptions } from 'node:url';
 import { format, inspect, stripVTControlCharacters, types, type InspectOptions } from 'node:util';
 import { constants as zlibConstants } from 'node:zlib';
@@ -147,12 +147,14 @@ function markPromiseAsHandled(promise: Promise<unknown>): void {
   promise.catch(noop);
 }
 
-/** Finds the private option with which `events.on` yields only the first argument of an event. */
-function findFirstArgumentOption(): symbol | undefined {
-  const keys: (string | symbol)[] = [];
-  const options = new Proxy({}, { get: (_, key) => void keys.push(key) });
-  on(new EventEmitter(), 'event', options);
-  return keys.find((key) => typeof key === 'symbol');
+/** Finds the symbols that a function of the host reads from its options, by their descriptions. */
+function findPrivateOptions(call: (options: object) => unknown): Record<string, symbol> {
+  const found: Record<string, symbol> = {};
+  const get = (_: object, key: string | symbol): undefined => {
+    if (typeof key === 'symbol') found[key.description!] = key;
+  };
+  call(new Proxy({}, { get }));
+  return found;
 }
 
 /** Defines a property such as `onmessage`. */
@@ -218,7 +220,11 @@ const MODULES: Readonly<Record<string, () => unknown>> = {
     stripVTControlCharacters,
     getStringWidth: (text: string) => measureWidth(stripVTControlCharacters(text)),
   }),
-  'internal/events/symbols': () => ({ kFirstEventParam: findFirstArgumentOption() }),
+  'internal/events/symbols': () => ({
+    kFirstEventParam: Object.values(
+      findPrivateOptions((options) => on(new EventEmitter(), 'event', options)),
+    )[0],
+  }),
   'internal/util/debuglog': () => ({ debuglog: () => Object.assign(noop, { enabled: false }) }),
   'internal/buffer': () => ({
     FastBuffer,
@@ -307,9 +313,8 @@ const MODULES: Readonly<Record<string, () => unknown>> = {
       `${name} ${inspect(data, { ...options, depth: (options.depth ?? Infinity) - 1 })}`,
   }),
   'internal/webstreams/adapters': () => ({
-    newReadableWritablePairFromDuplex: (duplex: Duplex) => Duplex.toWeb(duplex),
-    kValidateChunk: Symbol('kValidateChunk'),
-    kDestroyOnSyncError: Symbol('kDestroyOnSyncError'),
+    newReadableWritablePairFromDuplex: Reflect.get(Duplex, 'toWeb') as unknown,
+    ...findPrivateOptions((options) => Duplex.toWeb(new PassThrough(), options)),
   }),
   'internal/async_hooks': () => ({
     defaultTriggerAsyncIdScope: (

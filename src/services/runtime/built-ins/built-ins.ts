@@ -101,7 +101,6 @@ export class BuiltIns {
         print: deps.print,
         loop,
         language: library.primordials,
-        Blob: this.load('buffer')['Blob'] as typeof Blob,
         modules: { timers: this.load('timers') },
       });
     const later = (name: string, callback: () => void): void => {
@@ -142,7 +141,7 @@ export class BuiltIns {
             refuse: refusals.replace('worker_threads.Worker with stdin or a data: URL'),
           }),
         ),
-      cluster: () => createClusterModule(process, fork, later),
+      cluster: () => createClusterModule(process, fork, loop),
       dgram: () =>
         extendHostModule('dgram', {
           createSocket: refusals.replace('dgram.createSocket'),

@@ -2,11 +2,10 @@ import type { ClusterSettings } from 'node:cluster';
 import { EventEmitter } from 'node:events';
 import type { AddressInfo, Server } from 'node:net';
 
+import type { EventLoop } from '../../node-internals/index.ts';
 import { addInnerObjects } from '../isolation/inner-objects.ts';
 import type { WorkerThread } from '../worker-threads/worker-thread.ts';
 import type { Fork, ForkedProcess, IpcEnd } from './fork.ts';
-
-type Later = (name: string, callback: () => void) => void;
 
 interface Control {
   kill(signal?: string): void;
@@ -71,7 +70,7 @@ addInnerObjects({ Worker }, 'cluster');
  * Creates the `cluster` module. A process is a worker if NODE_UNIQUE_ID is set, as a real primary
  * would set it.
  */
-export function createClusterModule(process: NodeJS.Process, fork: Fork, later: Later): object {
+export function createClusterModule(process: NodeJS.Process, fork: Fork, loop: EventLoop): object {
   const id = process.env['NODE_UNIQUE_ID'];
   const isWorker = id !== undefined;
   const workers: Record<number, Worker> = {};
@@ -86,7 +85,7 @@ export function createClusterModule(process: NodeJS.Process, fork: Fork, later: 
       silent: false,
     };
     cluster.settings = { ...defaults, ...cluster.settings, ...settings };
-    later('cluster setup', () => cluster.emit('setup', cluster.settings));
+    loop.scheduleCallback('cluster setup', () => cluster.emit('setup', cluster.settings));
   };
   const forkWorker = (env: NodeJS.ProcessEnv = {}): Worker => {
     if (cluster.settings.exec === undefined) setupPrimary();
@@ -97,6 +96,7 @@ export function createClusterModule(process: NodeJS.Process, fork: Fork, later: 
       worker.emit(name, ...details);
       cluster.emit(name, worker, ...details);
     };
+    const later = loop.createScheduler();
     let leave = (): void => undefined;
     const { child, thread } = fork(
       exec,

@@ -62,6 +62,7 @@ export function createFork(deps: ChildDeps, getPorts: () => Ports): Fork {
     const pipes = findPipes(options, reject);
     const { port1, port2 } = new (getPorts().MessageChannel)();
     const task = loop.task();
+    const schedule = loop.createScheduler();
     task.begin('ProcessWrap');
     /** Signals that the child had no listener for, by the exit code that they cause. */
     const signals = new Map<number, string>();
@@ -74,7 +75,7 @@ export function createFork(deps: ChildDeps, getPorts: () => Ports): Fork {
         print(2, Buffer.from(`${inspect(uncaught.error)}\n`));
       }
       childPort.close();
-      loop.scheduleCallback('child exit', () => {
+      schedule('child exit', () => {
         task.end();
         child.signalCode = signals.get(code) ?? null;
         child.exitCode = child.signalCode === null ? code : null;

@@ -31,9 +31,10 @@ export function defineBroadcastChannel(
       if (args.length === 0) throw createNodeError('ERR_MISSING_ARGS', 'name');
       super();
       const inbox: unknown[] = [];
+      const schedule = loop.createScheduler();
       const deliver = (data: unknown): void => {
         inbox.push(data);
-        loop.scheduleCallback('message', () => {
+        schedule('message', () => {
           if (open.has(this.#subscription) && inbox.length > 0)
             this.dispatchEvent(new MessageEvent('message', { data: inbox.shift() }));
         });

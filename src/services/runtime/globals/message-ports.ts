@@ -67,6 +67,7 @@ export function defineMessagePorts(loop: EventLoop, reject: Sender['reject']): P
     #endpoint: Endpoint;
     #reuseCount = loop.reuseCount;
     readonly #task = loop.task();
+    readonly #schedule = loop.createScheduler();
     #isStarted = false;
     #isListening = false;
     /** The ports of the message that is being dispatched. */
@@ -85,7 +86,7 @@ export function defineMessagePorts(loop: EventLoop, reject: Sender['reject']): P
       this.#task.begin('MessagePort');
       ENDPOINTS.set(this, endpoint);
       const onClose = (): void => {
-        loop.scheduleCallback('close', () => {
+        this.#schedule('close', () => {
           // The messages that were sent before are delivered first.
           if (this.#isStarted && this.#getInbox().length > 0) {
             onClose();
@@ -108,7 +109,7 @@ export function defineMessagePorts(loop: EventLoop, reject: Sender['reject']): P
         },
       };
       // The other end was closed while this one was in transit.
-      if (endpoint.other === null) loop.scheduleCallback('close', onClose);
+      if (endpoint.other === null) this.#schedule('close', onClose);
     }
 
     static take(port: MessagePort): { readonly message: unknown } | undefined {
@@ -134,7 +135,7 @@ export function defineMessagePorts(loop: EventLoop, reject: Sender['reject']): P
     }
 
     #deliverOne(): void {
-      loop.scheduleCallback('message', () => {
+      this.#schedule('message', () => {
         const message = this.#isStarted ? this.#getInbox().shift() : undefined;
         if (message === undefined) return;
         const { data, ports } = unpackMessage(message, createPort);

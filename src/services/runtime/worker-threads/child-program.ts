@@ -55,11 +55,12 @@ export function createChildPrint(
   { loop, print }: ChildDeps,
   pipes: Readonly<Record<'stdout' | 'stderr', Writable | null>>,
 ): Print {
+  const schedule = loop.createScheduler();
   return (descriptor, bytes) => {
     const pipe = descriptor === 1 ? pipes.stdout : pipes.stderr;
     const copy = Buffer.from(bytes);
     if (pipe === null) print(descriptor, bytes);
-    else loop.scheduleCallback('output', () => pipe.writableEnded || pipe.write(copy));
+    else schedule('output', () => pipe.writableEnded || pipe.write(copy));
   };
 }
 

@@ -18,9 +18,10 @@ export function defineThreadMessages(
   { pack, unpack }: Ports,
   { threadId, setTimer }: { readonly threadId: number; readonly setTimer: typeof setTimeout },
 ): unknown {
+  const schedule = loop.createScheduler();
   group.mailboxes.set(threadId, (message, source, report) => {
     if (loop.hasExited) report('FAILED');
-    loop.scheduleCallback('message', () => {
+    schedule('message', () => {
       try {
         report(process.emit('workerMessage', unpack(message), source) ? null : 'FAILED');
       } catch {
@@ -34,7 +35,7 @@ export function defineThreadMessages(
     if (target === threadId) throw createNodeError('ERR_WORKER_MESSAGING_SAME_THREAD');
     const { promise, resolve } = Promise.withResolvers<Failure | null>();
     const report = (failure: Failure | null): void => {
-      loop.scheduleCallback('message', () => {
+      schedule('message', () => {
         resolve(failure);
       });
     };

@@ -87,6 +87,7 @@ function defineWorker(deps: ModuleDeps, environment: ReadonlyMap<unknown, unknow
     readonly #thread: WorkerThread;
     readonly #port: InstanceType<Ports['MessagePort']>;
     readonly #task = loop.task();
+    readonly #schedule = loop.createScheduler();
 
     constructor(script: string | URL, options: WorkerOptions = {}) {
       super();
@@ -144,7 +145,7 @@ function defineWorker(deps: ModuleDeps, environment: ReadonlyMap<unknown, unknow
         thread.program = program;
         restrictToThread(program.process, process);
         if (options.env === SHARE_ENV) program.process.env = process.env;
-        loop.scheduleCallback('worker online', () => this.emit('online'));
+        this.#schedule('worker online', () => this.emit('online'));
         void program.onStart?.();
       });
       process.nextTick(() => process.emit('worker', this as never));
@@ -188,7 +189,7 @@ function defineWorker(deps: ModuleDeps, environment: ReadonlyMap<unknown, unknow
     async #ask(answer: (own: NodeJS.Process | undefined) => unknown): Promise<unknown> {
       if (this.#id === -1) throw createNodeError('ERR_WORKER_NOT_RUNNING');
       await new Promise<void>((resolve) => {
-        loop.scheduleCallback('message', resolve);
+        this.#schedule('message', resolve);
       });
       return answer(this.#thread.program?.process);
     }
@@ -212,8 +213,8 @@ function defineWorker(deps: ModuleDeps, environment: ReadonlyMap<unknown, unknow
 
     #reportExit(exitCode: number, uncaught: { readonly error: unknown } | null): void {
       if (uncaught !== null)
-        loop.scheduleCallback('worker error', () => this.emit('error', uncaught.error));
-      loop.scheduleCallback('worker exit', () => {
+        this.#schedule('worker error', () => this.emit('error', uncaught.error));
+      this.#schedule('worker exit', () => {
         this.#task.end();
         this.#port.close();
         this.stdout.end();
@@ -229,7 +230,7 @@ function defineWorker(deps: ModuleDeps, environment: ReadonlyMap<unknown, unknow
 
     terminate(): Promise<number | undefined> {
       if (this.#id === -1) return Promise.resolve(undefined);
-      loop.scheduleCallback('worker terminate', () => {
+      this.#schedule('worker terminate', () => {
         this.#thread.end(1);
       });
       return new Promise((resolve) => this.once('exit', resolve));

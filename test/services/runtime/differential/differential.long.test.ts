@@ -14,7 +14,7 @@ import { runRealUntilEqual, runSimulated } from './run-program.ts';
 const MAX_REAL_RUNS = 5;
 /** These cover behaviour that has changed since the oldest supported release. */
 const RECENT =
-  /^(?:child-programs|crypto-options|file-arguments|http-timeouts|network-limits|sqlite|tls)\./;
+  /^(?:ambient-sources|child-programs|crypto-options|locks|threads|file-arguments|http-timeouts|network-limits|sqlite|tls)\./;
 
 const folder = realpathSync(mkdtempSync(join(tmpdir(), 'splitbrain-differential-')));
 const programs = readdirSync(join(import.meta.dirname, 'programs'));

@@ -2,7 +2,7 @@
 
 import crypto from 'node:crypto';
 import { once } from 'node:events';
-import { mkdtempDisposableSync, writeFileSync } from 'node:fs';
+import { mkdtempDisposableSync, openAsBlob, writeFileSync } from 'node:fs';
 import { createServer } from 'node:http';
 import { tmpdir } from 'node:os';
 import { createInterface } from 'node:readline';
@@ -18,6 +18,12 @@ import { attempt, listen, print, readPem } from '../support/helpers.mjs';
 
 async function main() {
   using folder = mkdtempDisposableSync(`${tmpdir()}/keys-`);
+  writeFileSync(`${folder.path}/blob`, 'abc');
+  const blob = await openAsBlob(`${folder.path}/blob`);
+  print(await blob.slice(1).text());
+  writeFileSync(`${folder.path}/blob`, 'changed');
+  print(await attempt(() => blob.text()), await attempt(() => text(blob.slice(1).stream())));
+
   const key = crypto.createPrivateKey(readPem('key'));
   for (const [index, encoding] of [
     { format: 'pem' },
@@ -68,6 +74,10 @@ const compressed = ReadableStream.from([Buffer.from('packed')]).pipeThrough(
 print(
   web.CompressionStream === CompressionStream,
   await text(compressed.pipeThrough(new DecompressionStream('gzip'))),
+);
+
+print(
+  await attempt(() => text(ReadableStream.from([1]).pipeThrough(new CompressionStream('gzip')))),
 );
 
 const url = URL.createObjectURL(new Blob(['blob']));
