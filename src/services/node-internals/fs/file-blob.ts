@@ -21,9 +21,9 @@ function checkBeforeReading(blob: Blob, check: () => void): Blob {
   const [slice, stream] = [blob.slice.bind(blob), blob.stream.bind(blob)];
   const whole = slice();
   const read = (name: 'arrayBuffer' | 'bytes' | 'text') => (): Promise<unknown> =>
-    Promise.try(() => {
+    Promise.try((): Promise<unknown> => {
       check();
-      return whole[name]() as Promise<unknown>;
+      return whole[name]();
     });
   const methods = {
     arrayBuffer: read('arrayBuffer'),
@@ -35,7 +35,12 @@ function checkBeforeReading(blob: Blob, check: () => void): Blob {
         check();
         return stream();
       } catch (error) {
-        return new ReadableStream({ type: 'bytes', start: () => Promise.reject(error as Error) });
+        return new ReadableStream({
+          type: 'bytes',
+          start: (controller) => {
+            controller.error(error);
+          },
+        });
       }
     },
   };
