@@ -88,10 +88,15 @@ const isTyped = (url: string): boolean =>
 const isRequire = ({ conditions }: { readonly conditions: readonly string[] }): boolean =>
   conditions.includes('require');
 
+/** The hooks also run while a service is active, and its patches observe `URLSearchParams`. */
+function readParameter(url: string, name: string): string | null {
+  return url.includes(`${name}=`) ? new URL(url).searchParams.get(name) : null;
+}
+
 /** A module of the project belongs to the same instance as its importer. */
 const resolve: ResolveHookSync = (specifier, context, next) => {
   const resolved = resolveSource(specifier, context, next);
-  const instance = URL.parse(context.parentURL ?? '')?.searchParams.get(INSTANCE_PARAMETER) ?? null;
+  const instance = readParameter(context.parentURL ?? '', INSTANCE_PARAMETER);
   const url = new URL(resolved.url);
   const isShared =
     ENTRY_URLS.has(specifier) ||
@@ -137,7 +142,7 @@ function resolveAlias(specifier: string, parentUrl: string): string | null {
 }
 
 const load: LoadHookSync = (url, context, next) => {
-  const runner = new URL(url).searchParams.get(STUB_PARAMETER);
+  const runner = readParameter(url, STUB_PARAMETER);
   if (runner !== null)
     return { format: 'module', source: createRunnerStub(runner), shortCircuit: true };
   recordPath('content', new URL(url));
