@@ -12,6 +12,7 @@ export { LockTable } from './library/locks-binding.ts';
 export { TIMERS, type LoopPhases } from './library/loop-phases.ts';
 export { reportMissingPartsTo } from './library/missing-parts.ts';
 export { NoopRegistry, StrongRef } from './library/primordials.ts';
+export { loadReadline } from './library/readline-library.ts';
 export {
   createNodeError,
   parseFileMode,

@@ -4,7 +4,7 @@ import { fileURLToPath } from 'node:url';
 import { runInThisContext } from 'node:vm';
 
 import { AmbientGuard } from '../../sim/index.ts';
-import { isError, isInternalFile } from '../../util/index.ts';
+import { getOrCreate, isError, isInternalFile } from '../../util/index.ts';
 import { locateFrame } from './modules/source-maps/script-map.ts';
 import type { Position } from './modules/source-maps/text-lines.ts';
 import { toHostSite } from './paths/call-sites.ts';
@@ -20,6 +20,7 @@ const CAPTURE_LIMIT = 2 * NODE_STACK_LIMIT + MAX_ENGINE_FRAMES;
 
 /** The directory of each service's entry file, by the service's global object. */
 const entryDirectories = new WeakMap<object, string>();
+const realDirectories = new Map<string, string>();
 /** The frames of each error as its service saw them, and as V8 captured them. */
 const formatted = new WeakMap<object, { readonly portable: string; readonly full: string }>();
 
@@ -48,7 +49,10 @@ export class PortableStacks {
 
   /** Enables portable stacks for the process that has this global object. */
   static register(globals: object, entry: string): void {
-    entryDirectories.set(globals, dirname(realPath(entry)));
+    entryDirectories.set(
+      globals,
+      getOrCreate(realDirectories, entry, () => dirname(realPath(entry))),
+    );
   }
 
   /** Restores the full stack of an uncaught error, for the failure report. */

@@ -64,7 +64,7 @@ const UNDICI = 'internal/deps/undici/undici';
 const EXPORT_RESET =
   "\nmodule.exports.resetTimers = () => typeof require_timers === 'function' && require_timers().reset?.();";
 const MODULES =
-  /^(?:diagnostics_channel|timers|zlib|net|dns|http|https|http2|readline|_http_\w+)(?:\/promises)?$/;
+  /^(?:diagnostics_channel|timers|zlib|net|dns|http|https|http2|_http_\w+)(?:\/promises)?$/;
 const PARTS = {
   compression: 'internal/webstreams/compression',
   debounce: 'internal/util/debounce',
@@ -143,7 +143,6 @@ export class LibraryModules {
         'internal/process/per_thread': { platform: 'linux', arch: 'x64', version: process.version },
         'internal/worker': { threadId: parts.threadId },
         tls: createLazyModule(() => load('tls')),
-        os: createLazyModule(() => load('os')),
         ...this.#http2.modules,
       },
       process,

@@ -46,7 +46,7 @@ export interface Sender {
 
 export type Transfer = Iterable<unknown> | { readonly transfer?: Iterable<unknown> } | null;
 
-/** During a run, reading the global asks who the caller is. */
+/** Its clones belong to the realm of the services, also under Jest. */
 export const hostStructuredClone: typeof structuredClone = serviceGlobal.structuredClone;
 /** The endpoint of every simulated `MessagePort`. */
 export const ENDPOINTS: WeakMap<object, Endpoint> = new WeakMap();

@@ -19,6 +19,8 @@ import { registerZoneSource } from './local-time.ts';
 import { serviceGlobal } from '../isolation/service-global.ts';
 import { hostStructuredClone, type Transfer } from './message-clone.ts';
 
+/** During a run, each read of this global captures a stack. */
+const HostAbortSignal = serviceGlobal.AbortSignal;
 /** Some builds of Node.js 26 lack it, such as that of conda-forge. */
 const hostTemporal = serviceGlobal.Temporal as typeof Temporal | undefined;
 
@@ -43,8 +45,9 @@ const TIMERS = ['Timeout', 'Interval', 'Immediate'].flatMap((kind) => [
   `clear${kind}`,
 ]);
 const CHANNELS = ['MessageChannel', 'MessagePort', 'BroadcastChannel'] as const;
-/** Reading one of these loads a module, so they are getters of the global object. */
+/** These take long to create and few programs use them, so the global object has getters. */
 const LAZY_GLOBALS: ReadonlySet<string> = new Set([
+  'Atomics',
   'crypto',
   'localStorage',
   'navigator',
@@ -52,6 +55,9 @@ const LAZY_GLOBALS: ReadonlySet<string> = new Set([
   'performance',
   'sessionStorage',
   'Storage',
+  'Temporal',
+  'WebAssembly',
+  ...UNDICI_GLOBALS,
   ...CHANNELS,
   ...COMPRESSION_STREAMS,
   ...PERFORMANCE_CLASSES,
@@ -176,7 +182,7 @@ function createAbortSignalClass(wait: typeof setTimeout): typeof AbortSignal {
   };
   const get = (signal: typeof AbortSignal, key: string | symbol): unknown =>
     key === 'timeout' ? timeout : (Reflect.get(signal, key) as unknown);
-  return new Proxy(AbortSignal, { get });
+  return new Proxy(HostAbortSignal, { get });
 }
 
 addInnerObjects({ WeakRef: StrongRef, FinalizationRegistry: NoopRegistry }, 'globalThis');

@@ -9,7 +9,7 @@ import { REAL_MACHINE, REMOVE } from '../members/advice.ts';
 import { findRoot } from '../members/refuse-members.ts';
 import { prepareStub } from '../members/stubs.ts';
 import type { Boundary } from './boundary.ts';
-import { createPathModule, createUrlFunctions } from '../../node-internals/index.ts';
+import { createPathModule, createUrlFunctions, loadReadline } from '../../node-internals/index.ts';
 
 type Exports = Record<string, unknown>;
 
@@ -73,6 +73,10 @@ export class HostModules {
         return load('path')[name.slice('path/'.length)];
       case 'path':
         return createPathModule(cwd);
+      case 'readline':
+        return copyBuiltIn(name, loadReadline(), {});
+      case 'readline/promises':
+        return load('readline')['promises'];
       case 'url':
         return copyHostModule(name, createUrlFunctions(cwd));
       case 'v8':

@@ -25,7 +25,6 @@ const REDIRECTED: readonly string[] = [
   ...PERFORMANCE_CLASSES,
   'Navigator',
   'Storage',
-  'structuredClone',
   'Temporal',
   'localStorage',
   'sessionStorage',

@@ -1,7 +1,7 @@
 import type { MemberLists } from './member-lists.ts';
 
 /**
- * The modules for which each process runs the source of Node.js on simulated bindings. `navigator`
+ * The modules that run the source of Node.js on simulated bindings. `navigator`
  * and `undici` stand for the globals that those files define.
  */
 export const LIBRARY_MEMBERS: Readonly<Record<string, MemberLists>> = {

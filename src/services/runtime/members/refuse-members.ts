@@ -3,6 +3,7 @@ import { createRequire } from 'node:module';
 import { AmbientGuard } from '../../../sim/index.ts';
 import { withoutDeprecationWarnings } from '../../../sim/host/index.ts';
 import { getOrCreate } from '../../../util/index.ts';
+import { findActiveProcess } from '../isolation/active-process.ts';
 import type { Boundary } from '../isolation/boundary.ts';
 import { serviceGlobal } from '../isolation/service-global.ts';
 import { UNLISTED } from './advice.ts';
@@ -124,7 +125,8 @@ export function refuseMembers(
     const found = findOwner(exports, refusal.path) as { readonly prototype?: object } | undefined;
     const owner = refusal.isOnPrototype ? found?.prototype : found;
     if (owner === undefined || (owner === hostOwner && root !== 'undici')) continue;
-    const reject = (): never => boundary.reject(feature, advice);
+    // All processes share the classes of `readline`.
+    const reject = (): never => (findActiveProcess()?.boundary ?? boundary).reject(feature, advice);
     if (advice !== UNLISTED && hasOwnVersion(owner, refusal)) continue;
     const isDoubtful = advice === UNLISTED && root === 'process' && refusal.path === '';
     if (!isDoubtful) Reflect.defineProperty(owner, key, refusal.createStub(reject));
