@@ -14,6 +14,7 @@ export { reportMissingPartsTo } from './library/missing-parts.ts';
 export { NoopRegistry, StrongRef } from './library/primordials.ts';
 export { loadReadline } from './library/readline-library.ts';
 export {
+  cloneError,
   createNodeError,
   parseFileMode,
   receiveReadableStream,

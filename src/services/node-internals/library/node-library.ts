@@ -37,6 +37,7 @@ const PURE_MODULES = [
   'string_decoder',
   'util',
   'util/types',
+  'v8',
   'vm',
 ];
 

@@ -40,6 +40,15 @@ export function createNodeError(code: `ERR_${string}`, ...args: unknown[]): Erro
   return new codes[code]!(...args);
 }
 
+/** Copies the uncaught error of a worker for its parent, with its properties but not its class. */
+export function cloneError(error: unknown): unknown {
+  const { serializeError, deserializeError } = requireShared('internal/error_serdes') as Record<
+    'serializeError' | 'deserializeError',
+    (value: unknown) => unknown
+  >;
+  return deserializeError(serializeError(error));
+}
+
 interface StreamTransfer {
   newCrossRealmReadableStream(writable: WritableStream, port: object): unknown;
   newCrossRealmWritableSink(readable: ReadableStream, port: object): unknown;

@@ -60,6 +60,12 @@ export function createFork(deps: ChildDeps, getPorts: () => Ports): Fork {
   return (script, args, options, prepare) => {
     if (context.hasEnded) throw new ProcessExit('the process has ended');
     const pipes = findPipes(options, reject);
+    const cwd = resolve(process.cwd(), toPath(options.cwd ?? '.'));
+    if (options.cwd !== undefined && !process.getBuiltinModule('fs').existsSync(`${cwd}/`))
+      throw reject(
+        'child_process.fork in a missing folder',
+        `Node.js would fail with ENOENT. Create ${cwd} first.`,
+      );
     const { port1, port2 } = new (getPorts().MessageChannel)();
     const task = loop.task();
     const schedule = loop.createScheduler();
@@ -117,7 +123,6 @@ export function createFork(deps: ChildDeps, getPorts: () => Ports): Fork {
     const killOther = process.kill.bind(process);
     process.kill = (pid, signal) => (pid === child.pid && kill(signal)) || killOther(pid, signal);
 
-    const cwd = resolve(process.cwd(), toPath(options.cwd ?? '.'));
     const entry = resolve(cwd, toPath(script));
     const spawnargs = [
       process.execPath,

@@ -12,7 +12,12 @@ import { rejectUncatchableSignal } from '../process/signals.ts';
 import { createChildPrint, NO_PRELOADS, toEnv, type ChildDeps } from './child-program.ts';
 import type { WorkerThread } from './worker-thread.ts';
 import { defineThreadMessages } from './thread-messages.ts';
-import { createNodeError, fileUrlToPosixPath, validate } from '../../node-internals/index.ts';
+import {
+  cloneError,
+  createNodeError,
+  fileUrlToPosixPath,
+  validate,
+} from '../../node-internals/index.ts';
 
 /** The limits that Node.js reports for a worker on a machine with the simulated memory. */
 const DEFAULT_LIMITS = {
@@ -213,7 +218,7 @@ function defineWorker(deps: ModuleDeps, environment: ReadonlyMap<unknown, unknow
 
     #reportExit(exitCode: number, uncaught: { readonly error: unknown } | null): void {
       if (uncaught !== null)
-        this.#schedule('worker error', () => this.emit('error', uncaught.error));
+        this.#schedule('worker error', () => this.emit('error', cloneError(uncaught.error)));
       this.#schedule('worker exit', () => {
         this.#task.end();
         this.#port.close();

@@ -42,6 +42,17 @@ if (isMainThread) {
   print(worker.threadId, worker.threadName, await attempt(() => worker.cpuUsage()));
   channel.close();
 
+  const failing = `class Refusal extends RangeError { code = 'NO'; explain() {} }
+    throw new Refusal('refused', { cause: new Error('why') });`;
+  const [error] = await once(new Worker(failing, { eval: true }), 'error');
+  print(
+    error instanceof RangeError,
+    error.constructor.name,
+    error.code,
+    error.cause.message,
+    typeof error.explain,
+  );
+
   const [outer, inner] = [new MessageChannel(), new MessageChannel()];
   outer.port1.postMessage('with a port', [inner.port1]);
   const event = await new Promise((resolve) => (outer.port2.onmessage = resolve));
