@@ -66,13 +66,17 @@ export function registerModuleHooks(): void {
   registerHooks({
     resolve: (specifier, context, next) => {
       const { parentURL = '' } = context;
-      if (isInternalUrl(parentURL) || (isRequire(context) && !isTyped(parentURL)))
-        return next(specifier, context);
+      // The entries for test runners import their runner, and need its stub too.
+      const isOwn = isInternalUrl(parentURL) && !Object.hasOwn(RUNNERS, specifier);
+      if (isOwn || (isRequire(context) && !isTyped(parentURL))) return next(specifier, context);
       // A run may import a module that is already loaded.
       return AmbientGuard.runUnguarded(() => resolve(specifier, context, next));
     },
     load: (url, context, next) => {
       if (url === ALL_PROTOCOLS_URL) return { format: 'module', source: '', shortCircuit: true };
+      const runner = readParameter(url, STUB_PARAMETER);
+      if (runner !== null)
+        return { format: 'module', source: createRunnerStub(runner), shortCircuit: true };
       if (isInternalUrl(url) || (isRequire(context) && !isTyped(url))) return next(url, context);
       return load(url, context, next);
     },
@@ -142,9 +146,6 @@ function resolveAlias(specifier: string, parentUrl: string): string | null {
 }
 
 const load: LoadHookSync = (url, context, next) => {
-  const runner = readParameter(url, STUB_PARAMETER);
-  if (runner !== null)
-    return { format: 'module', source: createRunnerStub(runner), shortCircuit: true };
   recordPath('content', new URL(url));
   // Node.js must read the file first, because that is how the guard detects an import during a run.
   const loaded = next(url, isTyped(url) ? { ...context, format: 'module' } : context);
