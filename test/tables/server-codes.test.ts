@@ -404,5 +404,6 @@ test('HTTP/2 (the constants of node:http2)', () => {
     refused: 'NGHTTP2_REFUSED_STREAM',
     cancel: 'NGHTTP2_CANCEL',
     compression: 'NGHTTP2_COMPRESSION_ERROR',
+    enhanceYourCalm: 'NGHTTP2_ENHANCE_YOUR_CALM',
   });
 });

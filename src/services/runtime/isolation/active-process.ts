@@ -2,7 +2,7 @@ import { AmbientGuard } from '../../../sim/index.ts';
 import type { Clocks } from '../globals/clocks.ts';
 import type { Boundary } from './boundary.ts';
 
-/** What a method of a shared object needs from the process that calls it. */
+/** The parts of a process that the methods of shared objects need. */
 export interface ActiveProcess {
   readonly boundary: Boundary;
   readonly clocks: Clocks;

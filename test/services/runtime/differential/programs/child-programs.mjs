@@ -1,4 +1,4 @@
-// What a process can observe of its forked processes, its threads and itself.
+// The observable state of forked processes, threads and the process itself.
 import { ChildProcess, fork } from 'node:child_process';
 import { subscribe } from 'node:diagnostics_channel';
 import { once } from 'node:events';

@@ -1,4 +1,4 @@
-// What a program can observe of the rewriting and loading of its modules.
+// The observable effects of rewriting and loading modules.
 import assert, { ok } from 'node:assert';
 import strict from 'node:assert/strict';
 import { tracingChannel } from 'node:diagnostics_channel';
