@@ -9,6 +9,7 @@ export {
   HostFinalizer,
   hostNextTick,
   hostQueueMicrotask,
+  hostStructuredClone,
 } from './originals.ts';
 export { isStdio } from './stdio.ts';
 export { suspendStrictRejections } from './strict-rejections.ts';

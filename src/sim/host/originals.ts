@@ -4,6 +4,7 @@
  */
 export const HostDate = Date;
 export const hostNextTick = process.nextTick.bind(process);
+export const hostStructuredClone = structuredClone;
 export const hostQueueMicrotask = queueMicrotask;
 
 type Method = (...args: unknown[]) => unknown;

@@ -1,3 +1,4 @@
+import { hostStructuredClone } from '../../../sim/host/index.ts';
 import { describeValue } from '../../../util/index.ts';
 import type { AdapterNode } from '../adapter-node.ts';
 import { listAdminFunctions } from '../admin.ts';
@@ -122,7 +123,7 @@ async function attempt(
   { f, key, value }: Request,
 ): Promise<Reply> {
   const reply = await callOperation(node, f, server, (members) =>
-    store[f]!({ ...members, key: key!, value: structuredClone(value) }),
+    store[f]!({ ...members, key: key!, value: hostStructuredClone(value) }),
   );
   return reply.type === 'ok' ? parseResult(node, settings, f, reply.value) : reply;
 }

@@ -1,5 +1,5 @@
 import { createNodeError, type EventLoop } from '../../node-internals/index.ts';
-import { hostStructuredClone, withEnvironments } from './message-clone.ts';
+import { cloneInServiceRealm, withEnvironments } from './message-clone.ts';
 
 type Handler = ((event: MessageEvent) => unknown) | null;
 type Listener = Parameters<EventTarget['addEventListener']>[1];
@@ -76,10 +76,10 @@ export function defineBroadcastChannel(
       if (args.length === 0) throw createNodeError('ERR_MISSING_ARGS', 'message');
       if (!open.has(this.#subscription))
         throw new DOMException('BroadcastChannel is closed.', 'InvalidStateError');
-      const message: unknown = withEnvironments(args[0], hostStructuredClone);
+      const message: unknown = withEnvironments(args[0], cloneInServiceRealm);
       for (const other of open)
         if (other !== this.#subscription && other.name === this.name && !loop.hasExited)
-          other.deliver(hostStructuredClone(message));
+          other.deliver(cloneInServiceRealm(message));
     }
 
     close(): void {

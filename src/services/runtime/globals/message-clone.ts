@@ -47,7 +47,7 @@ export interface Sender {
 export type Transfer = Iterable<unknown> | { readonly transfer?: Iterable<unknown> } | null;
 
 /** Its clones belong to the realm of the services, also under Jest. */
-export const hostStructuredClone: typeof structuredClone = serviceGlobal.structuredClone;
+export const cloneInServiceRealm: typeof structuredClone = serviceGlobal.structuredClone;
 /** The endpoint of every simulated `MessagePort`. */
 export const ENDPOINTS: WeakMap<object, Endpoint> = new WeakMap();
 /** The `process.env` objects, which are proxies that the host cannot clone. */
@@ -79,7 +79,7 @@ function isUnsupported(item: unknown): item is object {
 function cloneValue(value: unknown, standIns: ReadonlyMap<object, object>, buffers: unknown[]) {
   const clone = (source: unknown): { source: unknown; root: { value: unknown } } => ({
     source,
-    root: hostStructuredClone({ value: source }, { transfer: buffers as ArrayBuffer[] }),
+    root: cloneInServiceRealm({ value: source }, { transfer: buffers as ArrayBuffer[] }),
   });
   if (standIns.size > 0)
     return clone(substitute(value, (one) => copyEnvironment(one) ?? standIns.get(one)));

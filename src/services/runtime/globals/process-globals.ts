@@ -17,7 +17,7 @@ import { PERFORMANCE_CLASSES } from '../isolation/shared-globals.ts';
 import { refuseMembers } from '../members/refuse-members.ts';
 import { registerZoneSource } from './local-time.ts';
 import { serviceGlobal } from '../isolation/service-global.ts';
-import { hostStructuredClone, type Transfer } from './message-clone.ts';
+import { cloneInServiceRealm, type Transfer } from './message-clone.ts';
 
 /** During a run, each read of this global captures a stack. */
 const HostAbortSignal = serviceGlobal.AbortSignal;
@@ -159,7 +159,7 @@ function createStructuredClone(builtIns: BuiltIns): unknown {
     const [value, options] = args;
     if (args.length === 0) throw createNodeError('ERR_MISSING_ARGS', 'value');
     try {
-      if (options?.transfer === undefined) return hostStructuredClone(value, options as never);
+      if (options?.transfer === undefined) return cloneInServiceRealm(value, options as never);
     } catch (error) {
       // A message may contain `process.env`.
       if ((error as Error).name !== 'DataCloneError') throw error;

@@ -25,6 +25,7 @@ const REDIRECTED: readonly string[] = [
   ...PERFORMANCE_CLASSES,
   'Navigator',
   'Storage',
+  'structuredClone',
   'Temporal',
   'localStorage',
   'sessionStorage',
