@@ -195,7 +195,9 @@ export {
   hasAnyFault,
   resolveDefaultProfile,
   takeFaultId,
+  splitFaults,
 } from './spec/split-faults.ts';
+export type { WrittenSpec } from './spec/spec-schema.ts';
 export {
   formatDuration,
   parseDurationUs,
@@ -289,3 +291,4 @@ export { ALLOWED_BY_SETTINGS } from './checks/risk-checks.ts';
 export { SETTINGS_TRIED } from './model/property-names.ts';
 export { hasNoSuccess } from './run/run-result.ts';
 export { grantNeeds, isAcceptedBySuite, listNeeds } from './model/variant-risks.ts';
+export { formatContractLimit } from './model/contract-limits.ts';

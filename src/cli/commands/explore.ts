@@ -37,7 +37,7 @@ import { print, printLines, printStderr, getStdoutStyle } from '../io/output.ts'
 import { ProgressPrinter } from '../io/progress.ts';
 import { writeScenarioFile } from '../runs/scenario-files.ts';
 import { catchSignals } from '../io/signals.ts';
-import { runScenario } from '../../scenario/index.ts';
+import { formatContractLimit, runScenario } from '../../scenario/index.ts';
 import { prepareOutputPath } from '../io/output-path.ts';
 import { COUNTEREXAMPLE } from '../io/output-kinds.ts';
 
@@ -137,7 +137,7 @@ function createWorld(name: string, options: ExploreCommandOptions): SmallWorld {
   const loaded = loadScenario(file);
   if (loaded.subject.isOpaque === true)
     throw new CommandError(
-      `cannot explore ${loaded.name}: an adapter runs in Node.js processes, whose states cannot be compared. Use \`splitbrain fuzz ${entries[0]!.file}\``,
+      formatContractLimit('explore', loaded.name, `use \`splitbrain fuzz ${entries[0]!.file}\``),
     );
   printWarnings(loaded);
   const read = readSubject(readSource(file), file);

@@ -10,7 +10,7 @@ import {
   getMutationOutcome,
   serializeMutationResults,
 } from '../../report/index.ts';
-import { PROTOCOLS, toRunSubject } from '../../scenario/index.ts';
+import { formatContractLimit, PROTOCOLS, toRunSubject } from '../../scenario/index.ts';
 import { CommandError, exitFor } from '../io/exit-codes.ts';
 import { listAllScenarios, readSource } from '../inputs/find-scenarios.ts';
 import { print, printLines, getStdoutStyle, printStderr } from '../io/output.ts';
@@ -53,9 +53,7 @@ export async function mutantsCommand(
   const hasAdapter = (name: string): boolean =>
     Object.hasOwn(PROTOCOLS, name) && toRunSubject(PROTOCOLS[name]!).contract !== undefined;
   if (names.length > 0 && protocolNames.every(hasAdapter))
-    throw new CommandError(
-      `${protocolNames[0]!} has an adapter, so it cannot declare planted bugs. Select a bug in your code with \`adapter.env\`, and use \`splitbrain fuzz\``,
-    );
+    throw new CommandError(formatContractLimit('mutants', protocolNames[0]!));
   const subjects = loadAllSubjects();
   const signals = catchSignals();
   const progress = new ProgressPrinter('auto', options.json === true);

@@ -10,6 +10,7 @@ import {
 } from '../../search/index.ts';
 import { CommandError } from '../io/exit-codes.ts';
 import { readGitChanges } from './git-changes.ts';
+import { formatContractLimit } from '../../scenario/index.ts';
 
 interface ChangedOptions {
   /** A git revision, or true for the default one. */
@@ -50,7 +51,9 @@ export function findChanges(
   const other = subjects.find(hasSmallRuns);
   if (other !== undefined)
     throw new CommandError(
-      `--changed selects the call sites of Node.js services, but ${other.document.name} has ${getRunSubject(other).contract === undefined ? 'no services' : 'an adapter'}. Fuzz it without --changed`,
+      getRunSubject(other).contract === undefined
+        ? `--changed selects the call sites of Node.js services, but ${other.document.name} has no services. Fuzz it without --changed`
+        : formatContractLimit('--changed', other.document.name),
     );
   return readGitChanges(changed === true ? null : changed, listCodeFiles(subjects));
 }

@@ -88,8 +88,8 @@ export function checkRun(
         world.simulation.failures,
         (node) => world.simulation.nameOf(node),
         (node) => node >= scenario.servers.length,
-        services && ((node) => services.nameService(world.simulation, node)),
-        (node) => services?.findEntry(world.simulation, node),
+        services?.nameService && ((node) => services.nameService!(world.simulation, node)),
+        (node) => services?.findEntry?.(world.simulation, node),
         scenario.subject.isBuiltIn,
       ),
     ],
@@ -316,7 +316,7 @@ function checkRequirements(world: World, history: History, truncated: boolean): 
 }
 
 /** Returns the reason why an invariant was skipped in this run, or null if it was checked. */
-function findSkipReason(
+export function findSkipReason(
   { monitor, scenario, core, operator }: Pick<World, 'monitor' | 'scenario' | 'core' | 'operator'>,
   invariant: string,
 ): string | null {

@@ -59,7 +59,7 @@ export class ClientProgress {
 
   #sample({ attempts, host }: ClientDriver): Sample {
     const services = findServiceChecks(this.#world.scenario);
-    return { operations: attempts, requests: services?.countAttempts(host) ?? null };
+    return { operations: attempts, requests: services?.countAttempts?.(host) ?? null };
   }
 
   #poll(step: number): void {

@@ -33,7 +33,7 @@ export function checkCoverage(
       hasRequirements,
     );
   const services =
-    (isFailed ? null : findServiceChecks(world.scenario)?.checkCoverage(world)) ?? null;
+    (isFailed ? null : findServiceChecks(world.scenario)?.checkCoverage?.(world)) ?? null;
   if (services !== null && services.verdict !== 'holds') return services;
   const [untested, ...because] = world.simulation.limits.untested;
   if (untested !== undefined && violation === null)

@@ -23,18 +23,18 @@ export interface Storyteller {
 
 /**
  * The only way in which a run reaches the checks in `services`. The members are in the order of their
- * first call.
+ * first call. The optional ones concern the user's own clients, which a contract replaces.
  * @internal
  */
 export interface ServiceChecks {
   /** Returns the steps of the experiment that replaces the run, or null for an ordinary run. */
-  startExperiment(scenario: Scenario, options: RunOptions): Generator<NextStep, RunResult> | null;
+  startExperiment?(scenario: Scenario, options: RunOptions): Generator<NextStep, RunResult> | null;
   /** Adds the schedule of a planned run or of `auto`. */
-  chooseFaults(scenario: Scenario, options: RunOptions): RunOptions;
+  chooseFaults?(scenario: Scenario, options: RunOptions): RunOptions;
   /** Starts recording, before the first event. It never changes the run. */
-  observe(world: World): void;
+  observe?(world: World): void;
   /** Counts the outcomes of a client's HTTP requests. Returns null for any other node. */
-  countAttempts(host: NodeHost): (Attempts & { readonly hasFinished: boolean }) | null;
+  countAttempts?(host: NodeHost): (Attempts & { readonly hasFinished: boolean }) | null;
   /**
    * Calls `then` once the restarted services listen again, or have had the time to.
    * @param awaitRestarts Waits for the processes that crash in the meantime.
@@ -50,18 +50,18 @@ export interface ServiceChecks {
   isFinishing(world: World): boolean;
   checkInvariants(world: World): Findings;
   /** Names a node in the place of a failure. */
-  nameService(simulation: Simulation, node: number): string;
+  nameService?(simulation: Simulation, node: number): string;
   /** Returns the entry file of a service's node. */
-  findEntry(simulation: Simulation, node: number): string | undefined;
+  findEntry?(simulation: Simulation, node: number): string | undefined;
   /** Decides whether the run tested the services. Returns null if it has none. */
-  checkCoverage(world: World): CheckResult | null;
+  checkCoverage?(world: World): CheckResult | null;
   /** @param reports The run's properties, which the notes do not repeat. */
   listNotes(world: World, reports: readonly PropertyResult[]): RunNote[];
   /** Adds the verdicts of the checks that continue the run, or that compare it with others. */
   followUp(finished: RunResult, options: RunOptions): FollowUps;
   /** Counts the clients' requests. Returns null if the run had no services. */
-  summarize(simulation: Simulation): ServiceSummary | null;
-  countRoutes(world: World): RouteCount[];
+  summarize?(simulation: Simulation): ServiceSummary | null;
+  countRoutes?(world: World): RouteCount[];
   readonly storyteller?: Storyteller;
 }
 
@@ -81,11 +81,11 @@ export function findStoryteller(scenario: Scenario): Storyteller | undefined {
 
 /** Returns the outcomes of the requests to each route. */
 export function countRoutes(world: World): RouteCount[] {
-  return findServiceChecks(world.scenario)?.countRoutes(world) ?? [];
+  return findServiceChecks(world.scenario)?.countRoutes?.(world) ?? [];
 }
 
 export function summarizeServices({ scenario, simulation }: World): ServiceSummary | null {
-  return findServiceChecks(scenario)?.summarize(simulation) ?? null;
+  return findServiceChecks(scenario)?.summarize?.(simulation) ?? null;
 }
 
 /** Stops the run: a protocol at once, and services after their final checks. */

@@ -30,7 +30,7 @@ export function markUnfinished(
     if (verdict === 'violated' || excused) return result;
     // The violation may be what exhausted the event limit or the checker's budget.
     if (verdict === 'inconclusive')
-      return hasFailed && (truncated || isConsistency(name))
+      return hasFailed && (truncated || isConsistency(name) || unreached.includes(name))
         ? { ...result, cutShort: true }
         : result;
     if (notJudged !== undefined && procedure !== 'none') return result;
@@ -65,7 +65,9 @@ function listUnreached(world: World, liveness: LivenessPhase | null): string[] {
     subject.createFinalWrite !== undefined ||
     subject.exerciseFeatures !== undefined ||
     subject.readsAfterPending === true;
-  const invariants = subject.invariants.filter(({ from }) => from === 'idle');
+  const invariants = subject.invariants.filter(
+    ({ from, isAsync }) => from === 'idle' || (isAsync === true && !subject.selfDriven),
+  );
   return [
     ...invariants.map(({ name }) => name),
     ...(checksProgress === true && hasMoreRequests ? [LIVENESS] : []),

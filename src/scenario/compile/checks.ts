@@ -8,6 +8,7 @@ import type { Scenario } from '../model/scenario.ts';
 import type { Problems } from '../spec/problems.ts';
 import type { ScenarioFile } from '../spec/schema.ts';
 import type { RunSubject } from '../model/subject.ts';
+import { explainContractLimit } from '../model/contract-limits.ts';
 
 type CompiledChecks = Pick<
   Scenario,
@@ -28,7 +29,7 @@ export function listCheckNames(file: ScenarioFile): string[] {
 /** Compiles the options `checks`, `experiment`, `acceptedDifferences` and `skippedRoutes`. */
 export function compileChecks(
   file: ScenarioFile,
-  { planner, invariants }: RunSubject,
+  { planner, invariants, contract }: RunSubject,
   clients: readonly string[],
   problems: Pick<Problems, 'add' | 'warn'>,
 ): CompiledChecks {
@@ -40,11 +41,14 @@ export function compileChecks(
     planner === undefined || clients.length === 0 ? [] : listExperimentChecks(file);
   if (planner !== undefined) checkExperiments(file, clients, problems);
   else {
+    const reject = (key: string, problem: string): void => {
+      if (contract === undefined) problems.add([key], problem, `remove \`${key}\``);
+      else problems.add([key], ...explainContractLimit('checks'));
+    };
     if (file.checks !== undefined && checks.length + listExperimentChecks(file).length > 0)
-      problems.add(['checks'], 'these checks need a Node.js service', 'remove `checks`');
+      reject('checks', 'these checks need a Node.js service');
     for (const key of ['experiment', 'acceptedDifferences', 'skippedRoutes'] as const)
-      if (file[key] !== undefined)
-        problems.add([key], `\`${key}\` needs a Node.js service`, `remove \`${key}\``);
+      if (file[key] !== undefined) reject(key, `\`${key}\` needs a Node.js service`);
   }
   for (const name of listCheckNames(file))
     if (invariants.some((own) => own.name === name))

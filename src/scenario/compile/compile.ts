@@ -195,7 +195,7 @@ class Compilation {
     const servers = expandNames(file.topology.servers, 'n');
     const clients = expandNames(file.topology.clients, 'c');
     const durationUs = parseDurationUs(file.duration);
-    checkAutoProfile(file.nemesis, subject.planner !== undefined, this.#problems);
+    checkAutoProfile(file.nemesis, subject, this.#problems);
     if (durationUs === 0 && (file.workload ?? file.nemesis) !== undefined)
       this.#problems.add(
         ['duration'],

@@ -12,6 +12,8 @@ import type { Scenario } from '../model/scenario.ts';
 import type { ScenarioFile } from '../spec/schema.ts';
 import { parseDurationUs, parsePercentPpm } from '../spec/units.ts';
 import { adviseAdding } from './target.ts';
+import { explainContractLimit } from '../model/contract-limits.ts';
+import type { RunSubject } from '../model/subject.ts';
 
 /** Removes the fault kinds that are ruled out from the weights. The result can be empty. */
 export function omitUntolerated(
@@ -153,9 +155,10 @@ export function compileNemesis(
 /** Reports the settings that cannot be combined with services or the profile `auto`. */
 export function checkAutoProfile(
   nemesis: ScenarioFile['nemesis'],
-  hasServices: boolean,
+  { planner, contract }: RunSubject,
   problems: Pick<Problems, 'add'>,
 ): void {
+  const hasServices = planner !== undefined;
   if (hasServices && typeof nemesis === 'object' && nemesis.aimed !== undefined)
     problems.add(
       ['nemesis', 'aimed'],
@@ -163,7 +166,8 @@ export function checkAutoProfile(
       'remove it: the profile `auto` aims its faults at requests',
     );
   if (!isAutoProfile(nemesis)) return;
-  if (!hasServices)
+  if (contract !== undefined) problems.add(['nemesis'], ...explainContractLimit('faults: auto'));
+  else if (!hasServices)
     problems.add(
       ['nemesis'],
       'the profile `auto` needs a Node.js service, because it chooses faults from its requests',

@@ -27,6 +27,7 @@ export class TrafficMonitor {
   readonly #report: ReportViolation;
   readonly #servers: number;
   readonly #maxChain: number;
+  #isStopped = false;
 
   constructor(
     world: { scenario: Scenario; simulation: Simulation; history: HistoryBuilder },
@@ -39,6 +40,11 @@ export class TrafficMonitor {
     this.#maxChain = world.scenario.maxMessageChain ?? DEFAULT_MAX_CHAIN;
   }
 
+  /** The requests of an invariant may follow each other without a pause. */
+  stop(): void {
+    this.#isStopped = true;
+  }
+
   onSuccess(): void {
     this.#simulation.chainLength = 0;
     this.#simulation.queue.chainLength.fill(0);
@@ -48,7 +54,7 @@ export class TrafficMonitor {
     const simulation = this.#simulation;
     const operations = this.#history.length;
     // Set-up, such as a migration, may take any number of round trips.
-    if (operations === 0) return;
+    if (operations === 0 || this.#isStopped) return;
     simulation.chainStep = from < this.#servers ? 1 : CLIENT_WEIGHT;
     if (simulation.chainLength <= this.#maxChain + MESSAGES_PER_OPERATION * operations) return;
     simulation.chainLength = 0;

@@ -22,7 +22,7 @@ import type { FollowUpRun, FollowUps, NextStep } from '../run/follow-up.ts';
 export function runScenario(scenario: Scenario, options: RunOptions): RunResult {
   const current = withCurrentSubject(scenario);
   const steps =
-    findServiceChecks(current)?.startExperiment(current, options) ?? runAtOnce(current, options);
+    findServiceChecks(current)?.startExperiment?.(current, options) ?? runAtOnce(current, options);
   let step = steps.next();
   while (step.done !== true) step = steps.next();
   return withEnumerableMetrics(step.value);
@@ -41,7 +41,7 @@ function withCurrentSubject(scenario: Scenario): Scenario {
 }
 
 function startRun(scenario: Scenario, options: RunOptions): ActiveRun {
-  const chosen = findServiceChecks(scenario)?.chooseFaults(scenario, options) ?? options;
+  const chosen = findServiceChecks(scenario)?.chooseFaults?.(scenario, options) ?? options;
   return new ActiveRun(scenario, chosen, chosen.schedule ? null : findShortWork(scenario));
 }
 
@@ -123,7 +123,7 @@ export function* runInSteps(
   options: RunOptions,
 ): Generator<NextStep, RunResult> {
   const current = withCurrentSubject(scenario);
-  const experiment = findServiceChecks(current)?.startExperiment(current, options) ?? null;
+  const experiment = findServiceChecks(current)?.startExperiment?.(current, options) ?? null;
   if (experiment !== null) return yield* experiment;
   const run = startRun(current, options);
   for (let events = STEP_EVENTS; !run.advance(events); events += STEP_EVENTS) yield 'events';

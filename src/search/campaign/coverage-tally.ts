@@ -75,13 +75,6 @@ export function measureCoverage(
   result: RunResult,
   properties: readonly PropertyResult[] = result.properties,
 ): CoverageTally {
-  if (!result.scenario.subject.selfDriven)
-    return {
-      ...measureGoals(scenario, result),
-      ...measureSkips(scenario, result),
-      ...measureAdmin(scenario, result),
-      ...measureUntriedSettings(scenario, result),
-    };
   const tallies = getTallies(result.scenario.subject);
   const aspects: Record<string, AspectCount> = {};
   const count = (name: string, reasons: readonly string[] | null): void => {
@@ -93,6 +86,26 @@ export function measureCoverage(
   };
   for (const [goal, isReached] of tallies.listGoals?.(result.world) ?? [])
     count(goal, isReached ? null : [NEVER_TRUE]);
+  for (const property of properties.filter(isUserInvariant)) {
+    const { name, verdict, notJudged, sentence, because } = property;
+    if (verdict === 'vacuous') count(name, [sentence, ...because]);
+    if (verdict !== 'holds') continue;
+    if (notJudged === undefined) count(name, null);
+    else count(name, [isSometimes(property) ? NEVER_TRUE : `${notJudged}.`]);
+  }
+  if (!result.scenario.subject.selfDriven) {
+    // A suite skips an `eventually` rule in some runs, but must not in all.
+    for (const { name, notJudged } of properties)
+      if (result.scenario.subject.ownProperties?.includes(name) === true)
+        count(name, notJudged === undefined ? null : [`${notJudged}.`]);
+    return {
+      ...(Object.keys(aspects).length > 0 && { aspects }),
+      ...measureGoals(scenario, result),
+      ...measureSkips(scenario, result),
+      ...measureAdmin(scenario, result),
+      ...measureUntriedSettings(scenario, result),
+    };
+  }
   for (const property of properties) {
     const { name, verdict, notJudged, sentence, because } = property;
     if (result.scenario.requiredChecks?.some((check) => check === name) === true)
@@ -100,8 +113,6 @@ export function measureCoverage(
     if (verdict !== 'vacuous' && verdict !== 'holds') continue;
     const reasons = verdict === 'vacuous' ? [sentence, ...because] : null;
     if (name === LIVENESS) count(name, reasons);
-    if (isUserInvariant(property))
-      count(name, isSometimes(property) && notJudged !== undefined ? [NEVER_TRUE] : reasons);
     const own = tallies.listAspects?.(result.world, property, reasons);
     for (const aspect of own ?? (hasAspects(name) ? [[name, reasons] as const] : []))
       count(...aspect);

@@ -1,4 +1,9 @@
-import { EXPERIMENT_CHECKS, listExperimentChecks, type Scenario } from '../../scenario/index.ts';
+import {
+  EXPERIMENT_CHECKS,
+  formatContractLimit,
+  listExperimentChecks,
+  type Scenario,
+} from '../../scenario/index.ts';
 import { CampaignError } from '../campaign/seeds.ts';
 import { getRunSubject, hasSmallRuns, type Subject } from '../documents/document.ts';
 import type { Strategy, WholePlan } from './strategy.ts';
@@ -36,7 +41,7 @@ function requireServices(subject: Subject): void {
   throw new CampaignError(
     getRunSubject(subject).contract === undefined
       ? `--strategy experiments disturbs the requests to Node.js services, but ${name} has none. Use --strategy random or systematic`
-      : `--strategy experiments does not apply to ${name}, because the suite of an adapter aims its own faults. Remove the option`,
+      : formatContractLimit('--strategy experiments', name),
   );
 }
 

@@ -1,7 +1,7 @@
 // The counts that services and user-defined nodes add to those of a campaign.
 
 import type { Tallies, Aspect } from '../../search/campaign/campaign-subject.ts';
-import { RuleMonitor } from '../checks/rule-monitor.ts';
+import { getRules } from '../checks/rule-monitor.ts';
 import { listNotesForSum } from '../activity/service-notes.ts';
 import type { World } from '../../scenario/run/world.ts';
 import type { PropertyResult } from '../../scenario/run/run-result.ts';
@@ -16,7 +16,7 @@ import { omitSetupNodes } from '../../scenario/model/subject.ts';
 import type { HandlerCoverage } from '../runtime/index.ts';
 
 export const NODE_TALLIES: Tallies = {
-  listGoals: ({ monitor }) => (monitor instanceof RuleMonitor ? [...(monitor.goals ?? [])] : []),
+  listGoals: ({ monitor }) => (monitor === null ? [] : [...(getRules(monitor).goals ?? [])]),
 };
 
 export const SERVICE_TALLIES: Tallies = {

@@ -21,6 +21,14 @@ export function instantiateRules(rules: Rules = {}): Readonly<Record<string, Rul
   return checkRules(typeof rules === 'function' ? rules() : rules);
 }
 
+/** A contract's hooks and reports receive its own monitor, which has no access to the simulation. */
+const rulesByMonitor = new WeakMap<object, RuleMonitor>();
+
+/** @param monitor The monitor of a subject that has passed through `withProcessChecks`. */
+export function getRules(monitor: unknown): RuleMonitor {
+  return monitor instanceof RuleMonitor ? monitor : rulesByMonitor.get(monitor as object)!;
+}
+
 /** Evaluates the rules of a simulation during one run. */
 export class RuleMonitor implements RunningSimulation {
   /** The running programs by name, in the order of the node ids. */
@@ -29,8 +37,8 @@ export class RuleMonitor implements RunningSimulation {
   readonly services: ServiceMonitor | null;
   /** Whether this run has satisfied each `sim.sometimes()` condition of a test. */
   goals?: ReadonlyMap<string, boolean> | undefined;
-  readonly #always: Readonly<Record<string, Rule>>;
-  readonly #eventually: Readonly<Record<string, Rule>>;
+  #always: Readonly<Record<string, Rule>>;
+  #eventually: Readonly<Record<string, Rule>>;
   /** Each node's program: null while it is down, and undefined before it first starts. */
   readonly #programs: Map<string, NodeProgram | null | undefined>;
   readonly #nameOf = new Map<NodeId, string>();
@@ -57,6 +65,19 @@ export class RuleMonitor implements RunningSimulation {
     this.#programs = new Map(names.map((name) => [name, undefined]));
     this.#report = report;
     this.#nowUs = nowUs;
+  }
+
+  /** Returns the monitor of the run: that of the contract if there is one, and otherwise this one. */
+  attachTo(monitor: unknown): unknown {
+    if (monitor === undefined) return this;
+    rulesByMonitor.set(monitor as object, this);
+    return monitor;
+  }
+
+  /** Adds the rules of a test body. Call it before the first event. */
+  addRules({ always, eventually }: RuleSet): void {
+    this.#always = { ...this.#always, ...instantiateRules(always) };
+    this.#eventually = { ...this.#eventually, ...instantiateRules(eventually) };
   }
 
   get nowUs(): number {
@@ -103,7 +124,9 @@ export class RuleMonitor implements RunningSimulation {
     this.#healedUs = this.nowUs;
   }
 
+  /** The list is empty until every node has been healed. */
   unfinished(): InvariantViolation[] {
+    if (this.#healedUs < 0) return [];
     const serviceViolations = this.services?.unfinished(this.#healedUs) ?? [];
     if (!this.hasEventualRules) return serviceViolations;
     // Nodes that were down restart at the time of the heal, but after this check.

@@ -13,6 +13,7 @@ import { listKeysAt } from '../../scenario/spec/schema-keys.ts';
 import { count, duration } from '../../scenario/spec/schema-values.ts';
 import { scenarioSchema, type WrittenScenario } from '../../scenario/spec/schema.ts';
 import { resolveEntry } from './services.ts';
+import { explainContractLimit, isContractLimit } from '../../scenario/model/contract-limits.ts';
 
 /** The options of `simulation()` that give it a generated workload. */
 export interface WorkloadOptions {
@@ -60,12 +61,6 @@ const schema = z.object({
   clients: count.max(512).optional(),
 });
 
-/** The options for hand-written clients and rules, which a contract replaces. */
-const REPLACED = [
-  ...['nodes', 'client', 'setup', 'learned', 'invariants', 'always', 'eventually', 'bugs'],
-  ...['expectedStatuses', 'expectedFailures'],
-];
-
 /** The options of `adapter` that only one contract has. */
 const OWN_OPTIONS = [
   ['isolation', 'transactions'],
@@ -86,12 +81,13 @@ export function checkAdapterOptions(options: WorkloadOptions, problems: Problems
   );
   problems.addSchemaIssues(issues, (path) => listKeysAt(path, schema));
   for (const [key, value] of Object.entries(options))
-    if (options.adapter !== undefined && value !== undefined && REPLACED.includes(key))
-      problems.add(
-        [key],
-        'it does not apply with `adapter`, whose contract has its own clients and checks',
-        `remove \`${key}\``,
-      );
+    if (
+      options.adapter !== undefined &&
+      value !== undefined &&
+      key !== 'checks' &&
+      isContractLimit(key)
+    )
+      problems.add([key], ...explainContractLimit(key));
   problems.throwIfAny();
   checkContractOptions(options, problems);
   const file = resolveEntry(options.adapter!.entry);

@@ -39,15 +39,20 @@ import { parseDurationUs, writeDuration } from '../../scenario/spec/units.ts';
 import type { WorkloadOptions } from './adapter-options.ts';
 import { compileServiceHosts } from './hosts.ts';
 import { createSupervision } from './services-subject.ts';
-import { createServiceNodes, resolveEntry, type ServiceNodes } from './services.ts';
+import { createContractServices, resolveEntry, type ContractServices } from './services.ts';
 import type { CampaignSubject } from '../../search/campaign/campaign-subject.ts';
 import { ADAPTER_SEARCH, ADAPTER_ADVICE, STICKY_SESSIONS } from '../adapters/search-and-advice.ts';
 import { AdapterRuns } from '../adapters/adapter-runs.ts';
 import { findChoices } from '../adapters/choices.ts';
 import { listProgramVariables } from './service-variables.ts';
+import type { CheckedSubject } from '../../scenario/checks/service-checks.ts';
+import { NODE_TALLIES } from '../campaign/tallies.ts';
+import { getRules, type RuleSet } from '../checks/rule-monitor.ts';
+import { listInvariantDefinitions } from '../invariants/parse-checks.ts';
+import { withProcessChecks } from './process-checks.ts';
+import { PROCESS_CHECKS } from './service-checks.ts';
 
-interface Definition
-  extends WorkloadOptions, Pick<ServiceOptions, 'services' | 'hosts' | 'clients'> {
+interface Definition extends WorkloadOptions, RuleSet, ServiceOptions {
   readonly name: string;
   readonly title?: string | undefined;
   readonly model?: ModelName | Model | null;
@@ -60,7 +65,7 @@ interface Parts {
   readonly definition: Definition;
   readonly settings: AdapterSettings;
   readonly contract: Contract;
-  readonly services: ServiceNodes;
+  readonly services: ContractServices;
 }
 
 /** Many libraries need peers, so a suite tries fewer servers only on request. */
@@ -76,7 +81,7 @@ export function createAdapterSimulation(
   problems: Problems,
 ): { protocol: ProtocolDefinition; scenario: ScenarioFile } {
   const adapter = definition.adapter!;
-  const services = createServiceNodes(omit(definition, 'clients'), definition.notes);
+  const services = createContractServices(definition, definition.notes);
   runtime.startLoading();
   const { mix } = definition.workload ?? {};
   const settings: AdapterSettings = {
@@ -94,12 +99,28 @@ export function createAdapterSimulation(
   };
   const contract = withAdminChecks(CONTRACTS[adapter.contract].create(settings), settings);
   const parts = { definition, settings, contract, services };
-  const subject = createSubject(parts);
   const scenario = createDocument(parts, splitFaults(spec, problems) as Partial<ScenarioFile>);
+  // A suite skips the liveness phase of a run that the system need not survive.
+  const invariants = listInvariantDefinitions({ ...services, name: definition.name }, scenario).map(
+    (one) => (spec.liveness === 'none' ? one : { ...one, from: 'healed' as const }),
+  );
+  const checked = withProcessChecks(createSubject(parts), { ...definition, ...services });
+  const subject = { ...checked, invariants: [...invariants, ...checked.invariants] };
+  checkPropertyNames(subject, problems);
   checkNodeNames(scenario, problems);
   const { servers, clients } = compileSpec(scenario, subject, problems);
   addPublicNames([scenario.name, ...servers, ...clients]);
   return { protocol: subject, scenario };
+}
+
+function checkPropertyNames({ invariants }: RunSubject, problems: Problems): void {
+  for (const [name, { length }] of Map.groupBy(invariants, (one) => one.name))
+    if (length > 1)
+      problems.add(
+        [],
+        `"${name}" is the name of a built-in check`,
+        'rename your rule or invariant',
+      );
 }
 
 function createDocument(
@@ -167,7 +188,7 @@ function createDocument(
   };
 }
 
-function createSubject(parts: Parts): RunSubject & CampaignSubject {
+function createSubject(parts: Parts): CheckedSubject & CampaignSubject {
   const { definition, settings, services } = parts;
   const { plan, clusters = [], httpMocks = [] } = services;
   const subject = toRunSubject(createProtocol(parts));
@@ -179,6 +200,7 @@ function createSubject(parts: Parts): RunSubject & CampaignSubject {
       suites: CONTRACTS[settings.contract].suites,
       choices: parts.contract.choices ?? CONTRACTS[settings.contract].choices,
     },
+    serviceChecks: PROCESS_CHECKS,
     findChoices,
     agreement: findAgreement(definition.consistency ?? ['linearizable']),
     valueRules: parts.contract.valueRules,
@@ -195,7 +217,7 @@ function createSubject(parts: Parts): RunSubject & CampaignSubject {
     isLeaderless: subject.lockTimeline !== undefined,
     searchSettings: { ...ADAPTER_SEARCH, mayReportLeaders: isStore },
     advice: { ...ADAPTER_ADVICE, ...(isStore && { movedClient: STICKY_SESSIONS }) },
-    tallies: { countsSkips: true },
+    tallies: { ...NODE_TALLIES, countsSkips: true },
     createRuns: () => new AdapterRuns(),
     serviceNodes: settings.programNodes,
     setupNodes: plan?.setupNodes ?? [],
@@ -231,6 +253,7 @@ function createProtocol({ definition, settings, contract, services }: Parts): Pr
     const node = new AdapterNode(settings, contract, context, servers);
     for (const assumption of assumes) node.note(describeUntested(assumption), { isDetail: true });
     if (quorum !== 'majority' && servers.length >= MIN_SERVERS) node.note(UNTESTED_QUORUM);
+    if (context.monitor) getRules(context.monitor).onStart(env, env.name, node.program);
     return node;
   };
   const minServers =
@@ -272,9 +295,15 @@ function createProtocol({ definition, settings, contract, services }: Parts): Pr
         const service = services.plan?.services.find(({ nodes }) => nodes.includes(node));
         if (programNodes.includes(node) && service?.restart !== 'no')
           AdapterExits.watchService(context.env);
-        return builders[context.env.name]!(context.env, context.record!);
+        const program = builders[node]!(context.env, context.record!);
+        if (context.monitor) getRules(context.monitor).onStart(context.env, node, program);
+        return program;
       },
-      createClient: startNode,
+      createClient: (context) => {
+        runtime.loaded.declarePrograms(context.env, programs);
+        // No operation reaches the process of `setup` or the invariants.
+        return services.startClient(context.env, () => startNode(context)) as AdapterNode;
+      },
       createWatchdog: () => createServiceWatchdog(programs),
     },
     workload: {

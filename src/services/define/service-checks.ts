@@ -39,20 +39,26 @@ import type { ShrinkableSubject } from '../../search/shrink/shrinker.ts';
 import { getPlan } from '../planned-runs/plan.ts';
 import { attributeFiles } from '../planned-runs/changed-sites.ts';
 
-const SERVICE_CHECKS: ServiceChecks = {
-  startExperiment,
-  chooseFaults,
-  observe,
-  countAttempts,
+/** They apply to every Node.js process, whether its clients are the user's or a contract's. */
+export const PROCESS_CHECKS: ServiceChecks = {
   awaitPorts,
   finish: finishServices,
   isFinishing,
   checkInvariants: checkUserInvariants,
+  listNotes: listServiceNotes,
+  followUp: followUpServices,
+};
+
+/** The further checks read or repeat the requests of the user's own clients. */
+const SERVICE_CHECKS: ServiceChecks = {
+  ...PROCESS_CHECKS,
+  startExperiment,
+  chooseFaults,
+  observe,
+  countAttempts,
   nameService,
   findEntry: (simulation, node) => ServiceActivity.find(simulation)?.services.get(node)?.entry,
   checkCoverage,
-  listNotes: listServiceNotes,
-  followUp: followUpServices,
   summarize: summarizeServices,
   countRoutes,
 };
@@ -144,7 +150,8 @@ export function* followUpServices(
   const hasChecks = options.defersChecks !== true && finished.scenario.checks !== undefined;
   // The resilience checks continue the simulation, so the others read it first.
   const exits = isComplete ? listExitsAfterRestart(finished) : [];
-  const prevented = isComplete ? checkPreventedRaces(finished.world.simulation) : null;
+  const mayBePrevented = isComplete && finished.scenario.subject.selfDriven;
+  const prevented = mayBePrevented ? checkPreventedRaces(finished.world.simulation) : null;
   const faultFreeCheck = hasChecks ? new FaultFreeCheck(finished, owner, untilEvent) : null;
   const resilience = hasChecks ? ResilienceChecks.run(finished, untilEvent) : null;
   let faultFree: World | null | undefined;

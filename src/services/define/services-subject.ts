@@ -5,7 +5,6 @@
 import type { Consistency, Model, ModelName } from '../../checker/index.ts';
 import { fillDefaults, type ClientContext, type ServerContext } from '../../protocols/index.ts';
 import { IncarnationEnv, type NodeProgram } from '../../sim/index.ts';
-import { SERVICE_INVARIANTS } from '../checks/service-monitor.ts';
 import {
   createBuilders,
   listClientNames,
@@ -17,11 +16,17 @@ import { prepareJobs } from '../lifecycle/prepared-jobs.ts';
 import { Supervisor } from '../lifecycle/supervisor.ts';
 import type { ServiceNodes } from './services.ts';
 import { createServiceWatchdog, runtime } from '../lifecycle/service-runtime.ts';
-import { instantiateRules, RuleMonitor, type RuleSet } from '../checks/rule-monitor.ts';
+import {
+  getRules,
+  instantiateRules,
+  type RuleMonitor,
+  type RuleSet,
+} from '../checks/rule-monitor.ts';
 import { type RunSubject } from '../../scenario/model/subject.ts';
 import { mapValues } from '../../util/index.ts';
 import type { CheckedSubject } from '../../scenario/checks/service-checks.ts';
 import { NODE_MEMBERS, SERVICE_MEMBERS } from './service-checks.ts';
+import { withProcessChecks } from './process-checks.ts';
 
 /** A planted bug: faulty versions of some nodes, which show whether the rules detect it. */
 export interface PlantedNodes {
@@ -47,10 +52,9 @@ export function createServicesSubject(definition: ServicesDefinition): CheckedSu
   const { name, nodes, bugs = {}, model, consistency, watched, plan } = definition;
   const { always, eventually, clusters = [], programs = [] } = definition;
   const rules = [always, eventually].flatMap((some) => Object.keys(instantiateRules(some)));
-  const names = listNodeNames(nodes);
   const setupNodes = plan?.setupNodes ?? [];
   const startNode = createNodeStarter(definition);
-  return {
+  const subject: CheckedSubject = {
     ...fillDefaults<RuleMonitor>({
       name,
       ...(model !== undefined && { model }),
@@ -61,8 +65,8 @@ export function createServicesSubject(definition: ServicesDefinition): CheckedSu
     ...(watched === undefined ? NODE_MEMBERS : SERVICE_MEMBERS),
     ...(model === null && { withoutModel: () => 'note' }),
     isBuiltIn: false,
-    needsTrace: watched !== undefined,
-    hasEventualChecks: (monitor) => monitor?.hasEventualRules === true,
+    needsTrace: false,
+    hasEventualChecks: () => false,
     serviceNodes: [...(watched?.programs ?? [])],
     replicaGroups: definition.replicaGroups ?? [],
     setupNodes,
@@ -75,24 +79,7 @@ export function createServicesSubject(definition: ServicesDefinition): CheckedSu
     ...(plan !== undefined && { supervise: createSupervision(plan, definition) }),
     ...(consistency !== undefined && { consistency: () => consistency }),
     createWatchdog: () => createServiceWatchdog(programs),
-    createMonitor: (_servers, _config, _nameOf, report, nowUs) =>
-      new RuleMonitor(definition, names, report, nowUs, watched, setupNodes),
-    onEvent: (monitor) => {
-      monitor.check();
-    },
-    onPhase: (monitor, phase) => {
-      if (phase === 'healed') monitor.onHeal();
-    },
-    onNodeChange: (monitor, node, change) => {
-      if (change === 'crash') monitor.onCrash(node);
-    },
-    listPending: (monitor) => monitor.unfinished(),
-    checkRun: (monitor) => monitor.services?.checkEnd() ?? [],
-    figures: (monitor) => monitor.services?.measure() ?? [],
-    invariants: [
-      ...rules.map((rule) => ({ name: rule, statement: rule, source: name })),
-      ...(watched === undefined ? [] : SERVICE_INVARIANTS),
-    ],
+    figures: (monitor) => getRules(monitor).services?.measure() ?? [],
     bugs: Object.entries(bugs).map(([id, { mutation = id }]) => ({
       id,
       mutation,
@@ -102,6 +89,7 @@ export function createServicesSubject(definition: ServicesDefinition): CheckedSu
       rarity: 'medium',
     })),
   };
+  return withProcessChecks(subject, definition) as CheckedSubject<RuleMonitor>;
 }
 
 type NodeContext = ServerContext<unknown, RuleMonitor> | ClientContext<unknown, RuleMonitor>;

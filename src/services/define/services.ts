@@ -3,7 +3,13 @@ import { fileURLToPath } from 'node:url';
 
 import type { Machines, ProgramSource } from '../../services/runtime/index.ts';
 import { describeNode, SERVERS, type Mock } from '../../services/servers/index.ts';
-import { Primaries, type ClusterLayout, type NodeEnv } from '../../sim/index.ts';
+import {
+  IncarnationEnv,
+  Primaries,
+  type ClusterLayout,
+  type NodeEnv,
+  type NodeProgram,
+} from '../../sim/index.ts';
 import { checkServices, checkSize } from './check-services.ts';
 import { compileServiceHosts } from './hosts.ts';
 import { selectClientBody } from './learned-parts.ts';
@@ -16,6 +22,7 @@ import {
 } from '../lifecycle/clusters.ts';
 import { compileVolumes } from './volumes.ts';
 import {
+  createBuilders,
   listNodeNames,
   type NodeBuilder,
   type NodeSource,
@@ -43,11 +50,12 @@ import {
   type SetupHook,
 } from '../lifecycle/setup-hook.ts';
 import { OnDemand, runtime, rejectRuntime } from '../lifecycle/service-runtime.ts';
-import { addVariables, mapValues, toPosixPath, type EnvEntry } from '../../util/index.ts';
+import { addVariables, mapValues, omit, toPosixPath, type EnvEntry } from '../../util/index.ts';
 import type { ServiceClient, ServiceOptions } from '../spec/service-options.ts';
 import { stores } from '../experiments/stores/stored-data.ts';
 import { listResponders } from './responders.ts';
 import { listMountVariables, listProgramVariables } from './service-variables.ts';
+import { findInvariantRun } from '../invariants/run-state.ts';
 
 /** Services and clients converted to plain nodes, with the clients last. */
 export interface ServiceNodes {
@@ -115,6 +123,41 @@ export function createServerBuilder(name: string, options: object): NodeBuilder 
       listSideEffects: () => (code.loaded.server as Mock).listSideEffects(),
     });
   return withTopology(builder, name, options);
+}
+
+/** The services of a simulation whose clients are those of a contract. */
+export interface ContractServices extends ServiceNodes {
+  /** Starts a client's node: as the process of `setup` or the invariants, or else with `start`. */
+  startClient<Program>(env: NodeEnv, start: () => Program): Program | NodeProgram;
+}
+
+export function createContractServices(
+  options: ServiceOptions,
+  notes?: readonly string[],
+): ContractServices {
+  const all = createServiceNodes(omit(options, 'clients'), notes);
+  const helper = createBuilders(all.nodes)[`${CLIENT}1`];
+  const hasHelper = all.clients.length > 0;
+  return {
+    ...all,
+    nodes: hasHelper ? omit(all.nodes, CLIENT) : all.nodes,
+    clients: [],
+    watched: all.watched && { ...all.watched, clients: ['c'] },
+    startClient: (env, start) => {
+      if (!hasHelper) return start();
+      const { simulation } = IncarnationEnv.hostOf(env);
+      if (isSetupRequested(simulation) || findInvariantRun(simulation)?.phase === 'checking')
+        return helper!(env, rejectRecord);
+      // From now on, the contract decides what an exit of this node means.
+      ServiceActivity.find(simulation)?.clients.delete(env.id);
+      checker.loaded.prepareClient(env, all.checkSource!.checks);
+      return start();
+    },
+  };
+}
+
+function rejectRecord(): never {
+  throw new TypeError("record(): with `adapter`, only the contract's clients record operations");
 }
 
 /** @param notes What was guessed or skipped in a Compose file, for the summary of each run. */

@@ -14,7 +14,7 @@ import { withProperties } from '../../scenario/run/run-metrics.ts';
 import type { RunResult } from '../../scenario/run/run-result.ts';
 import type { World } from '../../scenario/run/world.ts';
 import { isRecord } from '../../util/index.ts';
-import { RuleMonitor } from '../checks/rule-monitor.ts';
+import { getRules } from '../checks/rule-monitor.ts';
 import type { Repeat, ServiceMonitor } from '../checks/service-monitor.ts';
 import { dropRepeats, type SideEffect } from '../servers/index.ts';
 
@@ -58,7 +58,7 @@ export function* checkChangedRepeats(result: RunResult): FollowUps {
 }
 
 function findMonitor({ monitor }: World): ServiceMonitor | undefined {
-  return (monitor instanceof RuleMonitor ? monitor.services : null) ?? undefined;
+  return (monitor === null ? null : getRules(monitor).services) ?? undefined;
 }
 
 /** Returns null if the response is lost without faults too. */

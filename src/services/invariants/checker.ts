@@ -12,7 +12,6 @@ import {
   resetActivity,
 } from '../runtime/index.ts';
 import { CallLog, IncarnationEnv, type NodeEnv, type NodeProgram } from '../../sim/index.ts';
-import { ServiceActivity } from '../activity/service-activity.ts';
 import { parseDurationUs } from '../../scenario/spec/units.ts';
 import type { Checker } from './attempt.ts';
 import { listResponses } from './client-responses.ts';
@@ -36,6 +35,7 @@ export function prepareClient(env: NodeEnv, checks: readonly Check[]): void {
   if (checks.length === 0) return;
   const { tcp } = getMachines(env);
   registerChecks(tcp.simulation, checks);
+  findInvariantRun(tcp.simulation)!.clients.set(env.id, getActivity(tcp.machineOf(env.id)));
   CallLog.of(tcp.simulation).keptNodes.add(env.id);
 }
 
@@ -146,7 +146,7 @@ export function createChecker(
       data: data(),
       notExercised: onMissing,
       responses: (route = '*') =>
-        listResponses(ServiceActivity.find(simulation)!, load('zlib') as never, route, onMissing),
+        listResponses(simulation, run.clients, load('zlib') as never, route, onMissing),
     }),
   }));
 }

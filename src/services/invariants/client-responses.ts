@@ -3,7 +3,8 @@ import type * as nodeZlib from 'node:zlib';
 import { matchRoute } from '../servers/index.ts';
 import type { HttpMessage } from '../wire/index.ts';
 import { listRequests, listUnsentRequests, type Request } from '../activity/requests.ts';
-import type { ServiceActivity } from '../activity/service-activity.ts';
+import type { Simulation } from '../../sim/index.ts';
+import type { NodeActivity } from '../runtime/index.ts';
 import type { ClientResponse } from '../spec/invariant-options.ts';
 import { checkRoute } from './stub-requests.ts';
 
@@ -19,18 +20,21 @@ const DECOMPRESSORS: Readonly<
 
 /** Lists the clients' requests to a route, in the order in which they were sent or failed. */
 export function listResponses(
-  { clients, simulation }: ServiceActivity,
+  simulation: Simulation,
+  clients: ReadonlyMap<number, NodeActivity>,
   zlib: Zlib,
   route: string,
   onMissing: (message: string) => void,
 ): ClientResponse[] {
   checkRoute(route);
-  const all = [...clients].flatMap(([client, node]) =>
-    [...node.connections.flatMap(listRequests), ...listUnsentRequests(node)].map((exchange) => ({
-      client,
-      exchange,
-    })),
-  );
+  const all = [...clients]
+    .toSorted(([a], [b]) => a - b)
+    .flatMap(([client, node]) =>
+      [...node.connections.flatMap(listRequests), ...listUnsentRequests(node)].map((exchange) => ({
+        client,
+        exchange,
+      })),
+    );
   all.sort((a, b) => a.exchange.event - b.exchange.event);
   const responses = all.flatMap(({ client, exchange }) => {
     const { method, request, peer } = exchange;

@@ -10,6 +10,8 @@ import { findFinalExit, ServiceActivity } from '../activity/service-activity.ts'
 import type { World } from '../../scenario/run/world.ts';
 import { findInvariantRun } from './run-state.ts';
 import { awaitPorts } from '../checks/former-ports.ts';
+import { findSkipReason } from '../../scenario/checks/check-run.ts';
+import { NO_HUNG_REQUESTS } from '../../scenario/model/property-names.ts';
 
 const CLIENT_POLL_US = 100_000;
 /** How long a client may wait for the response to its last request. */
@@ -19,9 +21,10 @@ const CHECKER_POLL_US = 30_000_000;
 /** Ends the run, after waiting for slow requests and checking the invariants. */
 export function finishServices(world: World): void {
   const { scenario, faults, simulation } = world;
-  // A liveness phase has already waited for the ports.
+  // A liveness phase has already waited for the ports. Without one, a contract requires no recovery.
   if (
     scenario.livenessUs !== null ||
+    !scenario.subject.selfDriven ||
     findEndOfFaults(faults.reports(), simulation.elapsedUs) === null
   )
     awaitRequests(world);
@@ -33,7 +36,8 @@ export function finishServices(world: World): void {
 
 function awaitRequests(world: World): void {
   const hungRequests = HungRequests.find(world.simulation);
-  if (hungRequests === undefined) checkInvariants(world);
+  const isChecked = world.scenario.subject.invariants.some(({ name }) => name === NO_HUNG_REQUESTS);
+  if (hungRequests === undefined || !isChecked) checkInvariants(world);
   else
     hungRequests.check(world, () => {
       checkInvariants(world);
@@ -44,12 +48,18 @@ function awaitRequests(world: World): void {
  * Clients would keep the system busy, so they are stopped first: they send nothing new, and receive
  * the responses that are outstanding. A run without invariants stops at once.
  */
-function checkInvariants({ simulation, monitor }: World): void {
+function checkInvariants(world: World): void {
+  const { simulation } = world;
   const run = findInvariantRun(simulation);
-  if (run === undefined || monitor === null) simulation.stop();
+  if (run === undefined || run.checks.every(({ name }) => findSkipReason(world, name) !== null))
+    simulation.stop();
   if (run?.phase !== 'clients' || simulation.stopped) return;
   run.phase = 'stopping';
-  const clients = [...ServiceActivity.find(simulation)!.clients.values()];
+  world.traffic?.stop();
+  // A client may not have loaded the file that has the checks.
+  for (const [id, client] of ServiceActivity.find(simulation)?.clients ?? [])
+    run.clients.set(id, client);
+  const clients = [...run.clients].toSorted(([a], [b]) => a - b).map(([, client]) => client);
   for (const client of clients) client.isClosing = true;
   const deadlineUs = simulation.nowUs + MAX_CLIENT_WAIT_US;
   const stopWhenIdle = (): void => {
@@ -59,7 +69,7 @@ function checkInvariants({ simulation, monitor }: World): void {
       if (clients.some(({ machine }) => !machine.host.isDown)) stopWhenIdle();
       else {
         run.phase = 'checking';
-        startChecker(simulation, Math.min(...clients.map(({ machine }) => machine.host.id)));
+        startChecker(simulation, clients[0]!.machine.host.id);
       }
     });
   };

@@ -1,6 +1,7 @@
 import type { Simulation, ContextKey } from '../../sim/index.ts';
 import type { Check } from './parse-checks.ts';
 import type { FailedAssertion } from '../../scenario/run/evidence.ts';
+import type { NodeActivity } from '../runtime/index.ts';
 
 /** A call of a function of the context, such as `sql` or `http.get`. */
 export interface CheckRead {
@@ -45,6 +46,8 @@ export interface InvariantRun {
   readonly checks: readonly Check[];
   /** It has no entry for a check whose deadline had not expired when the run ended. */
   readonly outcomes: Map<string, Outcome>;
+  /** The clients, which stop before the checks run. */
+  readonly clients: Map<number, NodeActivity>;
   /** In `checking`, the first client's node runs the checks. */
   phase: 'clients' | 'stopping' | 'checking';
 }
@@ -54,7 +57,12 @@ const INVARIANT_RUN: ContextKey<InvariantRun> = Symbol('invariant run');
 /** The checks of a clients file follow those of the options, once the first client has loaded it. */
 export function registerChecks(simulation: Simulation, checks: readonly Check[]): void {
   if (checks.length > (simulation.context.get(INVARIANT_RUN)?.checks.length ?? 0))
-    simulation.context.set(INVARIANT_RUN, { checks, outcomes: new Map(), phase: 'clients' });
+    simulation.context.set(INVARIANT_RUN, {
+      checks,
+      outcomes: new Map(),
+      clients: new Map(),
+      phase: 'clients',
+    });
 }
 
 export function findInvariantRun(simulation: Simulation): InvariantRun | undefined {

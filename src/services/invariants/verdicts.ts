@@ -13,6 +13,7 @@ import type { Check } from './parse-checks.ts';
 import { findInvariantRun, type Outcome } from './run-state.ts';
 import { PROCEDURES } from '../../scenario/run/service-results.ts';
 import { parseFramePlace } from '../../util/index.ts';
+import { findSkipReason } from '../../scenario/checks/check-run.ts';
 
 /** Returns one result for each of the user's invariants. */
 export function checkUserInvariants(world: World): Findings {
@@ -23,20 +24,19 @@ export function checkUserInvariants(world: World): Findings {
   return [
     ...checks.map((check) => {
       const outcome = outcomes!.get(check.name);
-      const result = outcome === undefined ? explainMissing(world) : toResult(check, outcome);
+      const result =
+        outcome === undefined ? explainMissing(world, check.name) : toResult(check, outcome);
       return [check.name, { procedure: PROCEDURES[check.kind], ...result }] as const;
     }),
-    ...unloaded.map(({ name }) => [name, explainMissing(world)] as const),
+    ...unloaded.map(({ name }) => [name, explainMissing(world, name)] as const),
   ];
 }
 
-function explainMissing({
-  monitor,
-  isStoppedByViolation,
-  simulation,
-  scenario,
-}: World): CheckResult {
+function explainMissing(world: World, name: string): CheckResult {
+  const { monitor, isStoppedByViolation, simulation, scenario } = world;
   if (monitor === null) return skip('invariant checks were turned off');
+  const notJudged = findSkipReason(world, name);
+  if (notJudged !== null) return { verdict: 'holds', notJudged };
   if (isStoppedByViolation) return cutShort();
   const reason =
     simulation.trace.events >= scenario.maxEvents

@@ -21,7 +21,7 @@ import { StartUp } from './start-up.ts';
 import type { Supervision, SupervisorOptions } from '../../scenario/model/supervision.ts';
 import { reportPhase } from '../../util/index.ts';
 
-const HOOK_NODE = 'client1';
+const FIRST_CLIENT = 'client1';
 const HOOK_TIMEOUT = '5m';
 const RECOVERY_POLL_US = 100_000;
 /** Longer than Docker's longest delay, so that a crash loop shows within this time. */
@@ -33,6 +33,8 @@ export class Supervisor implements Supervision {
   readonly #plan: LifecyclePlan;
   readonly #options: SupervisorOptions;
   readonly #startUp: StartUp;
+  /** The node that runs `setup`. A contract has its own names for the clients. */
+  readonly #hookNode: string | undefined;
   readonly #probes: CommandProbes | null;
   readonly #restarters: Restarter[] = [];
   #problem: SetupProblem | null = null;
@@ -42,6 +44,7 @@ export class Supervisor implements Supervision {
     this.#simulation = simulation;
     this.#plan = plan;
     this.#options = options;
+    this.#hookNode = options.clients.includes(FIRST_CLIENT) ? FIRST_CLIENT : options.clients[0];
     simulation.setOrigin(Infinity);
     const probeHost = simulation.hosts.find(({ name }) => name === PROBE_NODE);
     this.#probes =
@@ -83,7 +86,8 @@ export class Supervisor implements Supervision {
   onEvent(): void {
     if (this.#phase === 'test' || this.#problem !== null) return;
     if (!this.#startUp.advance() || this.#phase === 'hook') return;
-    if (this.#phase === 'services' && this.#plan.hook !== null) this.#runHook();
+    if (this.#phase === 'services' && this.#plan.hook !== null && this.#hookNode !== undefined)
+      this.#runHook();
     else this.#endSetup();
   }
 
@@ -97,7 +101,7 @@ export class Supervisor implements Supervision {
       return;
     }
     if (this.#phase === 'test') return;
-    if (this.#phase === 'hook' && host.name === HOOK_NODE)
+    if (this.#phase === 'hook' && host.name === this.#hookNode)
       this.#fail(describeHookFailure(this.#plan.hook!, host, end, HOOK_TIMEOUT));
     else this.#startUp.onEnd(node, end);
   }
@@ -160,7 +164,7 @@ export class Supervisor implements Supervision {
   /** Runs `setup` in a process of its own, so that every client starts in the same state. */
   #runHook(): void {
     const simulation = this.#simulation;
-    const host = simulation.hosts.find(({ name }) => name === HOOK_NODE)!;
+    const host = simulation.hosts.find(({ name }) => name === this.#hookNode)!;
     this.#phase = 'hook';
     reportPhase('running setup');
     requestSetup(simulation, () => {

@@ -20,7 +20,9 @@ export interface DeclaredTest extends Pick<ParsedSpec, 'spec'> {
 /** A `simTest` call with the option `adapter`. */
 export interface AdapterTest {
   readonly name: string;
-  readonly simulation: SimulationModule;
+  readonly body?: DeclaredTest['body'] | undefined;
+  /** It calls the body, so the hooks of the test must have run. */
+  createSimulation(body: AdapterTest['body']): SimulationModule;
   readonly options: CampaignTestOptions & { readonly timeoutMs: number };
 }
 

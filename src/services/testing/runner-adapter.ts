@@ -32,7 +32,7 @@ export interface TestRunnerAdapter {
 
 /** The type of `simTest`. */
 export interface SimTest {
-  (name: string, options: AdapterTestOptions): void;
+  (name: string, options: AdapterTestOptions, body?: (sim: SimWorld) => unknown): void;
   (name: string, options: SimTestOptions, body: (sim: SimWorld) => unknown): void;
 }
 

@@ -176,7 +176,7 @@ export function createSimTest(
       addTestFileSecrets(file);
     }
     const declaration = declareTest(namesByFile.get(file)!.assign(name), options, body);
-    if ('simulation' in declaration) {
+    if ('createSimulation' in declaration) {
       const format: CampaignFormatter = (failed) =>
         formatCampaign({ ...failed, name, testFile: file });
       const test = async (): Promise<void> => {

@@ -173,6 +173,8 @@ export class SimWorld implements RunningSimulation {
   readonly goals = new Map<string, boolean>();
   /** The virtual duration that was passed to {@link run}, in microseconds. */
   durationUs = 0;
+  /** Whether the body passed a time to {@link run}. @internal */
+  hasOwnDuration = false;
   /** True once the body has called {@link run}. */
   hasRun = false;
   /** The faults that the body has scheduled. Random faults are injected in addition to these. */
@@ -316,17 +318,18 @@ export class SimWorld implements RunningSimulation {
   /**
    * Runs the simulation. Call it once in the test body.
    * @param time The virtual time until the faults end. Defaults to the test's `duration`, or
-   * `'5s'`.
+   * `'5s'`. With an `adapter`, the suite chooses it.
    * @throws BrokenRule if a rule is violated, a node throws, or the history violates the model.
    */
-  async run(time: string = this.#duration ?? SIMULATION_DEFAULTS.duration): Promise<SimulatedRun> {
+  async run(time?: string): Promise<SimulatedRun> {
     if (this.hasRun)
       throw new Error('sim.run() was already called: a test body can run the simulation only once');
     this.hasRun = true;
-    this.durationUs = durationUs(time);
+    this.hasOwnDuration = time !== undefined;
+    this.durationUs = durationUs(time ?? this.#duration ?? SIMULATION_DEFAULTS.duration);
     if (this.#duration !== undefined && durationUs(this.#duration) !== this.durationUs)
       throw new RangeError(
-        `sim.run('${time}') conflicts with the option duration: '${this.#duration}'. Remove one of them.`,
+        `sim.run('${time!}') conflicts with the option duration: '${this.#duration}'. Remove one of them.`,
       );
     const run = await this.#drive(this);
     this.result = run;

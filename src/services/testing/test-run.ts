@@ -38,6 +38,7 @@ import { getPlan } from '../planned-runs/plan.ts';
 import { listWarnings } from '../define/program-spec.ts';
 import { toSimulatedRun } from '../define/simulate.ts';
 import { followUpServices } from '../define/service-checks.ts';
+import type { SimTestOptions } from './sim-test.ts';
 
 /** The result of running a test body with one seed. */
 export interface Attempt {
@@ -247,11 +248,15 @@ export class EarlyAwaitError extends Error {}
 /** Throws if the outcome of a resumed body cannot be trusted. */
 type CheckEnd = (hasReturned: boolean) => void;
 
+interface TestBody extends Pick<DeclaredTest, 'name' | 'body'> {
+  readonly options: Pick<SimTestOptions, 'nodes' | 'duration' | 'always' | 'eventually'>;
+}
+
 /**
  * Inverts control so that a test can be run like any scenario, for example by the shrinker. The
  * body executes up to `sim.run()` before the run starts, and is resumed when the run ends.
  */
-class ResumableTestBody implements TestRun {
+export class ResumableTestBody implements TestRun {
   readonly world: SimWorld;
   readonly #name: string;
   readonly #nodes: readonly string[];
@@ -261,10 +266,10 @@ class ResumableTestBody implements TestRun {
   readonly #checkEnd: CheckEnd | undefined;
 
   /** @throws Error if the body awaits anything before it calls `sim.run()`. */
-  constructor({ name, options, body }: DeclaredTest, seed: string, checkEnd?: CheckEnd) {
+  constructor({ name, options, body }: TestBody, seed: string, checkEnd?: CheckEnd) {
     this.#name = name;
     this.#checkEnd = checkEnd;
-    this.#nodes = listNodeNames(options.nodes);
+    this.#nodes = listNodeNames(options.nodes ?? {});
     this.world = new SimWorld(
       seed,
       () =>
@@ -291,7 +296,12 @@ class ResumableTestBody implements TestRun {
     if (run.unsupported.length > 0) return [];
     runPromiseJobs();
     if (this.#hasReturned && this.#error === null) throw createEarlyReturnError(this.#name);
-    this.#resume({ ...run, nodes: this.#nodes, always: this.world.listRules(), broken: null });
+    this.#resume({
+      ...run,
+      nodes: this.#nodes.length > 0 ? this.#nodes : [...this.world.running.keys()],
+      always: this.world.listRules(),
+      broken: null,
+    });
     runPromiseJobs();
     this.#checkEnd?.(this.#hasReturned);
     return this.#error === null ? [] : [toAssertionViolation(this.#error)];

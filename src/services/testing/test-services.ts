@@ -1,10 +1,11 @@
-import type { EndedRun, InvariantViolation } from '../../protocols/index.ts';
-import { listNodeNames, type Rule, type RunSubject } from '../../scenario/index.ts';
+import type { EndedRun, InvariantDefinition, InvariantViolation } from '../../protocols/index.ts';
+import type { Rule, RunSubject } from '../../scenario/index.ts';
 import type { DeclaredTest } from './declared-test.ts';
 import type { SimWorld } from './sim-world.ts';
 import { createServicesSubject } from '../define/services-subject.ts';
-import { RuleMonitor } from '../checks/rule-monitor.ts';
-import { SERVICE_INVARIANTS } from '../checks/service-monitor.ts';
+import { getRules, type RuleMonitor } from '../checks/rule-monitor.ts';
+import { defineRules } from '../define/process-checks.ts';
+import { omit } from '../../util/index.ts';
 
 /** The property that represents the assertions in a test body after `sim.run()`. */
 export const EXPECTATIONS = 'expectations';
@@ -28,74 +29,71 @@ export function createTestServices(
   { name, options }: DeclaredTest,
   rules: readonly string[],
   begin: (seed: string) => TestRun,
-): RunSubject<RuleMonitor> {
-  const { nodes, watched, plan, model, consistency, programs = [], clusters = [] } = options;
-  const { hasCalendar, httpMocks, ownNodes, replicaGroups = [] } = options;
-  const names = listNodeNames(nodes);
-  const runs = new WeakMap<RuleMonitor, TestRun>();
-  const unfinished = new WeakSet<RuleMonitor>();
-  return {
-    ...createServicesSubject({
-      name,
-      nodes,
-      model,
-      consistency,
-      watched,
-      plan,
-      programs,
-      clusters,
-      replicaGroups,
-      hasCalendar,
-      variables: options.variables,
-      ownNodes,
-      httpMocks,
-    }),
+): RunSubject {
+  const { model, consistency } = options;
+  // The rules of the options reach the run through `sim`.
+  const services = createServicesSubject({
+    ...omit(options, 'always', 'eventually', 'clients', 'shellNames'),
+    name,
+  });
+  const subject: RunSubject<RuleMonitor> = {
+    ...services,
     isTest: true,
-    ownProperties: [...rules, ...(consistency ?? [])],
-    isCutShort: (watch, invariant) => invariant === EXPECTATIONS && unfinished.has(watch),
-    invariants: [
-      ...rules.map((rule) => ({ name: rule, statement: rule, source: name })),
-      // The service checks run at the end of the run, and are reported like any other rule.
-      ...(watched === undefined
-        ? []
-        : SERVICE_INVARIANTS.map(({ name: rule, statement, source }) => ({
-            name: rule,
-            statement,
-            source,
-          }))),
-      {
-        name: EXPECTATIONS,
-        statement: 'The assertions in the test body pass.',
-        source: name,
-        atEnd: true,
-      },
-    ],
+    ownProperties: consistency ?? [],
+    // The service checks also run at the end of a run without a liveness phase.
+    invariants: services.invariants.map((invariant) => omit(invariant, 'from', 'atEnd')),
     ...(model === undefined && {
       withoutModel: (watch) =>
         watch !== null && runs.get(watch)!.world.hasCheckedHistory ? 'note' : 'infer',
     }),
-    createMonitor: (_servers, _config, _nameOf, report, nowUs, seed = '') => {
-      const run = begin(seed);
+    checkRun: (watch, ended) => watch.services?.checkEndOfTest(ended) ?? [],
+  };
+  return withTestBody(subject, defineRules(subject, name, rules, []), begin);
+}
+
+const runs = new WeakMap<RuleMonitor, TestRun>();
+
+/** Adds the rules, the `sometimes` conditions and the assertions of a test body to a subject. */
+export function withTestBody(
+  subject: RunSubject,
+  rules: readonly InvariantDefinition[],
+  begin: (seed: string) => TestRun,
+): RunSubject {
+  const unfinished = new WeakSet<RuleMonitor>();
+  return {
+    listPending: (monitor) => getRules(monitor).unfinished(),
+    ...subject,
+    ownProperties: [...rules.map(({ name }) => name), ...(subject.ownProperties ?? [])],
+    isCutShort: (monitor, invariant) =>
+      invariant === EXPECTATIONS && unfinished.has(getRules(monitor)),
+    invariants: [
+      ...rules,
+      ...subject.invariants,
+      {
+        name: EXPECTATIONS,
+        statement: 'The assertions in the test body pass.',
+        source: subject.name,
+        atEnd: true,
+      },
+    ],
+    createMonitor: (...args) => {
+      const run = begin(args[5] ?? '');
       const { world } = run;
       // The first rule is a hook that updates `sim` before the body's rules are checked.
       const look: Rule = (sim) => {
         world.look(sim);
         return true;
       };
-      const watch = new RuleMonitor(
-        { always: { look, ...world.rules }, eventually: world.eventualRules },
-        names,
-        report,
-        nowUs,
-        watched,
-        plan?.setupNodes,
-      );
+      const monitor = subject.createMonitor(...args);
+      const watch = getRules(monitor);
+      watch.addRules({ always: { look, ...world.rules }, eventually: world.eventualRules });
       watch.goals = world.goals;
       runs.set(watch, run);
-      return watch;
+      return monitor;
     },
-    checkRun: (watch, ended) => {
-      const violations = watch.services?.checkEndOfTest(ended) ?? [];
+    checkRun: (monitor, ended) => {
+      const watch = getRules(monitor);
+      const violations = subject.checkRun?.(monitor, ended) ?? [];
       // In a runner, `sim.run()` throws after a failure, so the rest of the body does not run.
       if (ended.runsToEnd === true || violations.length + ended.failures.length === 0)
         return [...violations, ...runs.get(watch)!.end({ ...ended, failures: [] })];

@@ -78,7 +78,7 @@ describe('the option adapter', () => {
     [{ adapter: { ...primary(''), timeout: undefined } }, 'timeout'],
     [{ adapter: { ...primary(''), timeout: '0s' } }, 'timeout'],
     [{ adapter: { ...primary(''), entry: 'absent.js' } }, 'adapter.entry'],
-    [{ adapter: primary(''), always: {} }, 'always'],
+    [{ adapter: primary(''), nodes: {} }, 'nodes'],
     [{ workload: { keys: 1 } }, 'adapter'],
   ])('rejects invalid options (%#)', (options, key) => {
     const define = () => simulation({ name: 'test', ...options });

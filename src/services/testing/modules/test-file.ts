@@ -50,8 +50,8 @@ export async function loadTestFile(path: string): Promise<TestFile> {
     const tests = await prepareTests(path, collection, hostGlobals);
     const simulations: SimulationModule[] = [];
     for (const test of tests) {
-      if ('simulation' in test) {
-        simulations.push(test.simulation);
+      if ('createSimulation' in test) {
+        simulations.push(test.createSimulation(test.body));
         continue;
       }
       const world = await plan(test);

@@ -31,14 +31,15 @@ export async function applyHooks(
   const afterEach = path.toReversed().flatMap((block) => block.afterEach);
   let cleanups = await runHooks(beforeEach);
   if (afterEach.length + cleanups.length === 0) return test;
-  if ('simulation' in test) {
+  const { body } = test;
+  if (body === undefined) {
     recordUnsupported(`afterEach or a cleanup function for "${test.name}", which has no body`);
     return test;
   }
   return {
     ...test,
     body: async (sim) => {
-      await test.body(sim);
+      await body(sim);
       try {
         await runHooks([...afterEach, ...cleanups]);
       } finally {
