@@ -25,8 +25,7 @@ export interface SimulationSpec {
   /**
    * The time that the system may take to recover after `duration`, or `'none'` to end the run
    * there. If it is set, each client that keeps trying must also be served within that time.
-   * @defaultValue `'10s'`. In `simulate()` and `simTest()` it is `'none'`, unless they have
-   * `eventually` rules or `idle`.
+   * @defaultValue `'10s'`
    */
   readonly liveness?: WrittenScenario['liveness'];
   /** The time for which the run continues after the system has recovered. @defaultValue `'0s'` */

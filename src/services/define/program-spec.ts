@@ -41,7 +41,7 @@ export type CompleteSpec = WrittenSpec & { readonly duration: string };
 
 export const SIMULATION_DEFAULTS = { duration: '5s', liveness: DEFAULT_LIVENESS } as const;
 
-/** Applies the defaults of simulation() and services files. */
+/** Applies the defaults that simulation(), simulate(), simTest() and services files share. */
 export function withSimulationDefaults(spec: WrittenSpec): CompleteSpec {
   const liveness = toStatedLiveness(spec.liveness) ?? DEFAULT_LIVENESS;
   return { ...SIMULATION_DEFAULTS, ...spec, liveness } as CompleteSpec;
@@ -81,15 +81,6 @@ export function withStringSeed(options: unknown): unknown {
   return isMapping(options) && typeof options['seed'] === 'number'
     ? { ...options, seed: String(options['seed']) }
     : options;
-}
-
-/**
- * Applies the defaults of simulate() and simTest(): no liveness phase, unless `idle` or an
- * `eventually` rule needs one.
- */
-export function withProgramDefaults(spec: WrittenSpec, eventualRules: object): CompleteSpec {
-  const continues = spec.idle !== undefined || Object.keys(eventualRules).length > 0;
-  return withSimulationDefaults({ ...(!continues && { liveness: 'none' }), ...spec });
 }
 
 /** The nodes of a program, under the name of their protocol. */

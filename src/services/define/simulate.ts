@@ -9,7 +9,7 @@ import {
   createDocument,
   listWarnings,
   parseSpec,
-  withProgramDefaults,
+  withSimulationDefaults,
   withStringSeed,
   type EntryPoint,
 } from './program-spec.ts';
@@ -20,7 +20,6 @@ import type { RunOptions } from '../../scenario/run/run-options.ts';
 import type { Scenario } from '../../scenario/model/scenario.ts';
 import { UnsupportedFeatureError } from '../../scenario/run/unsupported-feature-error.ts';
 import { createServicesSubject } from './services-subject.ts';
-import { instantiateRules } from '../checks/rule-monitor.ts';
 import { HISTORY_OPTION_KEYS, resolveLevels, type HistoryOptions } from './history-options.ts';
 import type { SimulatedRun } from '../../scenario/run/simulated-run.ts';
 
@@ -113,7 +112,7 @@ function compileOptions(options: SimulateOptions): Scenario {
   checkKeys('simulate(): nodes', nodes, nodes);
   const { model, consistency } = resolveLevels(options, problems);
   const program = { name: 'simulate', nodes, clients, always, eventually, model, consistency };
-  const complete = withProgramDefaults(spec, instantiateRules(eventually));
+  const complete = withSimulationDefaults(spec);
   const document = createDocument(program, complete, problems);
   return compileProgram(document, createServicesSubject(program), problems);
 }

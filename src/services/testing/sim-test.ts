@@ -55,7 +55,7 @@ import { waitForServices } from '../lifecycle/service-runtime.ts';
 /**
  * The options of `simTest()`: the code under test, the seeds, and a {@link SimulationSpec}.
  *
- * Unless the test has a liveness phase (`liveness`, `idle` or an `eventually` rule), no random
+ * Unless the test has `liveness`, `idle` or an `eventually` rule, no random
  * fault starts in the last third of the run, so that the nodes can recover before the assertions.
  *
  * @example

@@ -20,7 +20,7 @@ import {
   compileProgram,
   createDocument,
   parseSpec,
-  withProgramDefaults,
+  withSimulationDefaults,
 } from '../define/program-spec.ts';
 
 const BODY = { name: 'sim.at() or sim.when()', keys: {}, advice: {} };
@@ -77,11 +77,13 @@ interface PlannedRun {
 function planRun({ name, options, spec }: DeclaredTest, world: SimWorld): PlannedRun {
   const problems = new Problems('simTest()', { value: options });
   const duration = writeDuration(world.durationUs);
-  const complete = withProgramDefaults({ ...spec, duration }, world.eventualRules);
+  const complete = withSimulationDefaults({ ...spec, duration });
   const document = createDocument({ ...options, name, title: name }, complete, problems);
   // The test runner chooses the seeds.
   delete document.seed;
-  if (spec.liveness === undefined && document.liveness === 'none') stopFaultsEarly(document);
+  const awaitsRecovery =
+    (spec.liveness ?? spec.idle ?? Object.keys(world.eventualRules)[0]) !== undefined;
+  if (!awaitsRecovery) stopFaultsEarly(document);
   const taken = new Set(document.faults?.map(({ id }) => id));
   const planned = world.faults.map((fault, index) => ({ ...fault, id: takeFaultId(taken, index) }));
   const optionalIds = planned
@@ -106,7 +108,7 @@ function needsCompiler({ action }: Fault): boolean {
   return getFaultDefinition(action.kind).on === 'sockets' || action.kind === 'move-slot';
 }
 
-/** Without a liveness phase, the nodes need the last third of the run to recover. */
+/** Unless the test says what recovery is, the nodes need the last third of the run before its assertions. */
 function stopFaultsEarly(document: ScenarioFile): void {
   const { nemesis, duration } = document;
   if (nemesis === undefined) return;
