@@ -21,6 +21,7 @@ export {
   getMutationOutcome,
   serializeMutationResults,
 } from './campaign/kill-table.ts';
+export { formatLcov } from './campaign/lcov.ts';
 export { formatLikelihood } from './campaign/likelihood-text.ts';
 export {
   createShrinkNotes,
@@ -52,6 +53,7 @@ export {
 } from './export/shared-scenario.ts';
 export { formatJunitXml } from './export/junit.ts';
 export { serializeRun } from './export/run-json.ts';
+export { collectSourceCoverage } from './html/branch-data.ts';
 export { collectBucket, collectCampaignText } from './html/campaign-data.ts';
 export { addCause } from './html/cause-data.ts';
 export { collectHistory, createEmptyRun, type HistoryQuery } from './html/collect-history.ts';

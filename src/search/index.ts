@@ -21,7 +21,7 @@ export type { PropertyOutcome, ScenarioResult } from './campaign/scenario-result
 export { countRuns } from './campaign/scenario-tally.ts';
 export { listGoals } from './campaign/goal-tally.ts';
 export { listExemptions } from './campaign/exemption-tally.ts';
-export { listHandlers, type HandlerRuns, type HandlerTally } from './campaign/handler-tally.ts';
+export { isErrorHandler, listBranches, type Branch } from './campaign/branch-tally.ts';
 export { isAccepted, isKnown, selectKnown, type KnownFailure } from './campaign/known-failure.ts';
 export { listUnseenFailures, type UnseenFailure } from './campaign/unseen-failures.ts';
 export type { LimitTally } from './campaign/limit-tally.ts';

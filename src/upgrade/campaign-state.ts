@@ -1,6 +1,14 @@
-import { asList, asMapping, changeFields, ifMapping, withDefaults, type Data } from './data.ts';
+import {
+  asList,
+  asMapping,
+  changeFields,
+  ifMapping,
+  inFields,
+  withDefaults,
+  type Data,
+} from './data.ts';
 import { hashOld, listOldDocuments, listOldPlans } from './old-digest.ts';
-import { upgradeTally } from './tally.ts';
+import { upgradeHandlers, upgradeTally } from './tally.ts';
 import { readVersion } from './version.ts';
 
 export const CAMPAIGN_FORMAT = 'splitbrain-campaign/2';
@@ -23,7 +31,8 @@ export function upgradeCampaignState(
   current?: CurrentCampaign,
 ): readonly unknown[] {
   const [first, ...lines] = rows;
-  if (readVersion(first, CAMPAIGN_FORMAT) === 2) return rows;
+  if (readVersion(first, CAMPAIGN_FORMAT) === 2)
+    return [first, ...lines.map((line) => inFields({ tally: ifMapping(upgradeHandlers) })(line))];
   const header = withDefaults(asMapping(first), { scenarioDigests: null });
   const upgradeLine = ifMapping((line) =>
     withDefaults(changeFields(line, { tally: ifMapping(upgradeTally) }), { inputs: {} }),

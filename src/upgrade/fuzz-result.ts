@@ -14,7 +14,7 @@ import { findOldPlan } from './old-digest.ts';
 import { isRemovedStrategy } from './old-names.ts';
 import { OLD_CONFIG, upgradeScenario, upgradeStoredScenario, type OwnNames } from './scenario.ts';
 import { upgradeScenarioText } from './scenario-text.ts';
-import { upgradeTally } from './tally.ts';
+import { upgradeHandlers, upgradeTally } from './tally.ts';
 import { readVersion } from './version.ts';
 
 export const FUZZ_FORMAT = 'splitbrain-fuzz/2';
@@ -35,7 +35,9 @@ type ComputeDigest = (documents: readonly object[], plan: object) => string;
  */
 export function upgradeFuzzResult(data: unknown, computeDigest?: ComputeDigest): unknown {
   const isCurrent = readVersion(data, FUZZ_FORMAT) === 2;
-  const result = isCurrent ? (data as Data) : upgradeVersion1(data as Data, computeDigest);
+  const result = isCurrent
+    ? changeFields(data as Data, { tally: ifMapping(upgradeHandlers) })
+    : upgradeVersion1(data as Data, computeDigest);
   const { strategy } = result;
   // As with `random`, each number was a seed.
   return isRemovedStrategy(strategy)

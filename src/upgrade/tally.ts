@@ -42,7 +42,14 @@ export function upgradeTally(old: Data): Data {
       ),
     ),
   });
-  return { ...tally, ...countScenarios(old), ...addGoalChances(old) };
+  return { ...upgradeHandlers(tally), ...countScenarios(old), ...addGoalChances(old) };
+}
+
+/** Releases up to 0.6.0 counted only error handlers, in either version of the formats. */
+export function upgradeHandlers(tally: Data): Data {
+  const { errorHandlers, ...others } = tally;
+  if (errorHandlers === undefined) return tally;
+  return { ...others, branches: inValues(inValues((runs) => ({ runs })))(errorHandlers) };
 }
 
 /** Releases up to 0.5.0 also counted the runs that skipped a property in `holds`. */

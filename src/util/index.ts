@@ -148,3 +148,11 @@ export { toOneLine, cutToLine } from './text/one-line.ts';
 export { formatWithVariables, quoteShellArgument } from './text/shell.ts';
 export { parseFramePlace } from './frame-place.ts';
 export { addSeal } from './output/seal.ts';
+export {
+  HANDLER_KINDS,
+  type BranchKind,
+  type BranchShape,
+  type BranchSite,
+  type HandlerKind,
+  type RunBranches,
+} from './code-branch.ts';

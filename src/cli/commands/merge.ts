@@ -18,10 +18,12 @@ import { readEach } from '../inputs/read-each.ts';
 import { restoreShrunk } from '../runs/restore-shrunk.ts';
 import { writeOutput } from '../../util/index.ts';
 import { JUNIT_REPORT } from '../io/output-kinds.ts';
+import { writeLcov } from '../io/write-lcov.ts';
 
 export interface MergeOptions {
   readonly requireCoverage?: boolean;
   readonly junit?: string;
+  readonly lcov?: string;
   readonly verbose?: boolean;
   readonly json?: boolean;
   readonly color?: boolean;
@@ -83,5 +85,6 @@ export function merge(files: readonly string[], options: MergeOptions): number {
   );
   if (options.junit !== undefined)
     writeOutput(options.junit, JUNIT_REPORT, formatJunitXml(result, requireCoverage, shared));
+  writeLcov(options.lcov, result.tally);
   return exitForCampaign(evaluation);
 }

@@ -17,6 +17,7 @@ import {
   EXPORTED_PAGE,
   HTML_REPORT,
   JUNIT_REPORT,
+  LCOV_REPORT,
   SHRUNK_SCENARIO,
 } from '../io/output-kinds.ts';
 import { getCommandPath } from './flag-combinations.ts';
@@ -28,6 +29,7 @@ interface FileOptions {
   readonly seeds?: string | number;
   readonly files?: boolean;
   readonly junit?: string;
+  readonly lcov?: string;
   readonly jsonl?: string;
   readonly state?: string | false;
   readonly out?: string;
@@ -42,12 +44,16 @@ type NamedOutput = readonly [path: string | false | undefined, kind: OutputKind]
 
 /** `export` checks its own output, because its formats would slow the start of every command. */
 const OUTPUTS: Readonly<Record<string, (options: FileOptions) => readonly NamedOutput[]>> = {
-  fuzz: ({ junit, jsonl, state }) => [
+  fuzz: ({ junit, lcov, jsonl, state }) => [
     [junit, JUNIT_REPORT],
+    [lcov, LCOV_REPORT],
     [jsonl, EVENT_LOG],
     [state, CAMPAIGN_STATE],
   ],
-  merge: ({ junit }) => [[junit, JUNIT_REPORT]],
+  merge: ({ junit, lcov }) => [
+    [junit, JUNIT_REPORT],
+    [lcov, LCOV_REPORT],
+  ],
   shrink: ({ out }) => [[out, SHRUNK_SCENARIO]],
   explore: ({ out }) => [[out, COUNTEREXAMPLE]],
   report: ({ out }) => [[out, HTML_REPORT]],

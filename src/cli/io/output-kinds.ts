@@ -8,6 +8,12 @@ export const JUNIT_REPORT: OutputKind = {
   flag: '--junit',
 };
 
+export const LCOV_REPORT: OutputKind = {
+  name: 'an lcov file of splitbrain',
+  start: /^TN:splitbrain\n/,
+  flag: '--lcov',
+};
+
 export const EVENT_LOG: OutputKind = {
   name: 'an event stream of splitbrain',
   start: /^\{"event":"campaign\.start","scenarios":/,

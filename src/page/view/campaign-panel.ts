@@ -4,6 +4,7 @@ import { describeTotalEffect } from '../../report/text/describe-fault.ts';
 import { formatCount } from '../../report/text/format.ts';
 import { formatVerdict } from '../../report/text/verdict-text.ts';
 import { byId, clip, h, replace, escapeControls } from './dom.ts';
+import { renderSourceCoverage } from './source-coverage.ts';
 
 const MAX_TEXT_LENGTH = 400;
 
@@ -76,6 +77,7 @@ export function mountCampaign(
           h('h3', {}, 'Never reached'),
           h('ul', {}, ...campaign.missed.map((goal) => h('li', {}, escapeControls(goal)))),
         ),
+    campaign.source !== undefined && renderSourceCoverage(campaign.source, copy),
   );
 }
 

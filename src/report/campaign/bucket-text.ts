@@ -204,6 +204,14 @@ export function formatBucketCommand(
   return formatReplayCommand(selectBucket(result, bucket, formatPath), bucket.hash);
 }
 
+/** Formats the command that replays any run of a campaign. */
+export function formatRunCommand(
+  result: RunSource,
+  run: Pick<Bucket, 'scenario' | 'seed'>,
+): string {
+  return formatCommand('run', selectBucket(result, run));
+}
+
 /** Formats the line with the command that shrinks a failure. An experiment can be saved as it is. */
 function formatNextCommand(result: CampaignResult, bucket: Bucket): string {
   if (isExperiment(bucket))
@@ -218,7 +226,7 @@ function formatNextCommand(result: CampaignResult, bucket: Bucket): string {
 
 function selectBucket(
   result: RunSource,
-  { scenario, seed }: Bucket,
+  { scenario, seed }: Pick<Bucket, 'scenario' | 'seed'>,
   formatPath: PathFormatter = projectPath,
 ): RunSelector {
   return { ...selectSubject(result, scenario, formatPath), ...selectGeneration(result.plan), seed };

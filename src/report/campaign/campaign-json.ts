@@ -1,9 +1,10 @@
 import {
   evaluateCampaign,
+  isErrorHandler,
+  listBranches,
   listBuckets,
   listExemptions,
   listExperimentCoverage,
-  listHandlers,
   listPlanCoverage,
   listRoutes,
   listSmallRunCoverage,
@@ -20,7 +21,8 @@ import { FUZZ_FORMAT } from '../../upgrade/index.ts';
 import { summarizeMetrics } from './metric-summary.ts';
 import { summarizeOutages } from './outage-summary.ts';
 import { ANY_NAME } from '../../protocols/index.ts';
-import { formatBucketCommand } from './bucket-text.ts';
+import { shortenPath } from './branch-text.ts';
+import { formatBucketCommand, formatRunCommand } from './bucket-text.ts';
 import { findOrigin, isInFile, projectPath, formatScenarioArgument } from '../reproduce.ts';
 
 /**
@@ -123,9 +125,7 @@ export function serializeCampaign(
       ...(tally.experiments !== undefined && {
         experiments: listExperimentCoverage(tally, result.selection),
       }),
-      ...(tally.errorHandlers !== undefined && {
-        errorHandlers: listHandlers(tally.errorHandlers),
-      }),
+      ...(tally.branches !== undefined && serializeBranches(result)),
       missed,
     },
     properties: tally.verdicts,
@@ -144,6 +144,31 @@ export function serializeCampaign(
     ...(result.inputs === undefined ? {} : { inputs: summarizeFingerprints(result.inputs) }),
     ...(result.hasUnknownInputs === true ? { hasUnknownInputs: true } : {}),
     tally,
+  };
+}
+
+function serializeBranches(result: CampaignResult): Record<string, unknown> {
+  const branches = listBranches(result.tally);
+  return {
+    branches: branches.map(({ file, line, column, kind, runs, first }) => ({
+      file,
+      line,
+      column,
+      kind,
+      runs,
+      ...(first && {
+        scenario: first.scenario,
+        seed: first.seed,
+        reproduce: formatRunCommand(result, first),
+      }),
+    })),
+    errorHandlers: branches.filter(isErrorHandler).map(({ file, line, column, kind, runs }) => ({
+      file: shortenPath(file),
+      line,
+      column,
+      kind,
+      runs,
+    })),
   };
 }
 

@@ -14,6 +14,11 @@ import {
   type CampaignResult,
   type PlanCoverage,
 } from '../../search/index.ts';
+import {
+  formatUnreachedBranches,
+  formatUnreachedHandlers,
+  suggestMoreSeeds,
+} from './branch-text.ts';
 import { formatAlsoViolated, listBucketSections, selectSubject } from './bucket-text.ts';
 import { formatCampaignCoverage } from './campaign-coverage.ts';
 import { listCampaignCaveats, listRunNotes, suggestSwarm } from './campaign-notes.ts';
@@ -21,7 +26,6 @@ import { nameWorkUnits } from './campaign-progress.ts';
 import { formatCampaignTables, formatComparison } from './campaign-tables.ts';
 import { describeSelection } from './change-selection.ts';
 import { formatExperimentCoverage } from './experiment-coverage.ts';
-import { formatHandlerCoverage } from './handler-coverage.ts';
 import { formatKnownFailures } from './known-text.ts';
 import { formatMetricTable } from './metric-summary.ts';
 import { formatScenarioLines } from './scenario-lines.ts';
@@ -35,7 +39,7 @@ import {
   type Style,
 } from '../text/format.ts';
 import { formatNotes } from '../text/note-lines.ts';
-import { formatCommand } from '../replay-command.ts';
+import { formatCommand, type CommandOptions } from '../replay-command.ts';
 import { formatScreen } from '../text/screen.ts';
 
 const MAX_NAMED_RUNS = 5;
@@ -51,6 +55,8 @@ interface CampaignTextOptions {
   readonly canResume?: boolean;
   /** True for `merge`, which does not take the flags of `fuzz`. */
   readonly isMerged?: boolean;
+  /** The options that a command needs to continue the campaign with other seeds. */
+  readonly searchOptions?: CommandOptions;
 }
 
 /** Formats the failures of a campaign, which have not been shrunk, and then its summary. */
@@ -87,6 +93,7 @@ export function formatCampaignSummary(
     comparison = null,
     canResume = true,
     isMerged = false,
+    searchOptions,
   }: CampaignTextOptions,
 ): string[] {
   const { tally } = result;
@@ -114,11 +121,16 @@ export function formatCampaignSummary(
     lines.push('', `  Coverage goals missed${requireCoverage ? '' : ' (not required)'}`);
     for (const goal of outcome.missed) lines.push(`    ${goal}`);
   }
-  if (isVerbose || result.plan.errorHandlers === true) lines.push(...formatHandlerCoverage(tally));
   lines.push(...formatKnownFailures(result));
   const notes = [...listRunNotes(result, { isVerbose, hasFailed }), ...listCampaignCaveats(result)];
   if (outcome.verdict === 'passed' && !isMerged) notes.push(...suggestSwarm(result));
   lines.push(...formatNotes(notes, style));
+  const hasPassed = outcome.verdict === 'passed';
+  if (result.plan.errorHandlers === true)
+    lines.push(...formatUnreachedHandlers(result, getTextWidth(style)));
+  if (hasPassed || isVerbose)
+    lines.push(...formatUnreachedBranches(result, isVerbose, getTextWidth(style)));
+  if (hasPassed) lines.push(...suggestMoreSeeds(result, searchOptions));
   // The closing line must not count inconclusive runs without a reason.
   const hidden = showsCoverage || outcome.counts.inconclusive > 0 ? [] : outcome.coverageReasons;
   const reasons = outcome.campaignReasons.filter((reason) => !hidden.includes(reason));
@@ -129,10 +141,7 @@ export function formatCampaignSummary(
   const more = tally.divergenceCount - tally.divergences.length;
   if (more > 0) lines.push(`    and ${more} more non-deterministic runs`);
   if (result.ended !== 'complete') lines.push('', `  ${formatEndReason(result, canResume)}`);
-  const hint =
-    outcome.verdict === 'passed' && hasRuns && !isVerbose
-      ? '. Add -v to see what was covered.'
-      : '';
+  const hint = hasPassed && hasRuns && !isVerbose ? '. Add -v to see what was covered.' : '';
   // A failure already ends with an empty line.
   if (lines[0] === '') lines.shift();
   if (lines.length > 0) lines.push('');

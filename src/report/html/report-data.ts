@@ -491,6 +491,27 @@ export interface CampaignData {
   readonly marks: readonly (readonly [mark: string, runs: number])[];
   readonly missed: readonly string[];
   readonly divergences: readonly string[];
+  readonly source?: SourceCoverage | undefined;
+}
+
+export interface SourceCoverage {
+  /** The number of runs that recorded their branches. */
+  readonly runs: number;
+  readonly files: readonly {
+    readonly file: string;
+    /** Null if the file could not be read. */
+    readonly lines: readonly string[] | null;
+    readonly branches: readonly {
+      readonly line: number;
+      /** The lines of the code that the branch runs. */
+      readonly firstLine: number;
+      readonly lastLine: number;
+      readonly kind: string;
+      readonly runs: number;
+      readonly seed?: string;
+      readonly replay?: string;
+    }[];
+  }[];
 }
 
 export interface LiveData {

@@ -3,11 +3,10 @@ import {
   type PropertyResult,
   type RunResult,
   type RunSubject,
-  type Scenario,
   type World,
 } from '../../scenario/index.ts';
 import type { RunNote } from '../../sim/index.ts';
-import type { HandlerCounts } from './handler-tally.ts';
+import type { RunBranches } from '../../util/index.ts';
 import type { Executor, SearchRuns } from './search-runs.ts';
 import { type Subject, getRunSubject } from '../documents/document.ts';
 import { CampaignError } from './seeds.ts';
@@ -31,11 +30,8 @@ export interface Tallies {
   readonly countsSkips?: boolean;
   /** Whether a campaign ends once a node has thrown as soon as it started. */
   readonly stopsAtStartupFailure?: boolean;
-  readonly errorHandlers?: {
-    isOnByDefault(scenario: Scenario): boolean;
-    /** Starts to record the handlers that run. Returns the function that counts them. */
-    record(world: World): (() => HandlerCounts) | undefined;
-  };
+  /** Starts to record the branches of the user's code. The result fills as the run goes on. */
+  readonly recordBranches?: (world: World) => RunBranches | undefined;
 }
 
 /** `scenario` cannot declare these members, because their types belong to a campaign. */
@@ -54,9 +50,9 @@ export function createRuns(subject: RunSubject, execute: Executor = runInSteps):
 
 /** @throws CampaignError if a scenario has no code whose handlers could be recorded. */
 export function requireServices(subjects: readonly Subject[]): void {
-  const other = subjects.find((one) => getTallies(getRunSubject(one)).errorHandlers === undefined);
+  const other = subjects.find((one) => getTallies(getRunSubject(one)).recordBranches === undefined);
   if (other !== undefined)
     throw new CampaignError(
-      `--error-handlers applies to the code of Node.js services, but ${other.document.name} has ${getRunSubject(other).contract === undefined ? 'none' : 'an adapter'}. Remove the flag`,
+      `--error-handlers applies to Node.js services and adapters, but ${other.document.name} has neither. Remove the flag`,
     );
 }

@@ -2,7 +2,6 @@ import type { Figure } from '../../protocols/index.ts';
 import {
   assumesBound,
   getOutcome,
-  isExperiment,
   PLAN_SEED,
   RESPONSES_METRIC,
   selectsSmallRun,
@@ -16,7 +15,7 @@ import {
   runInSteps,
 } from '../../scenario/index.ts';
 import type { SimulationObserver } from '../../sim/index.ts';
-import { hashKey } from '../../util/index.ts';
+import { hashKey, type RunBranches } from '../../util/index.ts';
 import { getStrategy } from '../strategies/catalogue.ts';
 import { hasExperimentPlan } from '../strategies/experiments.ts';
 import type { Strategy, StrategyName, SubjectPlans } from '../strategies/strategy.ts';
@@ -33,7 +32,6 @@ import { isSuite } from '../documents/suite.ts';
 import { SystematicSearch } from '../systematic/search.ts';
 import type { Trial } from '../systematic/trial.ts';
 import { findDivergence } from './divergence.ts';
-import { type HandlerTally, type HandlerCounts } from './handler-tally.ts';
 import { measureOutages, type OutageTallies } from './outage-tally.ts';
 import { type SearchRuns } from './search-runs.ts';
 import { selectKnown, type KnownFailure } from './known-failure.ts';
@@ -59,7 +57,7 @@ export interface RunPlan {
   readonly invariants: boolean;
   /** Collects metrics, which makes runs slower. */
   readonly figures?: true;
-  /** Whether to record which error handlers ran. Defaults to true for the fault profile `auto`. */
+  /** If true, the summary lists the error handlers that never ran. If false, no branch is recorded. */
   readonly errorHandlers?: boolean;
   /** Failures that do not fail a run. Their scenarios need `runToEnd`, or they hide what follows. */
   readonly known?: readonly KnownFailure[];
@@ -76,7 +74,7 @@ export const DEFAULT_PLAN: RunPlan = {
 export const CI_VERIFICATION: Partial<RunPlan> = { verifyPercent: 100, builtInVerifyPercent: 5 };
 
 /** The data that a campaign takes from one run. */
-export interface RunReport extends Readonly<HandlerTally> {
+export interface RunReport {
   readonly seed: string;
   readonly hash: string;
   readonly outcome: RunOutcome;
@@ -86,6 +84,8 @@ export interface RunReport extends Readonly<HandlerTally> {
   readonly verified: boolean;
   /** The names of the marks that nodes emitted. */
   readonly marks: ReadonlySet<string>;
+  /** Missing unless the run recorded the branches of the user's code. @internal */
+  readonly branches?: RunBranches | undefined;
   /** Missing unless the plan collects metrics. */
   readonly figures?: readonly Figure[];
   /** Missing unless all seeds share the scenario's scheduled faults. @internal */
@@ -95,6 +95,10 @@ export interface RunReport extends Readonly<HandlerTally> {
   /** The scenario's experiments, if the campaign includes them or this run is one of them. */
   readonly experiments?: readonly Experiment[];
   readonly result: RunResult;
+}
+
+interface Recorded {
+  branches?: RunBranches | undefined;
 }
 
 /** Generates the scenario for a seed. */
@@ -167,9 +171,11 @@ export class SeedRunner implements SubjectPlans {
     const { name: seed, base, faults } = trial;
     const { invariants, figures = false } = this.plan;
     const marks = new Set<string>();
+    const recorded: Recorded = {};
     const options = trial.createRunOptions();
     const prepare = (world: World): void => {
       options.prepare?.(world);
+      recorded.branches = this.#recordBranches(world);
       collectMarks(world, marks);
     };
     const result = yield* this.#runs.run(
@@ -195,6 +201,7 @@ export class SeedRunner implements SubjectPlans {
         divergence: null,
         verified: false,
         marks,
+        ...recorded,
         result,
       };
     }
@@ -224,13 +231,9 @@ export class SeedRunner implements SubjectPlans {
 
   *#runScenario(scenario: Scenario, seed: string): Generator<unknown, RunReport> {
     const marks = new Set<string>();
-    const coverage: { countHandlers?: (() => HandlerCounts) | undefined } = {};
-    const { errorHandlers } = getTallies(scenario.subject);
-    const recordsHandlers =
-      !isExperiment(scenario, seed) &&
-      (this.plan.errorHandlers ?? errorHandlers?.isOnByDefault(scenario)) === true;
+    const recorded: Recorded = {};
     const prepare = (world: World): void => {
-      if (recordsHandlers) coverage.countHandlers = errorHandlers?.record(world);
+      recorded.branches = this.#recordBranches(world);
       collectMarks(world, marks);
     };
     const isSampled = this.#isSampled(scenario, seed);
@@ -245,7 +248,6 @@ export class SeedRunner implements SubjectPlans {
     const failures = listFailures(result);
     const verified = isSampled || hasFailed;
     const needsRepeat = verified && this.#runs.isRepeated?.(result) !== true;
-    const { countHandlers } = coverage;
     const hasExperiments =
       typeof result.experiment?.number === 'number' ||
       (this.#strategy.runsExperiments === true && hasExperimentPlan(scenario));
@@ -266,11 +268,16 @@ export class SeedRunner implements SubjectPlans {
       verified,
       failsAtStartup: hasFailed && (yield* isStartupFailure(result)),
       marks,
-      ...(countHandlers !== undefined && { errorHandlers: countHandlers() }),
+      ...recorded,
       ...(figures && { figures: result.figures }),
       ...(hasExperiments && { experiments: scenario.subject.planner!.listExperiments(scenario) }),
       result,
     };
+  }
+
+  #recordBranches(world: World): RunBranches | undefined {
+    if (this.plan.errorHandlers === false) return undefined;
+    return getTallies(world.scenario.subject).recordBranches?.(world);
   }
 
   #isSampled({ subject }: Scenario, seed: string): boolean {

@@ -24,7 +24,7 @@ import {
 import { measureExperiments, mergeExperiments, type ExperimentTally } from './experiment-tally.ts';
 import { addMetrics, mergeMetrics, type MetricTallies } from './metric-tally.ts';
 import { mergeOutages, type OutageTallies } from './outage-tally.ts';
-import { mergeHandlers, type HandlerTally } from './handler-tally.ts';
+import { mergeBranches, type BranchTally } from './branch-tally.ts';
 import { isKnown, type KnownFailure } from './known-failure.ts';
 import { addLimits, mergeLimits, type LimitTally } from './limit-tally.ts';
 import { measurePlanProgress, mergePlanProgress, type PlanTally } from './plan-tally.ts';
@@ -79,7 +79,7 @@ export interface RunError {
 export interface Tally
   extends
     LimitTally,
-    HandlerTally,
+    BranchTally,
     CoverageTally,
     PlanTally,
     SmallRunTally,
@@ -184,7 +184,7 @@ export function addUndecided(tally: Tally, error: RunError): void {
 }
 
 /**
- * Adds one run, except for its {@link Tally.pairs}. A known failure does not fail the run, and does
+ * Adds one run, except for its {@link Tally.pairs} and branches. A known failure does not fail the run, and does
  * not hide its other failures.
  */
 export function addReport(
@@ -303,7 +303,6 @@ function addCoverage(tally: Tally, scenario: string, report: RunReport): void {
   addMissedFaults(tally, scenario, result);
   addMarks(tally.marks, report.marks);
   mergeCoverage(tally, measureCoverage(scenario, result));
-  mergeHandlers(tally, report);
   if (report.outages !== undefined) mergeOutages((tally.outages ??= {}), report.outages);
   if (report.figures !== undefined)
     addMetrics((tally.figures ??= {}), scenario, report.seed, report.figures);
@@ -364,7 +363,7 @@ export function mergeTally(total: Tally, part: Tally): void {
     addScenarioCounts(total, name, counts);
   mergeLimits(total, part);
   mergeCoverage(total, part);
-  mergeHandlers(total, part);
+  mergeBranches(total, part);
   mergeExemptions(total, part);
   mergeMissedFaults(total, part);
   mergePlanProgress(total, part);

@@ -17,6 +17,7 @@ import {
 } from '../../scenario/index.ts';
 import { type Subject, hasSmallRuns } from '../documents/document.ts';
 import { searchForBug, type BugSearchTask } from '../mutants/bug-search.ts';
+import { addBranches } from '../campaign/branch-tally.ts';
 import { listCodeFiles } from '../campaign/campaign-inputs.ts';
 import { selectChangedRuns, type Changes, type PlanSelection } from '../campaign/changed-runs.ts';
 import { SeedRunner, type RunPlan, type RunReport } from '../campaign/seed-runner.ts';
@@ -266,7 +267,7 @@ export class TaskPerformer {
             (samplesSmallRuns
               ? runner.search.drawSample(seed)
               : runner.search.drawPairs(Number(seed)));
-          if (batch !== null) yield* this.#runBatch(runner, batch, tally);
+          if (batch !== null) yield* this.#runBatch(runner, batch, tally, seed);
           continue;
         }
         runName =
@@ -282,7 +283,7 @@ export class TaskPerformer {
           isFollowedBySample(subject, seed)
         )
           report = (yield* this.#runSample(runner, seed, tally)) ?? report;
-        this.#add(tally, name, report, runner);
+        this.#add(tally, name, report, runner, seed);
       } catch (error) {
         // The other seeds would only repeat this message.
         if (error instanceof SetupError && this.#deadline?.stall === undefined) throw error;
@@ -294,17 +295,26 @@ export class TaskPerformer {
     }
   }
 
-  #add(tally: Tally, name: string, report: RunReport, { known }: SeedRunner): void {
+  /** @param listed The entry in the campaign's seeds, from which the run has its name. */
+  #add(tally: Tally, name: string, report: RunReport, { known }: SeedRunner, listed: string): void {
+    const { branches, seed } = report;
+    const number = /^\d+$/.test(listed) && { number: Number(listed) };
+    if (branches !== undefined) addBranches(tally, branches, { scenario: name, seed, ...number });
     addReport(tally, name, report, known);
     this.#pairCoverage.addNew(tally, report);
     this.#keepIfFailed(report);
     this.#failsAtStartup ||= report.failsAtStartup === true;
   }
 
-  *#runBatch(runner: SeedRunner, batch: Batch, tally: Tally): Generator<unknown, void> {
+  *#runBatch(
+    runner: SeedRunner,
+    batch: Batch,
+    tally: Tally,
+    seed: string,
+  ): Generator<unknown, void> {
     const { name } = batch.parent.base.document;
     const progress = yield* runBatch(runner, batch, (report) => {
-      this.#add(tally, name, report, runner);
+      this.#add(tally, name, report, runner, seed);
       return true;
     });
     mergeSmallRuns(tally, { smallRuns: { [name]: progress } });

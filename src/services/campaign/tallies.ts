@@ -9,11 +9,7 @@ import { REQUESTS_RECOVER } from '../../scenario/model/resilience-checks.ts';
 import { listRestartedServices, ServiceActivity } from '../activity/service-activity.ts';
 import { COVERAGE } from '../../scenario/model/property-names.ts';
 import { checkServiceCoverage } from '../checks/service-coverage.ts';
-import type { Scenario } from '../../scenario/model/scenario.ts';
-import { runtime } from '../lifecycle/service-runtime.ts';
-import type { HandlerCounts } from '../../search/campaign/handler-tally.ts';
-import { omitSetupNodes } from '../../scenario/model/subject.ts';
-import type { HandlerCoverage } from '../runtime/index.ts';
+import { recordBranches } from './record-branches.ts';
 
 export const NODE_TALLIES: Tallies = {
   listGoals: ({ monitor }) => (monitor === null ? [] : [...(getRules(monitor).goals ?? [])]),
@@ -24,7 +20,7 @@ export const SERVICE_TALLIES: Tallies = {
   listAspects,
   listNotes: listNotesForSum,
   stopsAtStartupFailure: true,
-  errorHandlers: { isOnByDefault: recordsHandlersByDefault, record: recordHandlers },
+  recordBranches,
 };
 
 function listAspects(
@@ -49,28 +45,4 @@ function listAspects(
   // Each route is counted by itself, because another seed may succeed on it.
   const isForRoutes = checks.find(({ gap }) => gap !== null)?.name === 'routes';
   return isForRoutes ? aspects : [[name, reasons], ...aspects];
-}
-
-/** The probes would change the branches that the user's own coverage tool reports. */
-function recordsHandlersByDefault({ nemesis }: Scenario): boolean {
-  return nemesis?.isAuto === true && runtime.ifLoaded?.isCoverageEnabled() !== true;
-}
-
-/** Starts to record the error handlers of the services. Faults never reach a job, so jobs are left out. */
-function recordHandlers({ scenario, simulation }: World): (() => HandlerCounts) | undefined {
-  const nodes = omitSetupNodes(scenario.subject, scenario.subject.serviceNodes);
-  if (nodes.length === 0) return undefined;
-  const coverage = runtime.ifLoaded?.HandlerCoverage.attach(simulation, nodes);
-  return coverage && (() => countHandlers(coverage));
-}
-
-/** Counts one run. A handler counts once, even if several services or bundles contain it. */
-export function countHandlers({ handlers }: HandlerCoverage): HandlerCounts {
-  const counts: HandlerCounts = {};
-  for (const [{ file, line, column, kind }, hasRun] of handlers) {
-    const inFile = (counts[file] ??= {});
-    const key = `${line}:${column}:${kind}`;
-    inFile[key] = hasRun ? 1 : (inFile[key] ?? 0);
-  }
-  return counts;
 }

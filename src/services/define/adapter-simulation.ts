@@ -37,6 +37,7 @@ import { splitFaults } from '../../scenario/spec/split-faults.ts';
 import { fitFailover, getClusterTimeUs } from '../../scenario/compile/failover-times.ts';
 import { parseDurationUs, writeDuration } from '../../scenario/spec/units.ts';
 import type { WorkloadOptions } from './adapter-options.ts';
+import { recordBranches } from '../campaign/record-branches.ts';
 import { compileServiceHosts } from './hosts.ts';
 import { createSupervision } from './services-subject.ts';
 import { createContractServices, resolveEntry, type ContractServices } from './services.ts';
@@ -217,7 +218,7 @@ function createSubject(parts: Parts): CheckedSubject & CampaignSubject {
     isLeaderless: subject.lockTimeline !== undefined,
     searchSettings: { ...ADAPTER_SEARCH, mayReportLeaders: isStore },
     advice: { ...ADAPTER_ADVICE, ...(isStore && { movedClient: STICKY_SESSIONS }) },
-    tallies: { ...NODE_TALLIES, countsSkips: true },
+    tallies: { ...NODE_TALLIES, countsSkips: true, recordBranches },
     createRuns: () => new AdapterRuns(),
     serviceNodes: settings.programNodes,
     setupNodes: plan?.setupNodes ?? [],

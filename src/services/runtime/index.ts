@@ -25,7 +25,6 @@ export {
 } from './process-observer.ts';
 export type { ProcessPool } from './process-pool.ts';
 export type { ProgramSource } from './process/process-sources.ts';
-export type { HandlerCoverage } from './processes.ts';
 export { describeSelfTestFailure, runSelfTest, skipSelfTest } from './self-test/run-self-test.ts';
 export {
   createFunctionProcess,

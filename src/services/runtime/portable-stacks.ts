@@ -5,7 +5,7 @@ import { runInThisContext } from 'node:vm';
 
 import { AmbientGuard } from '../../sim/index.ts';
 import { getOrCreate, isError, isInternalFile } from '../../util/index.ts';
-import { locateFrame } from './modules/source-maps/script-map.ts';
+import { getPlainColumn, locateFrame } from './modules/source-maps/script-map.ts';
 import type { Position } from './modules/source-maps/text-lines.ts';
 import { toHostSite } from './paths/call-sites.ts';
 import { ProjectPaths } from './paths/project-paths.ts';
@@ -210,6 +210,9 @@ function formatAt(
   if (file == null) return text;
   const own = `:${site.getLineNumber()}:${site.getColumnNumber()}`;
   const shown = (site.getScriptNameOrSourceURL() ?? file) + own;
-  const suffix = position === null ? own : `:${position.line + 1}:${position.column + 1}`;
+  const suffix =
+    position === null
+      ? `:${site.getLineNumber()}:${getPlainColumn(site)}`
+      : `:${position.line + 1}:${position.column + 1}`;
   return text.replace(shown, () => file + suffix);
 }

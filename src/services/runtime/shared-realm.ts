@@ -15,7 +15,7 @@ import { redirectSharedMethods } from './isolation/shared-methods.ts';
 import { guardSharedMembers } from './members/shared-members.ts';
 import { bridgeRealms, serviceGlobal } from './isolation/service-global.ts';
 import { SHARED_OBJECTS } from './isolation/shared-objects.ts';
-import { hideProbes } from './modules/error-handlers/handler-coverage.ts';
+import { hideProbes } from './modules/branches/branch-recorder.ts';
 import { redirectLocalTime } from './globals/local-time.ts';
 import { translateCallSites } from './paths/call-sites.ts';
 

@@ -5,6 +5,7 @@ import wildcardMatch from 'wildcard-match';
 import { validate, type LibraryModules } from '../../node-internals/index.ts';
 import type { ProcessContext } from '../process-context.ts';
 import { copyBuiltIn } from './with-overrides.ts';
+import { toPlainColumn } from '../modules/source-maps/script-map.ts';
 
 type Work = (this: unknown, ...args: unknown[]) => unknown;
 
@@ -102,7 +103,13 @@ function defineGetCallSites(context: ProcessContext): unknown {
       .map((site) => {
         const scriptName = context.paths.toSimulatedText(site.scriptName);
         if (!names.includes(scriptName)) names.push(scriptName);
-        return Object.assign(site, { scriptName, scriptId: String(names.indexOf(scriptName)) });
+        const columnNumber = toPlainColumn(site.scriptName, site.lineNumber, site.columnNumber);
+        return Object.assign(site, {
+          scriptName,
+          scriptId: String(names.indexOf(scriptName)),
+          columnNumber,
+          ...('column' in site && { column: columnNumber }),
+        });
       });
   };
 }

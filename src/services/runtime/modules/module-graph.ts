@@ -6,8 +6,8 @@ import { fileURLToPath, pathToFileURL } from 'node:url';
 
 import { AmbientGuard } from '../../../sim/index.ts';
 import type { Boundary } from '../isolation/boundary.ts';
+import type { GetCounters } from './branches/branch-recorder.ts';
 import { type CommonJs, createCommonJsLoader } from './common-js.ts';
-import type { HandlerCoverage } from './error-handlers/handler-coverage.ts';
 import { EsModules } from './es-modules.ts';
 import type {
   FindTracingChannel,
@@ -70,8 +70,8 @@ export interface ModuleEnvironment {
   readonly findTracingChannel?: FindTracingChannel;
   /** Called if no `node_modules` has a package. It may throw a more accurate error. */
   readonly onMissingPackage?: (name: string) => void;
-  /** Returns the record of the error handlers that ran, if the current run keeps one. */
-  readonly findCoverage?: () => HandlerCoverage | null;
+  /** Returns the counters for branches, if the current run records them. */
+  readonly findCoverage?: () => GetCounters | null;
 }
 
 const NO_ADD_ONS: AddOnLoader = {
@@ -339,13 +339,13 @@ export class ModuleGraph {
   #compile(path: string, text: string, format: SourceFormat): SourceUnit {
     // A program may register a loader itself, as with `require('ts-node').register()`.
     this.#typescript.isCompiled ||= isTypeScriptLoader(path);
-    const coverage = this.#findCoverage?.() ?? null;
+    const getCounters = this.#findCoverage?.() ?? null;
     const unit = this.#refuseUnsupported(() => {
       const source = { path, ...this.#toJavaScript(path, text) };
-      return this.#compiler.compile(source, text, format, coverage !== null);
+      return this.#compiler.compile(source, text, format, getCounters !== null);
     });
-    const { handlers } = unit;
-    if (coverage === null || handlers === undefined) return unit;
-    return { ...unit, bind: (...values) => unit.bind(coverage.addFile(handlers), ...values) };
+    const { branches } = unit;
+    if (getCounters === null || branches === undefined) return unit;
+    return { ...unit, bind: (...values) => unit.bind(getCounters(branches), ...values) };
   }
 }

@@ -3,10 +3,11 @@ import { compileFunction } from 'node:vm';
 import { pathToFileURL } from 'node:url';
 
 import { AmbientGuard } from '../../../sim/index.ts';
-import { getOrCreate } from '../../../util/index.ts';
+import { getOrCreate, type BranchSite } from '../../../util/index.ts';
 import { SHARED_GLOBALS } from '../isolation/shared-globals.ts';
+import { PROBE } from './branches/probe-text.ts';
+import { addProbes } from './branches/probes.ts';
 import { ContentCache } from './content-cache.ts';
-import { addProbes, PROBE, type ErrorHandler } from './error-handlers/probes.ts';
 import { findModuleSyntaxError } from './host-loader.ts';
 import { findErrorPosition, syntaxErrorAt, UnsupportedSyntaxError } from './module-error.ts';
 import { exposeVariables, type ModuleVariable } from './module-variables.ts';
@@ -43,8 +44,8 @@ export interface SourceUnit {
    * implementations of `import()` and `import.meta`.
    */
   readonly bind: (...values: unknown[]) => (...wrapper: never[]) => unknown;
-  /** If the code has probes, `bind` takes the function that they call before all other values. */
-  readonly handlers?: readonly ErrorHandler[];
+  /** If the code has probes, `bind` takes their counters before all other values. */
+  readonly branches?: readonly BranchSite[];
 }
 
 /** Changes the value of one of a file's injected globals. */
@@ -106,8 +107,13 @@ export class Compiler {
     return this.#units.get(key, isCompiled ? text + code : code, () => {
       const source = { path, code, mode, getMap };
       const probed = hasProbes ? addProbes(source) : null;
-      if (probed === null) return this.#createUnit(source, format);
-      return { ...this.#createUnit(probed, format), handlers: probed.handlers };
+      try {
+        if (probed !== null)
+          return { ...this.#createUnit(probed, format), branches: probed.branches };
+      } catch {
+        // The error must quote the code as the user wrote it.
+      }
+      return this.#createUnit(source, format);
     });
   }
 
@@ -192,7 +198,7 @@ export class Compiler {
     const { code, mode } = source;
     // V8 discards the parameters that no inner function uses, even for a debugger.
     const retained = mode === 'debugger' ? `()=>[${globals.join()}];` : '';
-    const probe = 'handlers' in source ? [PROBE] : [];
+    const probe = 'branches' in source ? [PROBE] : [];
     const parameters = [...probe, ...globals, setter, ...helpers].join();
     return `(function(${parameters}){const ${globalObject}=globalThis;${retained}${this.#setterFor(code, setter)}`;
   }

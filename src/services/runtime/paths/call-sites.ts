@@ -4,6 +4,7 @@
 import { getOrCreate, type Replacements } from '../../../util/index.ts';
 import { serviceGlobal } from '../isolation/service-global.ts';
 import { isServiceScript } from '../modules/service-script.ts';
+import { getPlainColumn } from '../modules/source-maps/script-map.ts';
 import { ProjectPaths } from './project-paths.ts';
 
 type Formatter = (this: unknown, error: Error, sites: NodeJS.CallSite[]) => unknown;
@@ -62,8 +63,13 @@ function translateSite(site: NodeJS.CallSite): NodeJS.CallSite {
     const member: unknown = Reflect.get(site, key);
     if (typeof member !== 'function' || key === 'constructor') return member;
     return (): unknown => {
+      if (key === 'getColumnNumber') return getPlainColumn(site);
       const result: unknown = member.call(site);
-      return typeof result === 'string' ? result.replace(name, () => paths.fromHost(name)) : result;
+      if (typeof result !== 'string') return result;
+      const text = result.replace(name, () => paths.fromHost(name));
+      return key === 'toString'
+        ? text.replace(/(?<=:)\d+(?=\)?$)/, String(getPlainColumn(site)))
+        : text;
     };
   };
   const translated = new Proxy<NodeJS.CallSite>(site, { get });

@@ -3,6 +3,7 @@
 // rewriting of module syntax, and the wrapper that injects the process's globals.
 
 import { countLeading } from '../../../../util/index.ts';
+import { removeProbes, toProbedOffset } from '../branches/probe-text.ts';
 import type { Shift } from '../syntax/edits.ts';
 import type { PositionLookup, SourcePosition } from './source-map.ts';
 import { listTokenOffsets, TextLines } from './text-lines.ts';
@@ -36,6 +37,7 @@ export class ScriptMap {
   readonly script: WrappedScript;
   /** Most scripts never appear in a stack trace, so this is created on first use. */
   #cachedIndex: Index | null = null;
+  #plainText: string | null = null;
 
   constructor(script: WrappedScript) {
     this.script = script;
@@ -52,6 +54,11 @@ export class ScriptMap {
 
   get lines(): TextLines {
     return this.#index.lines;
+  }
+
+  /** The script without its probes. */
+  get plainText(): string {
+    return (this.#plainText ??= removeProbes(this.script.text));
   }
 
   /** Makes `locateFrame` use this map for the frames of a script. */
@@ -93,10 +100,26 @@ export function locateFrame(frame: NodeJS.CallSite): SourcePosition | null {
   return map.locate(map.lines.toOffset({ line, column }));
 }
 
+/** Returns the column that V8 would report if the script had no probes. Both count from 1. */
+export function toPlainColumn(script: unknown, line: number, column: number): number {
+  const map = scriptMaps.get(script);
+  if (map === undefined || map.plainText.length === map.script.text.length) return column;
+  const start = line === 1 ? -map.script.columnOffset : (map.lines.starts[line - 1] ?? 0);
+  return removeProbes(map.script.text.slice(start, start + column - 1)).length + 1;
+}
+
+/** Returns the column of a stack frame as it would be without probes. */
+export function getPlainColumn(frame: NodeJS.CallSite): number | null {
+  const column = frame.getColumnNumber();
+  return column && toPlainColumn(frame.getFileName(), frame.getLineNumber() ?? 1, column);
+}
+
 /** Returns where the function with this text starts, or null unless exactly one script has it once. */
 export function locateFunction(code: string): SourcePosition | null {
-  const [map, ...others] = scriptMaps.values().filter(({ script }) => script.text.includes(code));
+  const plain = removeProbes(code);
+  const [map, ...others] = scriptMaps.values().filter(({ plainText }) => plainText.includes(plain));
   if (map === undefined || others.length > 0) return null;
-  const offset = map.script.text.indexOf(code);
-  return offset === map.script.text.lastIndexOf(code) ? map.locate(offset) : null;
+  const offset = map.plainText.indexOf(plain);
+  if (offset !== map.plainText.lastIndexOf(plain)) return null;
+  return map.locate(toProbedOffset(map.script.text, offset));
 }

@@ -2,23 +2,38 @@ import { resolve } from 'node:path';
 import { describe, expect, it } from 'vitest';
 
 import {
-  addProbes,
   PROBE,
   removeProbes,
-} from '../../../../../src/services/runtime/modules/error-handlers/probes.ts';
+} from '../../../../../src/services/runtime/modules/branches/probe-text.ts';
+import { addProbes } from '../../../../../src/services/runtime/modules/branches/probes.ts';
 
 function probe(code: string) {
   return addProbes({ path: resolve('app.js'), code, mode: 'stacks', getMap: null });
 }
 
-/** Runs a function body with probes, and returns its result and the handlers that ran. */
+const listKinds = (code: string): string[] =>
+  probe(code)?.branches.map(({ id }) => id.split(':')[2]) ?? [];
+
+/** Runs a function body with probes, and returns its result and the branches that ran. */
 function run(code: string): { readonly value: unknown; readonly ran: readonly number[] } {
-  const ran: number[] = [];
-  const probed = probe(code)!.code;
+  const { code: probed, branches } = probe(code)!;
+  const counters = new Uint8ClampedArray(branches.length);
   expect(removeProbes(probed)).toBe(code);
-  const value: unknown = new Function(PROBE, probed)((index: number) => ran.push(index));
-  return { value, ran };
+  const value: unknown = new Function(PROBE, probed)(counters);
+  return { value, ran: [...counters.keys()].filter((index) => counters[index] > 0) };
 }
+
+it.each([
+  ['if (a) b(); else if (c) d(); else e()', ['if', 'if', 'else']],
+  ['a ? b : c', ['conditional', 'conditional']],
+  ['switch (a) { case 1: case 2: b(); default: c() }', ['case', 'case']],
+  ['class A { get b() {} }', ['function']],
+  ['a === null || a === void 0 ? void 0 : a.b', []],
+  ['assert.ok(list.every((item) => item))', []],
+  ['const f = () => n++\n[1].map(f)', []],
+])('the branches of %j are %j', (code, kinds) => {
+  expect(listKinds(code).sort()).toEqual(kinds.sort());
+});
 
 describe('error handlers', () => {
   it.each([
@@ -36,7 +51,7 @@ describe('error handlers', () => {
     ['app.setErrorHandler(() => {})', 'error middleware'],
     ['export class Filter { catch(exception) {} }', 'error middleware'],
   ])('include %s', (code, kind) => {
-    expect(probe(code)?.handlers).toMatchObject([{ file: 'app.js', line: 1, kind }]);
+    expect(listKinds(code)).toContain(kind);
   });
 
   it.each([
@@ -47,14 +62,13 @@ describe('error handlers', () => {
     'function next() {} use((next) => work().catch(next))',
     'const text = "try {} catch {}"',
     'try {} catch {',
-    'try {} catch { assert.ok(false) }',
     `try {} catch {} ${'minified();'.repeat(100)}`,
   ])('do not include %.60s', (code) => {
-    expect(probe(code)).toBeNull();
+    expect(listKinds(code).filter((kind) => kind !== 'function' && kind !== 'if')).toEqual([]);
   });
 
   it('have the same lines with CRLF', () => {
-    expect(probe('try {\r\n} catch {\r\n}')?.handlers).toMatchObject([{ line: 2, column: 3 }]);
+    expect(probe('try {\r\n} catch {\r\n}')?.branches).toMatchObject([{ id: '2:3:catch block' }]);
   });
 });
 
@@ -62,16 +76,14 @@ describe('a probe', () => {
   it.each([
     ['try { throw 1 } catch { return 2 }', 2, [0]],
     ['try { return 1 } catch { return 2 }', 1, []],
-    ['const err = 0; if (err) return 1\nelse return 2', 2, []],
-    ['const err = 1, error = 0; if (err) if (error) return 1; else return 2', 2, [0]],
-    ['return { catch: (f) => f() }.catch(() => ({ a: 1 }))', { a: 1 }, [0]],
-    ['return { catch: (f) => f() }.catch(() => /a/).source', 'a', [0]],
-    [
-      'return { catch: (f) => f() }.catch(function () { "use strict"\nreturn this })',
-      undefined,
-      [0],
-    ],
-    ['const err = 1; if (err) var f = () => 3\nreturn { catch: (g) => g() }.catch(f)', 3, [0, 1]],
+    ['const a = 0; if (a) return 1\nelse return 2', 2, [1]],
+    ['const a = 1, b = 0; if (a) if (b) return 1; else return 2', 2, [0, 2]],
+    ['return (() => ({ a: 1 }))()', { a: 1 }, [0]],
+    ['return (() => /a/)().source', 'a', [0]],
+    ['return (function () { "use strict"\nreturn this })()', undefined, [0]],
+    ['if (1) var f = () => 0 ? 2 : 3\nreturn f()', 3, [0, 1, 3]],
+    ['switch (1) { case 0: return 0; case 1:case 2:let a = 4; default: return a }', 4, [1, 2]],
+    ['let n = 0; for (let i = 0; i < 256; i++) if (1) n++; return n', 256, [0]],
   ])('keeps the meaning of %j', (code, value, ran) => {
     expect(run(code)).toEqual({ value, ran });
   });

@@ -1,25 +1,12 @@
-// Overview: Records which error handlers in the user's own files ran. `find-handlers.ts` finds them
-// in the syntax tree, `probes.ts` adds a call to the start of each, and `handler-coverage.ts`
-// collects those calls for one simulation. V8's own coverage is not used, because reading it resets
-// the counters of the user's coverage tool.
-
 import type { AnyNode, CallExpression, Function as FunctionNode, Program } from 'acorn';
 
+import type { HandlerKind } from '../../../../util/index.ts';
 import { isNode } from '../syntax/rewrite-body.ts';
 
-export type HandlerKind =
-  | 'catch block'
-  | 'rejection handler'
-  | 'error listener'
-  | 'error branch'
-  | 'error middleware';
-
-export interface HandlerSyntax {
+interface HandlerSyntax {
   readonly kind: HandlerKind;
   /** The offset that reports point to. */
   readonly offset: number;
-  /** The block, statement or expression that runs in case of an error. */
-  readonly body: AnyNode;
 }
 
 const ERROR_NAME = /^(?:err|error|[a-z]\w*(?:Err|Error))$/;
@@ -27,13 +14,13 @@ const ERROR_NAME = /^(?:err|error|[a-z]\w*(?:Err|Error))$/;
 const FLAG_NAME = /^(?:is|has|had|should|on|throw|ignore)[A-Z]/;
 const LISTENING_METHODS = ['on', 'once', 'addListener', 'prependListener', 'addEventListener'];
 
-/** Lists the error handlers of a file in source order. */
-export function findHandlers(program: Program): HandlerSyntax[] {
+/** Finds the error handlers of a file, by the block, statement or expression that each runs. */
+export function findHandlers(program: Program): Map<AnyNode, HandlerSyntax> {
   const nodes = listNodes(program);
   const named = collectNamedFunctions(nodes);
   const byBody = new Map<AnyNode, HandlerSyntax>();
   const add = (kind: HandlerKind, { start }: AnyNode | FunctionNode, body: AnyNode): void => {
-    if (!byBody.has(body)) byBody.set(body, { kind, offset: start, body });
+    if (!byBody.has(body)) byBody.set(body, { kind, offset: start });
   };
   const addFunction = (kind: HandlerKind, node: AnyNode | undefined): void => {
     const found = node?.type === 'Identifier' ? named.get(node.name) : toFunction(node);
@@ -55,7 +42,7 @@ export function findHandlers(program: Program): HandlerSyntax[] {
       add('error middleware', node, node.value.body);
     else if (isExpressErrorHandler(node)) addFunction('error middleware', node);
   }
-  return [...byBody.values()].sort((a, b) => a.offset - b.offset);
+  return byBody;
 }
 
 function findCallback({
@@ -104,7 +91,7 @@ function collectNamedFunctions(nodes: readonly AnyNode[]): Map<string, FunctionN
   return named;
 }
 
-function toFunction(node: AnyNode | null | undefined): FunctionNode | null {
+export function toFunction(node: AnyNode | null | undefined): FunctionNode | null {
   return node?.type === 'ArrowFunctionExpression' ||
     node?.type === 'FunctionExpression' ||
     node?.type === 'FunctionDeclaration'
@@ -112,14 +99,17 @@ function toFunction(node: AnyNode | null | undefined): FunctionNode | null {
     : null;
 }
 
-function getName(node: AnyNode): string {
+export function getName(node: AnyNode): string {
   return node.type === 'Identifier' ? node.name : '';
 }
 
 /** Lists every node of a tree, parents first. */
 function listNodes(program: Program): AnyNode[] {
   const nodes: AnyNode[] = [program];
-  for (const node of nodes)
-    for (const value of Object.values(node).flat()) if (isNode(value)) nodes.push(value);
+  for (const node of nodes) for (const child of listChildren(node)) nodes.push(child);
   return nodes;
+}
+
+export function listChildren(node: AnyNode): AnyNode[] {
+  return Object.values(node).flat().filter(isNode);
 }
