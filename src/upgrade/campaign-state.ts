@@ -1,14 +1,6 @@
-import {
-  asList,
-  asMapping,
-  changeFields,
-  ifMapping,
-  inFields,
-  withDefaults,
-  type Data,
-} from './data.ts';
+import { asList, asMapping, changeFields, ifMapping, withDefaults, type Data } from './data.ts';
 import { hashOld, listOldDocuments, listOldPlans } from './old-digest.ts';
-import { upgradeHandlers, upgradeTally } from './tally.ts';
+import { hasOldHandlers, upgradeHandlers, upgradeTally } from './tally.ts';
 import { readVersion } from './version.ts';
 
 export const CAMPAIGN_FORMAT = 'splitbrain-campaign/2';
@@ -32,7 +24,9 @@ export function upgradeCampaignState(
 ): readonly unknown[] {
   const [first, ...lines] = rows;
   if (readVersion(first, CAMPAIGN_FORMAT) === 2)
-    return [first, ...lines.map((line) => inFields({ tally: ifMapping(upgradeHandlers) })(line))];
+    return lines.some((line) => hasOldHandlers(asMapping(line)))
+      ? [first, ...lines.map((line) => upgradeHandlers(asMapping(line)))]
+      : rows;
   const header = withDefaults(asMapping(first), { scenarioDigests: null });
   const upgradeLine = ifMapping((line) =>
     withDefaults(changeFields(line, { tally: ifMapping(upgradeTally) }), { inputs: {} }),

@@ -36,7 +36,7 @@ type ComputeDigest = (documents: readonly object[], plan: object) => string;
 export function upgradeFuzzResult(data: unknown, computeDigest?: ComputeDigest): unknown {
   const isCurrent = readVersion(data, FUZZ_FORMAT) === 2;
   const result = isCurrent
-    ? changeFields(data as Data, { tally: ifMapping(upgradeHandlers) })
+    ? upgradeHandlers(data as Data)
     : upgradeVersion1(data as Data, computeDigest);
   const { strategy } = result;
   // As with `random`, each number was a seed.

@@ -42,11 +42,20 @@ export function upgradeTally(old: Data): Data {
       ),
     ),
   });
-  return { ...upgradeHandlers(tally), ...countScenarios(old), ...addGoalChances(old) };
+  return { ...renameHandlers(tally), ...countScenarios(old), ...addGoalChances(old) };
 }
 
-/** Releases up to 0.6.0 counted only error handlers, in either version of the formats. */
-export function upgradeHandlers(tally: Data): Data {
+export function hasOldHandlers({ tally }: Data): boolean {
+  return 'errorHandlers' in asMapping(tally);
+}
+
+/** Upgrades the `tally` of a result or a line of a state, whose version did not change with it. */
+export function upgradeHandlers(data: Data): Data {
+  return hasOldHandlers(data) ? changeFields(data, { tally: ifMapping(renameHandlers) }) : data;
+}
+
+/** Releases up to 0.6.0 counted only error handlers. */
+function renameHandlers(tally: Data): Data {
   const { errorHandlers, ...others } = tally;
   if (errorHandlers === undefined) return tally;
   return { ...others, branches: inValues(inValues((runs) => ({ runs })))(errorHandlers) };
