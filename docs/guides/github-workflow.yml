@@ -7,6 +7,13 @@ on:
   schedule:
     - cron: '17 3 * * *'
 
+env:
+  # A pull request gets three minutes, and always starts at the same seeds. Each night gets 30 minutes
+  # and a range of seeds that starts with the number of the workflow's run, so no night repeats another.
+  SEARCH: >-
+    ${{ github.event_name == 'pull_request' && '--time 3m'
+    || format('--time 30m --seeds {0}00000000..{0}99999999', github.run_number) }}
+
 jobs:
   test:
     runs-on: ubuntu-latest
@@ -26,6 +33,7 @@ jobs:
 
   campaign:
     runs-on: ubuntu-latest
+    timeout-minutes: 60
     strategy:
       fail-fast: false
       matrix:
@@ -37,10 +45,13 @@ jobs:
           node-version: 26
           cache: npm
       - run: npm ci
-      # Every seed runs twice to check determinism. Failures appear as annotations and in the job summary.
+      - name: seeds
+        run: echo "Searching with $SEARCH --shard ${{ matrix.shard }}/4" | tee -a "$GITHUB_STEP_SUMMARY"
+      # One seed in 20 runs twice to check determinism. Failures appear as annotations and in the job summary.
       - name: fuzz
         run: >
-          npx --no -- splitbrain fuzz --seeds 1..2000 --shard ${{ matrix.shard }}/4
+          npx --no -- splitbrain fuzz $SEARCH --shard ${{ matrix.shard }}/4
+          --verify-determinism 5 --shrink-time 1m
           --no-state --json --junit junit-${{ matrix.shard }}.xml > shard-${{ matrix.shard }}.json
       - uses: actions/upload-artifact@v7
         if: always()

@@ -3,6 +3,7 @@ import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { parse } from 'yaml';
 import { z } from 'zod';
 
+import { parseSeeds } from '../../../src/search/campaign/seeds.ts';
 import { Workshop } from '../../e2e/cli.ts';
 
 const JOB = z.looseObject({
@@ -111,6 +112,12 @@ describe('the GitHub workflow', () => {
       for (const option of words.filter((word) => word.startsWith('--')))
         expect(help).toContain(option);
     }
+  });
+
+  it('gives each night seeds of its own', () => {
+    const [, range] = /--seeds (\S+)', github.run_number/.exec(readGuide('github-workflow.yml'))!;
+    const [earlier, later] = ['9', '10'].map((run) => parseSeeds(range!.replaceAll('{0}', run)));
+    expect(Number(earlier!.at(earlier!.count - 1))).toBeLessThan(Number(later!.at(0)));
   });
 
   it('passes in a project without a test script', () => {
