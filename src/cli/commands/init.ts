@@ -147,24 +147,34 @@ function needsInstall(folder: string): boolean {
 }
 
 function finishProject(folder: string, written: WrittenSimulation): void {
-  const { file, sources, hasRecordings, isUsable } = written;
+  const { sources, hasRecordings } = written;
   if (!hasRecordings && sources !== null) offerRecordings(sources);
-  const steps: (readonly [command: string, meaning: string])[] = isUsable
+  printNextSteps([
+    ...listFolderChange(folder),
+    ...listInstallSteps(needsInstall(folder) ? ['splitbrain'] : []),
+    ...written.installs.map((command) => [command, 'the simulation needs it'] as const),
+    ...listProjectSteps(written),
+  ]);
+}
+
+function listProjectSteps({ file, isUsable, adapterFile }: WrittenSimulation): [string, string][] {
+  const fuzz = `${PACKAGE_RUNNER} splitbrain fuzz`;
+  if (adapterFile !== undefined)
+    return [
+      [`edit ${adapterFile}`, 'complete the lines marked TODO: how to read and write a key'],
+      [`edit ${file}`, 'set the timeout, and delete the line that throws'],
+      [fuzz, 'run 100 seeds, each with different faults'],
+    ];
+  return isUsable
     ? [
         [`${PACKAGE_RUNNER} splitbrain run`, 'run one seed, and see whether the requests succeed'],
-        [`${PACKAGE_RUNNER} splitbrain fuzz`, 'run 100 seeds, each with different faults'],
+        [fuzz, 'run 100 seeds, each with different faults'],
         [`edit ${file}`, 'check the guesses, and add invariants for your business rules'],
       ]
     : [
         [`edit ${file}`, 'see "Blocked" above'],
         [`${PACKAGE_RUNNER} splitbrain init`, 'continue from your edit'],
       ];
-  printNextSteps([
-    ...listFolderChange(folder),
-    ...listInstallSteps(needsInstall(folder) ? ['splitbrain'] : []),
-    ...written.installs.map((command) => [command, 'the simulation needs it'] as const),
-    ...steps,
-  ]);
 }
 
 function offerRecordings({ folder, files }: ProjectSources): void {

@@ -5,6 +5,7 @@ import { join, relative, resolve, sep } from 'node:path';
 
 import {
   Deployment,
+  findReplicaGroup,
   findSources,
   inspectProject,
   readOpenApi,
@@ -17,6 +18,7 @@ import { readText } from '../inputs/find-scenarios.ts';
 import { CommandError } from '../io/exit-codes.ts';
 import { getStdoutStyle, print, printLines } from '../io/output.ts';
 import { formatFindings } from './findings.ts';
+import { generateClusterAdapter, generateClusterSimulation } from './generate/cluster-files.ts';
 import { generateSimulation } from './generate/simulation-file.ts';
 import { learnClient, type SimulatedProject } from './learn-client.ts';
 import { readProject } from './project.ts';
@@ -27,12 +29,14 @@ import { checkOutputFolder, NEW_FILE } from '../../util/index.ts';
 export interface WrittenSimulation {
   /** Relative to the project. */
   readonly file: string;
-  /** Null if the project has no service that `init` could find by itself. */
+  /** Null for a cluster, or if the project has no service that `init` could find by itself. */
   readonly sources: ProjectSources | null;
   /** The commands that the simulation needs first. */
   readonly installs: readonly string[];
   readonly hasRecordings: boolean;
   readonly isUsable: boolean;
+  /** For a new simulation of a cluster, the adapter that the user must complete. */
+  readonly adapterFile?: string;
 }
 
 /** Returns null if the folder has neither a simulation nor a service. */
@@ -48,6 +52,10 @@ export async function writeSimulation(
     throw new CommandError(
       `--compose cannot change ${existing!}, which you have edited. Set its option \`compose\`, or delete the file.`,
     );
+  if (edited?.hasAdapter === true)
+    throw new CommandError(
+      `${existing!} has an \`adapter\`, whose contract sends the requests, so \`init\` has no client to learn. Complete any lines marked TODO, and run \`splitbrain fuzz\`. To start again, delete the file.`,
+    );
   const inputs = { ...recallInputs(before?.inputs ?? {}, folder), ...passed };
   const recordings = (inputs.requests ?? []).map(readRecordedRequests);
   const sources = findSources(folder, inputs);
@@ -58,19 +66,35 @@ export async function writeSimulation(
   const description =
     sources?.api ?? (inputs.openapi === undefined ? null : readOpenApi(inputs.openapi));
   checkOutputFolder(folder, NEW_FILE);
+  const path = join(folder, file);
+  const { name, deployment } = project;
+  const isDescribed = recordings.length > 0 || inputs.openapi !== undefined;
+  const group = edited !== null || isDescribed ? null : findReplicaGroup(deployment);
+  if (group !== null) {
+    const adapterFile = file.replace(/\.sim\..*/, '.adapter.mjs');
+    const text = generateClusterSimulation(name, deployment, adapterFile);
+    print(
+      `Cluster: ${group.names.join(', ')} run the same program, and name each other in ${group.setting}.`,
+    );
+    print('The likely contract is `store`, which checks that reads and writes are linearizable.\n');
+    if (before === null) createFile(path, text);
+    else updateFile(path, text, '');
+    createFile(join(folder, adapterFile), generateClusterAdapter(deployment, group));
+    const installs = [...deployment.installs];
+    return { file, sources: null, installs, hasRecordings: false, isUsable: false, adapterFile };
+  }
   const { discovery, part } = await learnClient(project, {
     file: { name: file },
     description,
     recordings,
   });
-  const path = join(folder, file);
   const remembered = mapInputs(inputs, (one) => relative(folder, one).replaceAll(sep, '/'));
   // The user may have saved the file during discovery.
   const now = existsSync(path) ? readSimulation(path) : null;
   const base =
     now?.isUntouched === false
       ? now
-      : new SimulationText(file, generateSimulation(project.name, project.deployment));
+      : new SimulationText(file, generateSimulation(name, deployment));
   if (now === null) createFile(path, base.withPart(part, remembered));
   else if (base === now && discovery.results.length === 0 && now.hasPartFor(remembered))
     print(`kept    ${relative('.', path)} (nothing was learned)`);
@@ -78,7 +102,7 @@ export async function writeSimulation(
   return {
     file,
     sources,
-    installs: [...project.deployment.installs],
+    installs: [...deployment.installs],
     hasRecordings: recordings.length > 0,
     isUsable: discovery.blocker === null,
   };

@@ -61,6 +61,12 @@ export class SimulationText {
     return this.keptCount === 0 && signature === computeFingerprint(removeGenerated(this.#text));
   }
 
+  /** A contract has its own clients, so there is none to learn. */
+  get hasAdapter(): boolean {
+    const code = blankText(this.#text).slice(findSimulationCall(this.#text) ?? 0);
+    return /[{,]\s*adapter\s*(?:[,}]|:\s*\{[^]*\bcontract\b)/.test(code);
+  }
+
   /** The number of learned parts that the user has edited. */
   get keptCount(): number {
     return this.#regions.filter((region) => region !== this.#own).length;

@@ -44,6 +44,7 @@ export {
   quote,
 } from './inspect/code.ts';
 export { Deployment, type Findings, type Program } from './inspect/deployment/deployment.ts';
+export { findReplicaGroup, type ReplicaGroup } from './inspect/deployment/replicas.ts';
 export {
   findSources,
   inspectProject,

@@ -19,18 +19,14 @@ const USUAL_DURATION_US = 30_000_000;
 
 /** Returns a simulation that still lacks the function `learnedClient`. */
 export function generateSimulation(name: string, deployment: Deployment): string {
-  const { compose, services, hosts } = deployment;
+  const { imports, options } = formatSystem(name, deployment);
   const lines = [
     '// Written by `splitbrain init`. Edit it, and run `init` again: it keeps your lines.',
     '// See node_modules/splitbrain/docs/guides/projects.md.',
-    ...formatImports(deployment),
-    '',
-    ...deployment.declarations.flatMap((declaration) => [declaration, '']),
+    "import assert from 'node:assert';",
+    ...imports,
     'export default simulation({',
-    `  name: ${quote(Object.hasOwn(PROTOCOLS, name) ? `${name}-project` : name)},`,
-    ...(compose === null ? [] : formatValue(compose, '  ', 'compose: ', ',')),
-    ...(services.size === 0 ? [] : ['  services: {', ...formatServices(deployment), '  },']),
-    ...(hosts.size === 0 ? [] : formatValue(Object.fromEntries(hosts), '  ', 'hosts: ', ',')),
+    ...options,
     '',
     '  // Each client sends the learned requests in simulated time, while faults are injected.',
     '  // A `setup` and a `client` of your own go here too.',
@@ -49,6 +45,23 @@ export function generateSimulation(name: string, deployment: Deployment): string
   return SimulationText.sign(lines.join('\n'));
 }
 
+/** Returns the lines that precede `simulation()`, and its options that say what runs. */
+export function formatSystem(
+  name: string,
+  deployment: Deployment,
+): Record<'imports' | 'options', string[]> {
+  const { compose, services, hosts, declarations } = deployment;
+  return {
+    imports: [...formatImports(deployment), '', ...declarations.flatMap((one) => [one, ''])],
+    options: [
+      `  name: ${quote(Object.hasOwn(PROTOCOLS, name) ? `${name}-project` : name)},`,
+      ...(compose === null ? [] : formatValue(compose, '  ', 'compose: ', ',')),
+      ...(services.size === 0 ? [] : ['  services: {', ...formatServices(deployment), '  },']),
+      ...(hosts.size === 0 ? [] : formatValue(Object.fromEntries(hosts), '  ', 'hosts: ', ',')),
+    ],
+  };
+}
+
 function chooseDuration({ servers, composeServers }: Deployment): string {
   const timesUs = [...servers].map(
     ([name, server]) => findTopology(server, composeServers.get(name) ?? {})?.failoverUs ?? 0,
@@ -65,15 +78,12 @@ function formatImports({ services, imports }: Deployment): string[] {
     ['splitbrain', new Set(['simulation'])],
     ['splitbrain/services', new Set(calls)],
   ];
-  return [
-    "import assert from 'node:assert';",
-    ...all
-      .filter(([, names]) => names.size > 0)
-      .map(
-        ([module, names]) =>
-          `import { ${[...names].sort(compareText).join(', ')} } from '${module}';`,
-      ),
-  ];
+  return all
+    .filter(([, names]) => names.size > 0)
+    .map(
+      ([module, names]) =>
+        `import { ${[...names].sort(compareText).join(', ')} } from '${module}';`,
+    );
 }
 
 function formatServices({ services }: Deployment): string[] {

@@ -11,6 +11,7 @@ import { addPrograms } from './deployment/from-scripts.ts';
 import { addJobs, orderPrograms } from './deployment/jobs.ts';
 import { isService, mayBeService } from './deployment/package-kinds.ts';
 import { checkInstallations } from './deployment/prerequisites.ts';
+import { addReplicaScripts } from './deployment/replicas.ts';
 import { addServers, checkEngines } from './deployment/servers.ts';
 import { addSchemas } from './deployment/sql-files.ts';
 import { addStubs } from './deployment/stubs.ts';
@@ -110,6 +111,7 @@ export function inspectProject(
     composeFile === null
       ? new Map<string, object>()
       : addCompose(deployment, composeFile, isComposeChosen);
+  if (deployment.programs.every(({ isJob }) => isJob)) addReplicaScripts(deployment);
   if (deployment.programs.every(({ isJob }) => isJob)) addPrograms(deployment);
   checkInstallations(deployment);
   if (deployment.programs.every(({ isJob }) => isJob)) return null;
