@@ -19,6 +19,7 @@ export { listRoutes } from './campaign/coverage-tally.ts';
 export type { Omission } from './documents/omission.ts';
 export type { PropertyOutcome, ScenarioResult } from './campaign/scenario-results.ts';
 export { countRuns } from './campaign/scenario-tally.ts';
+export { listOwnMarks } from './campaign/mark-tally.ts';
 export { listGoals } from './campaign/goal-tally.ts';
 export { listExemptions } from './campaign/exemption-tally.ts';
 export { isErrorHandler, listBranches, type Branch } from './campaign/branch-tally.ts';

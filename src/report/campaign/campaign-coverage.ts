@@ -28,6 +28,7 @@ import {
 } from '../../search/index.ts';
 import { formatCount, visible, wrapAfterLabel } from '../text/format.ts';
 import { describeUncalledRoutes } from '../text/route-lines.ts';
+import { describeMarks } from './mark-lines.ts';
 
 const LABEL_WIDTH = 15;
 const MAX_NAMED_PROPERTIES = 3;
@@ -71,6 +72,7 @@ export function formatCampaignCoverage(
     ['cut short', describeCutShort(result, isVerbose)],
     ['not exercised', describeFailingRoutes(result)],
     ['never called', describeUncalled(result)],
+    ['marks', describeMarks(result, isVerbose)],
     ['excused', describeExemptions(result, detailed)],
   ];
   return lines.flatMap(([label, texts]) =>

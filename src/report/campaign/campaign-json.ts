@@ -114,6 +114,7 @@ export function serializeCampaign(
       operations: tally.operations,
       faults: tally.faults,
       marks: tally.marks,
+      ...(tally.ownMarks !== undefined && { ownMarks: tally.ownMarks }),
       ...(tally.requests === undefined ? {} : { requests: tally.requests }),
       ...(tally.routes !== undefined && {
         routes: listRoutes(tally).flatMap(([scenario, { counts }]) =>

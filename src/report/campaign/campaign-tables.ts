@@ -61,7 +61,9 @@ export function formatCampaignTables(result: CampaignResult, style: Style): stri
       ...formatCounts(['faults', 'scheduled', 'injected', 'effective', 'total effect'], rows),
     );
   }
-  const marks = countMarks(result);
+  // These have lines of their own, with a seed.
+  const own = Object.values(result.tally.ownMarks ?? {}).flat();
+  const marks = countMarks(result).filter(([mark]) => !own.some(({ name }) => name === mark));
   if (marks.length > 0)
     lines.push(
       '',

@@ -1,3 +1,5 @@
+import { acceptsName } from '../../protocols/index.ts';
+import { suggest } from '../../util/index.ts';
 import {
   listEnabledChecks,
   listExperimentChecks,
@@ -18,6 +20,7 @@ type CompiledChecks = Pick<
   | 'experiment'
   | 'acceptedDifferences'
   | 'skippedRoutes'
+  | 'requiredMarks'
 >;
 
 /** Lists the built-in checks of services that a run of the scenario can report. */
@@ -26,10 +29,10 @@ export function listCheckNames(file: ScenarioFile): string[] {
   return [...new Set([...listEnabledChecks(file), ...listExperimentChecks(file), ...own])];
 }
 
-/** Compiles the options `checks`, `experiment`, `acceptedDifferences` and `skippedRoutes`. */
+/** Compiles the options `checks`, `experiment`, `acceptedDifferences`, `skippedRoutes` and `requiredMarks`. */
 export function compileChecks(
   file: ScenarioFile,
-  { planner, invariants, contract }: RunSubject,
+  { planner, invariants, contract, marks }: RunSubject,
   clients: readonly string[],
   problems: Pick<Problems, 'add' | 'warn'>,
 ): CompiledChecks {
@@ -57,7 +60,12 @@ export function compileChecks(
         `"${name}" is the name of a built-in check`,
         `rename your rule or invariant, or set checks: { '${name}': false }`,
       );
+  const { requiredMarks } = file;
+  for (const [index, mark] of (requiredMarks ?? []).entries())
+    if (!acceptsName(marks, mark))
+      problems.add(['requiredMarks', index], `unknown mark "${mark}"`, suggest(mark, marks));
   return {
+    ...(requiredMarks !== undefined && { requiredMarks }),
     ...(checks.length > 0 && { checks }),
     ...(requiredChecks.length > 0 && { requiredChecks }),
     ...(skippedRoutes !== undefined && { skippedRoutes }),

@@ -222,6 +222,8 @@ export interface Scenario {
   readonly acceptedDifferences?: readonly string[];
   /** The routes of the API that the clients leave out. */
   readonly skippedRoutes?: readonly string[];
+  /** The marks that some run of a campaign must reach. */
+  readonly requiredMarks?: readonly string[];
   readonly requireOkDuringFaults: readonly string[];
   /** The rest of the `require` section. */
   readonly required: Requirements;

@@ -105,6 +105,12 @@ export interface SimulationSpec {
    */
   readonly skippedRoutes?: WrittenScenario['skippedRoutes'];
   /**
+   * The marks that some run of a campaign must reach. The summary names those that none reached,
+   * and with `--require-coverage` they make the campaign inconclusive.
+   * @example `['log overwritten']`
+   */
+  readonly requiredMarks?: WrittenScenario['requiredMarks'];
+  /**
    * One experiment of `requests-linearizable` or `requests-atomic`, which every run carries out.
    * `splitbrain shrink` writes it for a failure.
    */

@@ -255,6 +255,7 @@ const liveness = z.union(
   'expected a duration such as 5s, none, or {within?, extend?, check?, maxMessageChain?, heal?, left?, duringFaults?}',
 );
 
+const MARKS = "expected the names of marks, such as ['log overwritten']";
 const ROUTES = "expected a list of routes, such as ['DELETE /users/:id']";
 const checkSwitches = Object.fromEntries(
   Object.entries({ ...CHECK_STATEMENTS, ...EXPERIMENT_CHECK_STATEMENTS }).map(
@@ -387,6 +388,10 @@ export const specShape = {
     .describe(
       'routes of the API that the clients leave out; each summary counts those that were never called',
     )
+    .optional(),
+  requiredMarks: z
+    .array(z.string(MARKS).min(1, MARKS), MARKS)
+    .describe('marks that some run of a campaign must reach; `--require-coverage` enforces it')
     .optional(),
   experiment: experimentSchema
     .describe(

@@ -22,6 +22,7 @@ import {
   type ExemptionTally,
 } from './exemption-tally.ts';
 import { measureExperiments, mergeExperiments, type ExperimentTally } from './experiment-tally.ts';
+import { addOwnMarks, mergeOwnMarks, type MarkTally } from './mark-tally.ts';
 import { addMetrics, mergeMetrics, type MetricTallies } from './metric-tally.ts';
 import { mergeOutages, type OutageTallies } from './outage-tally.ts';
 import { mergeBranches, type BranchTally } from './branch-tally.ts';
@@ -85,6 +86,7 @@ export interface Tally
     SmallRunTally,
     ExperimentTally,
     ExemptionTally,
+    MarkTally,
     MissedFaultTally,
     ScenarioTally {
   runs: number;
@@ -204,6 +206,7 @@ export function addReport(
   const notes = getTallies(result.scenario.subject).listNotes?.(result) ?? result.notes;
   addLimits(tally, scenario, report.seed, { unsupported, notes });
   addExemptions(tally, scenario, report.seed, result);
+  addOwnMarks(tally, scenario, report);
   const properties = listCountedProperties(result);
   addVerdicts(tally.verdicts, scenario, properties);
   // Another seed may exercise what this one did not, so that is decided for the whole campaign.
@@ -365,6 +368,7 @@ export function mergeTally(total: Tally, part: Tally): void {
   mergeCoverage(total, part);
   mergeBranches(total, part);
   mergeExemptions(total, part);
+  mergeOwnMarks(total, part);
   mergeMissedFaults(total, part);
   mergePlanProgress(total, part);
   mergeSmallRuns(total, part);

@@ -17,6 +17,7 @@ import { listUndisturbed } from './default-faults.ts';
 import { listDeclaredExemptions } from './exemption-tally.ts';
 import { countOrdinaryRuns } from './experiment-tally.ts';
 import { isGoalMissed, listGoals, type GoalCount } from './goal-tally.ts';
+import { describeExcessMarks, listMissedMarks } from './mark-tally.ts';
 import { listOmissions } from './omissions.ts';
 import { listScenarioResults, type ScenarioResult } from './scenario-results.ts';
 import { countRuns, isExperimentRow } from './scenario-tally.ts';
@@ -79,6 +80,7 @@ export function evaluateCampaign(
   const untested = [
     ...omissions.filter(({ isIntended }) => isIntended !== true).map(({ reason }) => reason),
     ...coverageReasons,
+    ...describeExcessMarks(tally),
   ];
   const first = [
     ...tally.divergences,
@@ -372,8 +374,8 @@ function listUnreachedGoals(
 }
 
 /**
- * Lists the missed coverage goals. Each fault kind should have an effect in some run, and each
- * operation should succeed, also while a fault is active.
+ * Lists the missed coverage goals. Each fault kind should have an effect in some run, each
+ * required mark should be reached, and each operation should succeed, also while a fault is active.
  */
 export function listMissedGoals({
   tally,
@@ -386,6 +388,9 @@ export function listMissedGoals({
     );
   for (const [kind, { drawn, bit }] of Object.entries(tally.faults))
     if (bit === 0) goals.push(`no ${kind} fault (of ${drawn}) ever had an effect`);
+  for (const subject of subjects)
+    for (const mark of listMissedMarks(tally, subject))
+      goals.push(`no run of ${subject.document.name} reached the required mark "${mark}"`);
   const faulty = Object.keys(tally.faults).length > 0;
   const isEnumerated = (name: string): boolean => (tally.smallRuns?.[name]?.titles.length ?? 0) > 0;
   const operations = new Set(

@@ -24,6 +24,7 @@ export const DESCRIPTIVE_KEYS: readonly string[] = [
   'checks',
   'acceptedDifferences',
   'skippedRoutes',
+  'requiredMarks',
   'liveness',
 ];
 

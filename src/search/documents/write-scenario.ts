@@ -59,6 +59,7 @@ const KEY_ORDER: readonly string[] = [
   'checks',
   'acceptedDifferences',
   'skippedRoutes',
+  'requiredMarks',
   'require',
   'assumes',
   'properties',

@@ -121,6 +121,12 @@ export function compileProgram(
   subject: RunSubject,
   problems: Problems,
 ): Scenario {
+  if (document.requiredMarks !== undefined)
+    problems.add(
+      ['requiredMarks'],
+      'only a campaign counts marks',
+      'move it to simulation(), and run that with `splitbrain fuzz` or campaign()',
+    );
   return compileSpec({ maxEvents: Infinity, ...document }, subject, problems);
 }
 

@@ -67,7 +67,8 @@ export interface CampaignTestOptions extends SeedOptions {
    */
   readonly shrink?: boolean;
   /**
-   * Whether to fail if a kind of fault never had an effect or an operation never succeeded.
+   * Whether to fail if a kind of fault never had an effect, an operation never succeeded or a
+   * required mark was never reached.
    * @defaultValue false
    */
   readonly requireCoverage?: boolean;

@@ -71,6 +71,7 @@ const OUTSIDE_A_RUN = [
   'pinned',
   'origin',
   'skippedRoutes',
+  'requiredMarks',
   'protocol',
   'protocolFile',
 ];

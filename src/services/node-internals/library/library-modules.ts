@@ -1,6 +1,7 @@
 import type * as nodeChannels from 'node:diagnostics_channel';
 import type * as nodeNet from 'node:net';
 
+import { MARK_CHANNEL, publishMark } from '../../../sim/index.ts';
 import type { BindingContext } from './binding-context.ts';
 import { createContextHooks } from './context-hooks.ts';
 import { EventLoop } from './event-loop.ts';
@@ -117,7 +118,9 @@ export class LibraryModules {
       zlib: createZlibBinding(loop),
       ...this.#http2.bindings,
     };
-    const channels = createDiagnosticsChannels(parts.fail);
+    const channels = createDiagnosticsChannels(parts.fail, (name) => {
+      if (!context.hasEnded) publishMark(context.host.simulation, context.env, name);
+    });
     this.#listActiveChannels = channels.listActive;
     this.#library = createProcessLibrary({
       bindings: {
@@ -248,7 +251,10 @@ export class LibraryModules {
 }
 
 /** `fail` receives what a subscriber throws, as an uncaught exception. */
-function createDiagnosticsChannels(fail: (error: unknown) => void): DiagnosticsChannels {
+function createDiagnosticsChannels(
+  fail: (error: unknown) => void,
+  onMark: (name: unknown) => void,
+): DiagnosticsChannels {
   const channels: Channel[] = [];
 
   /**
@@ -261,6 +267,7 @@ function createDiagnosticsChannels(fail: (error: unknown) => void): DiagnosticsC
 
     constructor(channel: Channel) {
       channels.push(channel);
+      if (channel.name === MARK_CHANNEL) observeChannel(channel, onMark);
       this.get = () => channel;
     }
   }
@@ -278,6 +285,23 @@ function createDiagnosticsChannels(fail: (error: unknown) => void): DiagnosticsC
       },
     },
     utilities: { WeakReference },
-    listActive: () => channels.filter((channel) => channel.hasSubscribers),
+    listActive: () => channels.filter((channel) => getInherited(channel, 'hasSubscribers')),
   };
+}
+
+/** Listens without subscribing, because a process with a subscriber cannot be reused. */
+function observeChannel(channel: Channel, onMessage: (message: unknown) => void): void {
+  const publish = (message: unknown): void => {
+    onMessage(message);
+    getInherited(channel, 'publish').call(channel, message);
+  };
+  Object.defineProperties(channel, {
+    hasSubscribers: { value: true },
+    publish: { value: publish, writable: true, configurable: true },
+  });
+}
+
+/** Node.js replaces the prototype of a channel while it has subscribers. */
+function getInherited<Key extends keyof Channel>(channel: Channel, key: Key): Channel[Key] {
+  return Reflect.get(Object.getPrototypeOf(channel) as Channel, key, channel);
 }
