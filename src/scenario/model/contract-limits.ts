@@ -1,5 +1,5 @@
-// What cannot be combined with a contract, and why. Everything else that applies to a Node.js
-// process applies with an adapter too. docs/reference/adapters/log.md has the same list.
+// The features that cannot be combined with a contract, and why. Any other feature of a Node.js
+// process works with an adapter too. docs/reference/adapters/log.md has the same list.
 
 const OWN_CLIENTS = "the history must contain every operation, so only the contract's clients run";
 const NO_BASELINE =
